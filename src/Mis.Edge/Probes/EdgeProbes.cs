@@ -139,7 +139,8 @@ public sealed class EdgeProbes
         /// <summary>Says less than all values, but is needed for every event.</summary>
         public override int GetHashCode()
         {
-            var words = Bytes ^ ((ulong)Flags << 20) ^ ((ulong)(uint)RuntimeHelpers.GetHashCode(Action) << 32) ^ (uint)RuntimeHelpers.GetHashCode(Dataset);
+            var (action, dataset) = ((uint)RuntimeHelpers.GetHashCode(Action), (uint)RuntimeHelpers.GetHashCode(Dataset));
+            var words = Bytes ^ ((ulong)Flags << 20) ^ ((ulong)action << 32) ^ dataset;
             return (int)((words * 0x9E37_79B9_7F4A_7C15) >> 32); // Knuth: golden ratio.
         }
     }
