@@ -21,9 +21,10 @@ internal sealed class MessageParserIndex
     public MessageParserIndex(IReadOnlyList<Versioned<IMessageParser>> parsers)
     {
         var names = parsers.SelectMany(one => one.Parser.Applications).ToHashSet(StringComparer.Ordinal);
-        foreach (var name in names) _byName.Add(name, Index(parsers, name));
+        var named = parsers.Select(one => (one, new NamedParser(one.Parser, one.Name, one.Version))).ToArray();
+        foreach (var name in names) _byName.Add(name, Index(named, name));
         _lookup = _byName.GetAlternateLookup<ReadOnlySpan<char>>();
-        _forAll = Index(parsers, null);
+        _forAll = Index(named, null);
         _longest = names.Max(name => (int?)name.Length) ?? 0;
     }
 
@@ -37,15 +38,21 @@ internal sealed class MessageParserIndex
     }
 
     // Parsers in code come first: PAM writes messages in the name of many applications. Then come those that name the application.
-    private static NamedParser[][] Index(IReadOnlyList<Versioned<IMessageParser>> parsers, string? app)
+    private static NamedParser[][] Index((Versioned<IMessageParser> Parser, NamedParser Named)[] parsers, string? app)
     {
         var all = parsers
-            .Where(one => one.Parser.Applications.Count == 0 || (app is not null && one.Parser.Applications.Contains(app)))
-            .OrderBy(one => one.IsLast ? 3 : !one.IsFromFile ? 0 : one.Parser.Applications.Count > 0 ? 1 : 2)
+            .Where(one => one.Parser.Parser.Applications.Count == 0 || (app is not null && one.Parser.Parser.Applications.Contains(app)))
+            .OrderBy(one => one.Parser.IsLast ? 3 : !one.Parser.IsFromFile ? 0 : one.Parser.Parser.Applications.Count > 0 ? 1 : 2)
+            .Select(one => one.Named)
             .ToArray();
-        return [.. Enumerable.Range(0, 256).Select(first => all
-            .Where(one => one.Parser.MayBegin((byte)first))
-            .Select(one => new NamedParser(one.Parser, one.Name, one.Version))
-            .ToArray())];
+        var index = new NamedParser[256][];
+        for (var first = 0; first < index.Length; first++)
+        {
+            var some = Array.FindAll(all, one => one.Parser.MayBegin((byte)first));
+            // Most characters have the same parsers as the one before. Sharing them saves megabytes.
+            index[first] = first > 0 && some.SequenceEqual(index[first - 1]) ? index[first - 1] : some;
+        }
+
+        return index;
     }
 }
