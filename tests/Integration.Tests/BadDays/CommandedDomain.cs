@@ -1,0 +1,115 @@
+using System.Net;
+using System.Text.Json;
+using Massif.Domain;
+using Massif.Integration.Tests.Cli;
+using Massif.Mis.Edge;
+using Massif.Mis.Edge.Enforcers.Decisions;
+
+namespace Massif.Integration.Tests.BadDays;
+
+/// <summary>
+/// Four cores and two edges as processes, with the files that <c>massif init</c> writes. It is seen as an operator and a firewall see it.
+/// </summary>
+public sealed class CommandedDomain : IAsyncLifetime
+{
+    private static readonly HttpClient Http = new() { Timeout = Wait.Hang };
+
+    internal static string[] Edges { get; } = ["edge1", "edge2"];
+
+    internal LiveDomain Domain { get; } = new(options => options with { Relays = 0, Edges = 2 });
+
+    public async Task InitializeAsync()
+    {
+        foreach (var node in Domain.Description.Nodes) Domain.StartProcess(node.Id);
+        await Domain.ReadyAsync(Domain.Description.Nodes.Select(node => node.Id));
+    }
+
+    public async Task DisposeAsync() => await Domain.DisposeAsync();
+
+    /// <summary>Runs <c>massif command</c>.</summary>
+    internal Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments) =>
+        CommandLineTests.Run(["command", .. arguments, "--domain", Domain.Home]);
+
+    /// <summary>Runs a command that only reads. It is repeated while the cores are too busy to answer.</summary>
+    internal async Task<string> ReadAsync(params string[] arguments)
+    {
+        var (code, output, error) = (0, "", "");
+        await Wait.UntilAsync(
+            async () =>
+            {
+                (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", Domain.Home]);
+                return code == 0;
+            },
+            () => output + error);
+        return output;
+    }
+
+    /// <summary>Returns the commands that <c>ls</c> shows.</summary>
+    internal async Task<List<CommandRecord>> ListAsync(params string[] options) =>
+        Records(await ReadAsync(["command", "ls", "--json", .. options]));
+
+    /// <summary>Orders one thing, and returns its id.</summary>
+    internal async Task<string> OrderAsync(params string[] arguments)
+    {
+        var (code, output, error) = await RunAsync([.. arguments, "--json"]);
+        Assert.True(code == 0, output + error);
+        return Assert.Single(Records(output)).Id;
+    }
+
+    /// <summary>Blocks an address, waits until it is in force at all edges, and returns the id.</summary>
+    internal async Task<string> DenyAsync(string address)
+    {
+        var id = await OrderAsync("deny", address, "--yes");
+        await UntilAsync(id, CommandStage.Active);
+        return id;
+    }
+
+    /// <summary>Waits until a command has this state at all its edges.</summary>
+    internal async Task<CommandRecord> UntilAsync(string id, CommandStage state)
+    {
+        var shown = "";
+        await Wait.UntilAsync(
+            async () => Records(shown = await ReadAsync("command", "show", id, "--json"))[0].Edges.All(place => place.State == state),
+            () => $"it is not {state} at all edges: {shown}");
+        return Records(shown)[0];
+    }
+
+    /// <summary>Asks an edge for all its blocks, as a remediation component of CrowdSec does at its start.</summary>
+    internal async Task<(HttpStatusCode Status, string Text)> AskAsync(string edge, string? key = null)
+    {
+        var options = EdgeOptions.Of(Domain[edge]).Commands.Enforcers.OfType<DecisionsOptions>().Single();
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"http://{options.Address}/v1/decisions/stream?startup=true");
+        request.Headers.Add("X-Api-Key", key ?? File.ReadLines(options.KeyFile).First(line => !line.StartsWith('#')).Split(' ')[1]);
+        try
+        {
+            using var answer = await Http.SendAsync(request);
+            return (answer.StatusCode, await answer.Content.ReadAsStringAsync());
+        }
+        catch (HttpRequestException silence)
+        {
+            return (0, silence.Message);
+        }
+    }
+
+    /// <summary>Waits until the blocks of an edge meet a condition, and returns them by their addresses.</summary>
+    internal async Task<Dictionary<string, JsonElement>> BlocksAsync(string edge, Func<ICollection<string>, bool> holds)
+    {
+        var (blocks, text) = (new Dictionary<string, JsonElement>(), "");
+        await Wait.UntilAsync(
+            async () =>
+            {
+                (var status, text) = await AskAsync(edge);
+                if (status != HttpStatusCode.OK) return false;
+                var list = JsonElement.Parse(text).GetProperty("new");
+                blocks = list.ValueKind == JsonValueKind.Null
+                    ? []
+                    : list.EnumerateArray().ToDictionary(one => one.GetProperty("value").GetString()!);
+                return holds(blocks.Keys);
+            },
+            () => $"{edge} answers: {text}. {Domain.LastWords(edge)}");
+        return blocks;
+    }
+
+    private static List<CommandRecord> Records(string lines) =>
+        [.. lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => CommandRecord.FromJson(line)!)];
+}
