@@ -79,7 +79,8 @@ public sealed class AuditTests
         using var audit = Audit(Lines);
         var audits = new Dictionary<string, DeliveryAudit> { ["core1"] = audit };
         var result = DemoResult.From(4, [DigestOf(Lines)], audits, true, [alarm], [fault], []);
-        using var json = JsonDocument.Parse((result with { Outputs = [new("events", 4, 0, 0) { Path = "/x" }] }).ToJson());
+        result = result with { Outputs = [new("events", 4, 0, 0) { Path = "/x" }], Blocked = [new("198.51.100.66", "00ab")] };
+        using var json = JsonDocument.Parse(result.ToJson());
         Assert.Equal(
             [
                 "sent", "delivered", "lost", "duplicates", "internal", "late", "agree", "alarms", "faults", "outputs", "listeners",
@@ -94,6 +95,7 @@ public sealed class AuditTests
         Assert.Equal(["at", "node", "kind", "detected"], told.EnumerateObject().Select(property => property.Name));
         Assert.Equal(
             """{"name":"events","written":4,"duplicates":0,"missing":0}""", json.RootElement.GetProperty("outputs")[0].GetRawText());
+        Assert.Equal("""[{"address":"198.51.100.66","command":"00ab"}]""", json.RootElement.GetProperty("blocked").GetRawText());
     }
 
     [Fact]

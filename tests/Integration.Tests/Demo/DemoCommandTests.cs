@@ -37,6 +37,9 @@ public sealed partial class DemoCommandTests : IDisposable
         Assert.Equal(["kill", "misbehave", "restart"], faults.Select(fault => fault.GetProperty("kind").GetString()));
         Assert.Equal(faults[0].GetProperty("node").GetString(), faults[2].GetProperty("node").GetString());
         Assert.Equal(ExpectedAlarms(samples), AlarmsOf(json));
+        Assert.Equal(
+            ["192.0.2.66", "198.51.100.66", "198.51.100.67", "198.51.100.68", "198.51.100.69"], // The attackers, and nobody else.
+            json.GetProperty("blocked").EnumerateArray().Select(block => block.GetProperty("address").GetString()).Order());
         Assert.Equal([Out], Directory.GetDirectories(_temporary.Path)); // All others are removed after success.
 
         var outputs = json.GetProperty("outputs").EnumerateArray().ToList();
