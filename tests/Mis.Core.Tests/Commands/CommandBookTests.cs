@@ -208,6 +208,20 @@ public sealed class CommandBookTests
     }
 
     [Fact]
+    public void K8_what_a_rule_ordered_who_approved_it_and_what_became_of_it_is_kept()
+    {
+        React("a1", Bad, needsApproval: true);
+        Assert.Contains($"rule scan: proposed: {Bad} denied at all edges for 10 min: it scans (alarm a1)", _rig.Noted);
+        Assert.Null(_rig.Order("ann", new(CommandDeed.Approve) { Commands = [Last.Id] }));
+        _rig.Report(0, Last.Id, "active");
+        _rig.Report(1, Last.Id, "refused", "a limit of its own");
+        _rig.Cut(600);
+        Assert.Equal(
+            [("proposed", "rule scan"), ("approved", "ann"), ("active", "edge1"), ("refused", "edge2"), ("expired", null)],
+            Last.Steps.Select(step => (step.Did, step.By)));
+    }
+
+    [Fact]
     public void What_nobody_approves_ends_after_a_day()
     {
         _rig.Deny("guest", Bad, 10);

@@ -24,6 +24,10 @@ public sealed class CommandMutants
             Find: "                Confirm(edge, command);\n",
             Replace: "                foreach (var any in domain.Edges) Confirm(any, command);\n",
             Replicas: 4, KilledBy: "K6_a_report_from_the_edge_confirms_its_block_and_no_other"),
+        new("The history lacks what a rule has ordered (K8)", $"{Book}.cs",
+            Find: "Noted?.Invoke(",
+            Replace: "if (refusal is not null) Noted?.Invoke(",
+            Replicas: 4, KilledBy: "K8_what_a_rule_ordered_who_approved_it_and_what_became_of_it_is_kept"),
     ];
 
     private static readonly Mutant[] OfEdges =
