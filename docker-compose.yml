@@ -60,6 +60,7 @@ services:
   edge1:
     <<: *node
     command: ["edge", "-c", "/domain/massif/nodes/edge1/node.yaml"]
+    environment: {DOTNET_TieredPGO: "1"} # Makes an edge faster, see docs/BENCHMARKS.md.
     ports: ["5514:5514/tcp", "5514:5514/udp"]
   gateway1:
     <<: *node

@@ -15,6 +15,9 @@ internal abstract class ChildProcess(string id) : IDisposable
     private Process? _process;
     private bool _killed;
 
+    /// <summary>Gets whether the runtime compiles with profiles. That pays for an edge that runs for long (docs/BENCHMARKS.md).</summary>
+    public bool HasProfiles { get; init; }
+
     /// <summary>Gets the node's id.</summary>
     public string Id => id;
 
@@ -55,6 +58,7 @@ internal abstract class ChildProcess(string id) : IDisposable
             var start = Describe();
             start.RedirectStandardInput = true; // Stays open while this program runs; see --stop-with-input.
             start.Environment["DOTNET_EnableDiagnostics"] = "0"; // Otherwise a killed process leaves its debugger sockets behind.
+            if (HasProfiles) start.Environment.TryAdd("DOTNET_TieredPGO", "1");
             _process = Process.Start(start) ?? throw new InvalidOperationException($"{id} did not start.");
             Starts++;
             OnStarted(_process);
