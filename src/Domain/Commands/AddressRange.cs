@@ -136,7 +136,16 @@ public readonly partial record struct AddressRange
 
     /// <summary>Returns the one text of this range, as in <c>192.0.2.7</c> or <c>192.0.2.0/24</c>.</summary>
     public override string ToString() =>
-        IsSingle ? First.ToString() : string.Create(CultureInfo.InvariantCulture, $"{First}/{Prefix}");
+        IsSingle ? FirstText() : string.Create(CultureInfo.InvariantCulture, $"{FirstText()}/{Prefix}");
+
+    // The runtime ends some addresses of IPv6 with one of IPv4 (RFC 5214 section 6.1). nft refuses that, and with it the whole list.
+    private string FirstText()
+    {
+        var text = First.ToString();
+        if (!IsIPv6 || !text.Contains('.', StringComparison.Ordinal)) return text;
+        var (high, low) = ((ushort)(_first >> 16), (ushort)_first);
+        return string.Create(CultureInfo.InvariantCulture, $"{text[..text.LastIndexOf(':')]}:{high:x}:{low:x}");
+    }
 
     private static UInt128 Cut(UInt128 address, int bits) => bits >= 128 ? 0 : address >> bits << bits;
 

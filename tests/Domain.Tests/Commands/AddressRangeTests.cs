@@ -26,6 +26,7 @@ public sealed class AddressRangeTests
     [InlineData("::FFFF:192.0.2.7/128", "192.0.2.7")]
     [InlineData("0.0.0.0/0", "0.0.0.0/0")]
     [InlineData("::/0", "::/0")]
+    [InlineData("2001:db8:1:2:0:5efe:192.0.2.1", "2001:db8:1:2:0:5efe:c000:201")] // Not within it: firewalls need it in hex.
     public void An_address_of_IPv4_within_IPv6_is_the_one_of_IPv4(string text, string expected)
     {
         Assert.Equal(expected, Read(text).ToString());
