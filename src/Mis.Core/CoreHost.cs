@@ -63,6 +63,7 @@ public sealed class CoreHost
         Commands = new(parts.Domain, () => People.List, parts.Counters) { Noted = History.NoteRule };
         Feed = new(parts.Disk, parts.JournalLimitBytes / FeedPart, _domain.RestartedBy is null ? 0 : _domain.Epoch);
         (Correlation.Takes, Correlation.Raised, History.Noted) = (Cases.Takes, Raise, Feed.Add);
+        Correlation.MayDecide = (decision, next) => BlockingRefusal(decision, next) is null;
         (Correlation.Store.IsInWork, Cases.Changed) = (Cases.IsInWork, Correlation.Store.Rank);
         // The history and the earlier rules compare with what was before, so they come later.
         _replica = new(parts, Deliveries, [Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles], Feed, Commands, now);
@@ -132,7 +133,7 @@ public sealed class CoreHost
         {
             var errors = new ConfigErrors();
             if (RuleFile.Parse("rules", text.Text, errors) is not { } rules) return string.Join("; ", errors.Items);
-            if (Reactions.MistakeIn(rules, _domain) is { } unknown) return unknown;
+            if ((Reactions.MistakeIn(rules, _domain) ?? BlockingRefusal(text, rules)) is { } ofReaction) return ofReaction;
         }
 
         return text.Kind == DecisionKind.Outputs && OutputMistake(text.Text) is { } mistake ? mistake : _replica.Order.Submit(decision);
@@ -158,6 +159,10 @@ public sealed class CoreHost
         var (point, lost) = (_replica.Order.StateForRestart(), _replica.Start.EchoForbidden);
         return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost);
     }
+
+    /// <summary>Whoever may only propose blocks must not order them through a rule.</summary>
+    private string? BlockingRefusal(SignedText decision, RuleSet rules) =>
+        Commands.IsTrusted(decision) ? null : Reactions.WhyNotByAnalyst(Correlation.Rules, rules);
 
     /// <summary>Takes each revision of an alarm, in the order of the cores. One that stays closed makes no command.</summary>
     private void Raise(Alarm alarm)

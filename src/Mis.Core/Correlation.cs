@@ -78,6 +78,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Gets or sets what takes each revision of an alarm first. It counts only if the answer is true.</summary>
     public Func<Alarm, bool> Takes { get; set; } = static _ => true;
 
+    /// <summary>Gets or sets what knows whether a decision may make these rules hold.</summary>
+    public Func<SignedText, RuleSet, bool> MayDecide { get; set; } = static (_, _) => true;
+
     /// <summary>Gets or sets what finds matches of batches that wait; null for nothing.</summary>
     public IMatchAhead? Ahead
     {
@@ -140,7 +143,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         ArgumentNullException.ThrowIfNull(decision);
         return decision.Kind != DecisionKind.Rules
             || (decision.Time.ToUnixTimeSeconds() > _rulesSigned && !decision.IsAhead(time)
-                && RuleFile.Parse("rules", decision.Text, new()) is not null);
+                && RuleFile.Parse("rules", decision.Text, new()) is { } rules && MayDecide(decision, rules));
     }
 
     /// <inheritdoc />

@@ -28,7 +28,13 @@ internal sealed class ReactingCore : IDisposable
             Node(4, "edge1", NodeRole.Edge), Node(5, "edge2", NodeRole.Edge),
         ];
         var domain = Domain = new(
-            "test", 1, 0, 0, 1, demo: false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new ProtocolConstants());
+            "test", 1, 0, 0, 1, demo: false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new ProtocolConstants())
+        {
+            Operators =
+            [
+                new("ann", OperatorRole.Admin, _keys[0].Public.Signature), new("al", OperatorRole.Analyst, _keys[1].Public.Signature),
+            ],
+        };
         _pairs = new(domain, new(0), _keys[0].Agreement);
         var nonce = 0ul;
         var parts = new ReplicaParts(

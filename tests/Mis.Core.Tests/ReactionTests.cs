@@ -42,6 +42,21 @@ public sealed class ReactionTests
         Assert.Equal((1, 0), (core.Host.Correlation.Store.Alarms, core.Commands.Count));
     }
 
+    [Theory]
+    [InlineData("mode: simulated", "mode: on", false)]
+    [InlineData("mode: on, at_least: 9", "mode: on", false)]
+    [InlineData("mode: simulated", "mode: on, approval: true", true)]
+    [InlineData("mode: on", "mode: on", true)] // Other rules can still be changed.
+    [InlineData("mode: on", "mode: off", true)]
+    public void An_analyst_cannot_block_through_a_rule(string before, string after, bool isAllowed)
+    {
+        using var core = new ReactingCore(With(before));
+        bool Allows(string who) => core.Host.Correlation.Allows(
+            new(DecisionKind.Rules, 1, who, DateTimeOffset.FromUnixTimeSeconds(100), With(after), default), 100_000_000_000);
+        Assert.Equal(isAllowed, Allows("al"));
+        Assert.True(Allows("ann"));
+    }
+
     [Fact]
     public void An_alarm_that_an_exception_holds_back_makes_no_command()
     {
@@ -121,7 +136,6 @@ public sealed class ReactionTests
             Addresses = [AddressRange.Parse("203.0.113.9", out _)!.Value],
             Length = TimeSpan.FromDays(30),
         }.ToString());
-        core.Decide(51, DecisionKind.Commands, new CommandRequest(CommandDeed.Approve) { Commands = [core.Commands[0].Id] }.ToString());
         core.Logins(100, 5);
         Assert.Equal(("ann", CommandStage.Sent), (Assert.Single(core.Commands).By, core.Commands[0].State));
     }

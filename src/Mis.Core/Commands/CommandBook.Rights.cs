@@ -33,7 +33,7 @@ public sealed partial class CommandBook
     }
 
     /// <summary>Returns whether somebody may order without a second person: not an analyst, who may only propose.</summary>
-    private bool IsTrusted(SignedText decision) => decision.PersonName is { } name
+    internal bool IsTrusted(SignedText decision) => decision.PersonName is { } name
         ? people().Find(name) is { Role: >= PersonRole.Operator }
         : domain.Operators.Any(known => known.Id == decision.Operator && known.Role == OperatorRole.Admin);
 

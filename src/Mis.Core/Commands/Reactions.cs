@@ -34,6 +34,17 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
         return null;
     }
 
+    /// <summary>Returns why only somebody who may order blocks can change rules like this; null if an analyst can.</summary>
+    internal static string? WhyNotByAnalyst(RuleSet before, RuleSet after)
+    {
+        var changes = Core.Rules.RuleChanges.Between(before, after);
+        var blocking = changes.Added.Concat(changes.Changed.Select(rule => rule.After))
+            .FirstOrDefault(rule => rule.Reaction is { Mode: ReactionMode.On, NeedsApproval: false });
+        return blocking is null
+            ? null
+            : $"{blocking.Id}: an analyst can only propose blocks, so the reaction needs approval: true, or an operator changes this rule";
+    }
+
     /// <summary>Returns which address an alarm makes a rule block; null if none.</summary>
     /// <param name="rule">The id of the rule.</param>
     /// <param name="key">The key of the alarm.</param>
