@@ -119,6 +119,7 @@ public sealed class ConsoleServer : IAsyncDisposable
             });
         });
         builder.Logging.AddProvider(new LineLogger(options.Log)).SetMinimumLevel(LogLevel.Warning)
+            .AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error) // It warns of keys on the disk; these are not used.
             .AddFilter("Microsoft.AspNetCore.Antiforgery", LogLevel.None); // Browsers still have cookies of an earlier start.
         AddServices(builder.Services, options);
 

@@ -275,7 +275,9 @@ internal sealed class DemoRun : IDisposable
             _troubles.AddRange(differences);
             var outputs = await _outputs.AuditAsync(audits.Values.MaxBy(audit => audit.Seen.Count)!.Seen, ReadAsync, Patience, cancel);
             _troubles.AddRange(outputs.SelectMany(output => output.Broken));
-            var last = await _monitor.LookAsync(cancel); // So that the result includes faults that were detected last.
+            // The result includes the faults that were detected last, and the blocks for the last alarms.
+            await UntilAsync(async () => !(await ReadAsync()).AwaitsBlocks, cancel);
+            var last = await _monitor.LookAsync(cancel);
             _view.Show(last);
             return DemoResult.From(
                 _feeder.Sent, _feeder.Digests(), audits, differences.Count == 0, last.Alarms, _script.Faults, _troubles) with

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Telemetry;
 
@@ -24,6 +25,7 @@ internal sealed class DomainObserver : IDomainObserver
     private readonly Dictionary<string, RisingCount> _rising = [];
     private readonly List<AgreedAlarm> _alarms = [];
     private readonly DemoFirewall _firewall;
+    private CommandList? _commands;
 
     /// <summary>Reads the operator's certificate; connects at the first query.</summary>
     public DomainObserver(DemoDomain domain)
@@ -81,6 +83,7 @@ internal sealed class DomainObserver : IDomainObserver
         var cores = _domain.Domain.Replicas.ToDictionary(node => node.Id, node => MetricsAsync(node.Id, cancel));
         var status = await _client.GetStatusAsync(cancel);
         if (status.Replicas.Sum(replica => replica.Report?.Alarms ?? 0) > 0) await ReadAlarmsAsync(cancel);
+        _commands = await _client.GetCommandsAsync(_commands, cancel); // First, so that the firewall has what is active by then.
         var blocks = await _firewall.AskAsync(cancel);
         await Task.WhenAll([.. cores.Values, .. edges]);
         AgreedAlarm[] known;
@@ -95,6 +98,7 @@ internal sealed class DomainObserver : IDomainObserver
             Alarms = known,
             Outputs = status.Outputs,
             Blocks = blocks,
+            AwaitsBlocks = _commands.Commands.Values.Any(command => command.State == CommandStage.Sent),
         };
     }
 

@@ -40,6 +40,9 @@ internal sealed record DomainReading
     /// <summary>Gets what a firewall that obeys the first edge blocks.</summary>
     public IReadOnlyList<DemoBlock> Blocks { get; init; } = [];
 
+    /// <summary>Gets whether the cores have ordered blocks that no edge has in force yet.</summary>
+    public bool AwaitsBlocks { get; init; }
+
     /// <summary>Gets the outputs as f + 1 replicas see them.</summary>
     public IReadOnlyList<OutputReport> Outputs { get; init; } = [];
 
