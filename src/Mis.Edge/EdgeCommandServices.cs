@@ -30,7 +30,10 @@ internal sealed partial class EdgeCommandServices : IAsyncDisposable
             runtime.Counters,
             result => _ = PostAsync(result, default),
             logger,
-            TimeProvider.System);
+            TimeProvider.System)
+        {
+            Fetched = blocks => _ = PostAsync(blocks, default),
+        };
     }
 
     /// <summary>Gets where commands take effect.</summary>

@@ -3,6 +3,7 @@ using Massif.Cli.Alarms;
 using Massif.Cli.Changes;
 using Massif.Cli.Commands;
 using Massif.Domain;
+using Massif.Mis.Core.Commands;
 
 namespace Massif.Cli.EdgeCommands;
 
@@ -10,30 +11,21 @@ namespace Massif.Cli.EdgeCommands;
 internal static class BlockCommands
 {
     /// <summary>Makes <c>deny</c>.</summary>
-    public static Command CreateDeny()
-    {
-        var dry = new Option<bool>("--dry-run") { Description = "Change nothing. Show what would happen, and whom it would hit." };
-        var yes = YesOption("Do not ask.");
-        return Create(
-            CommandDeed.Deny,
-            "deny",
-            "Block addresses: edges let nothing from them through. Without --yes it shows first whom that would hit. Exit code 1: an " +
-            "edge does not do it.",
-            [yes, dry],
-            (parse, _) => (parse.GetValue(yes), parse.GetValue(dry)))
-            .WithExamples(
-                "massif command deny 198.51.100.7 --for 1h --reason \"tries passwords\"",
-                "massif command deny 198.51.100.0/28 --edge edge1 --dry-run",
-                "massif command deny --file addresses.txt --for 12h --yes --json");
-    }
+    public static Command CreateDeny() => Create(
+        CommandDeed.Deny,
+        "Block addresses: edges let nothing from them through. Without --yes it shows first whom that would hit. Exit code 1: an " +
+        "edge does not do it.")
+        .WithExamples(
+            "massif command deny 198.51.100.7 --for 1h --reason \"tries passwords\"",
+            "massif command deny 198.51.100.0/28 --edge edge1 --dry-run",
+            "massif command deny --file addresses.txt --for 12h --yes --json");
 
     /// <summary>Makes <c>allow</c>.</summary>
     public static Command CreateAllow() => Create(
         CommandDeed.Allow,
-        "allow",
-        "Let addresses through. This wins over every block, also a later or smaller one.",
-        [YesOption("Has no effect: this command never asks.")],
-        static (_, _) => (true, false)).WithExamples("massif command allow 203.0.113.20 --for 30d --reason \"our customer\"");
+        "Let addresses through. This wins over every block, also a later or smaller one. For a network that is larger than any block it " +
+        "asks first.")
+        .WithExamples("massif command allow 203.0.113.20 --for 30d --reason \"our customer\"");
 
     /// <summary>Makes the option for edges.</summary>
     public static Option<string[]> EdgeOption() => new("--edge")
@@ -50,31 +42,21 @@ internal static class BlockCommands
         return length;
     }
 
-    private static Option<bool> YesOption(string description) => new("--yes", "-y") { Description = description };
-
-    private static Command Create(
-        CommandDeed deed,
-        string name,
-        string description,
-        IReadOnlyList<Option> own,
-        Func<ParseResult, DomainSession, (bool IsSure, bool IsDry)> choices)
+    private static Command Create(CommandDeed deed, string description)
     {
         var addresses = new Argument<string[]>("ADDRESS")
         {
             Description = "Addresses, or networks such as 198.51.100.0/28. No names.",
             Arity = ArgumentArity.ZeroOrMore,
         };
-        var file = new Option<string?>("--file")
-        {
-            Description = "A file with one address or network per line; - for standard input.",
-            HelpName = "FILE",
-        };
+        var file = CommandChoice.FileOption("address or network");
         var (edges, length, domain) = (EdgeOption(), LengthOption(), OperatorAccess.DomainOption());
         var all = new Option<bool>("--all") { Description = "All edges, which is the default." };
         var reason = new Option<string?>("--reason") { Description = "Why, for others and for later.", HelpName = "TEXT" };
         var json = new Option<bool>("--json") { Description = "Print one JSON object for each address." };
-        var command = new Command(name, description) { addresses, file, edges, all, length, reason, json, domain };
-        foreach (var option in own) command.Add(option);
+        var yes = new Option<bool>("--yes", "-y") { Description = "Do not ask." };
+        var dry = new Option<bool>("--dry-run") { Description = "Change nothing. Show what would happen, and whom it would hit." };
+        var command = new Command(YamlMap.Word(deed), description) { addresses, file, edges, all, length, reason, yes, dry, json, domain };
         command.SetAction(async (parse, cancel) =>
         {
             if (parse.GetValue(all) && parse.GetValue(edges) is { Length: > 0 })
@@ -92,44 +74,55 @@ internal static class BlockCommands
                 Length = parse.GetValue(length),
                 Reason = parse.GetValue(reason),
             };
-            var (isSure, isDry) = choices(parse, session);
-            if (!isSure || isDry)
+            if (await IsRefusedAsync(session, request, cancel)) return ExitCodes.Failed;
+            if (parse.GetValue(dry))
             {
-                var shown = isDry ? parse.InvocationConfiguration.Output : parse.InvocationConfiguration.Error;
-                var works = await TargetPreview.PrintAsync(parse, session, request, shown, cancel);
-                if (works is null) return ExitCodes.Failed;
-                if (isDry) return works.Value ? ExitCodes.Ok : ExitCodes.Failed;
-                if (!RuleChange.Confirms(session)) return ExitCodes.Failed;
+                var works = parse.GetValue(json)
+                    ? await TargetPreview.PrintJsonAsync(parse, session, request, cancel)
+                    : await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Output, cancel);
+                return works ? ExitCodes.Ok : ExitCodes.Failed;
             }
 
-            var (order, result) = (new CommandOrder(parse, session, parse.GetValue(json)), ExitCodes.Ok);
-            foreach (var some in ranges.Chunk(CommandRequest.TargetsMax))
-                if (await order.RunAsync(request with { Addresses = some }, cancel) is not ExitCodes.Ok and var code) result = code;
-            return result;
+            if (!parse.GetValue(yes) && !await ConfirmsAsync(parse, session, request, cancel)) return ExitCodes.Failed;
+            return await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);
         });
         return command;
     }
 
-    private static List<AddressRange>? Read(ParseResult parse, IEnumerable<string> words, string? file)
+    /// <summary>Checks the whole list first: it is ordered in parts, and a mistake must not leave it half done.</summary>
+    private static async Task<bool> IsRefusedAsync(DomainSession session, CommandRequest request, CancellationToken cancel)
     {
-        var error = parse.InvocationConfiguration.Error;
-        try
-        {
-            var lines = file is null ? [] : file == "-" ? Console.In.ReadToEnd().Split('\n') : File.ReadAllLines(file);
-            words = words.Concat(lines.Select(line => line.Split('#')[0].Trim()).Where(line => line.Length > 0));
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            error.WriteLine($"{file}: {failure.Message}");
-            return null;
-        }
+        using var client = session.Connect();
+        var (known, ranges) = (await client.GetCommandsAsync(null, cancel), request.Addresses);
+        var refusal = request.Deed != CommandDeed.Deny ? null
+            : ranges.Select(range => CommandLimits.RefusalOf(range, session.Domain) ?? known.RefusalOf(range))
+                .FirstOrDefault(one => one is not null) ?? OperatorAddresses.RefusalOf(ranges);
+        var open = known.Commands.Values.Count(one => one.IsOpen);
+        if (refusal is null && open + ranges.Count > CommandBook.OpenMax)
+            refusal = $"there are {open} commands, so {ranges.Count} more would exceed the limit of {CommandBook.OpenMax}";
+        if (refusal is not null) session.Say($"Refused, and nothing is ordered: {refusal}.");
+        return refusal is not null;
+    }
 
-        var (ranges, isRight) = (new List<AddressRange>(), true);
+    private static async Task<bool> ConfirmsAsync(
+        ParseResult parse, DomainSession session, CommandRequest request, CancellationToken cancel)
+    {
+        // An allow is often urgent: somebody is locked out.
+        if (request.Deed == CommandDeed.Allow && !request.Addresses.Any(CommandLimits.IsLarge)) return true;
+        await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Error, cancel);
+        return RuleChange.Confirms(session);
+    }
+
+    private static List<AddressRange>? Read(ParseResult parse, IEnumerable<string> given, string? file)
+    {
+        if (CommandChoice.WordsOf(parse, given, file) is not { } words) return null;
+        var error = parse.InvocationConfiguration.Error;
+        var (ranges, seen, isRight) = (new List<AddressRange>(), new HashSet<AddressRange>(), true);
         foreach (var word in words)
         {
             if (AddressRange.Parse(word, out var mistake) is { } range)
             {
-                if (!ranges.Contains(range)) ranges.Add(range);
+                if (seen.Add(range)) ranges.Add(range);
                 continue;
             }
 

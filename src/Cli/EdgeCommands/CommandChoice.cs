@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Massif.Cli.Commands;
 using Massif.Client;
 using Massif.Domain;
 
@@ -14,8 +15,12 @@ internal static class CommandChoice
     /// <summary>Makes the argument for ids.</summary>
     public static Argument<string[]> Several()
     {
-        var ids = new Argument<string[]>("ID") { Description = Description, Arity = ArgumentArity.OneOrMore };
-        ids.Validators.Add(Check);
+        var ids = new Argument<string[]>("ID")
+        {
+            Description = $"{Description} An address or a network stands for the commands that name it and have not ended.",
+            Arity = ArgumentArity.ZeroOrMore,
+        };
+        ids.Validators.Add(result => Check(result, word => IsId(word) || AddressRange.Parse(word, out _) is not null));
         return ids;
     }
 
@@ -23,19 +28,29 @@ internal static class CommandChoice
     public static Argument<string> One()
     {
         var id = new Argument<string>("ID") { Description = Description };
-        id.Validators.Add(Check);
+        id.Validators.Add(result => Check(result, IsId));
         return id;
     }
 
-    /// <summary>Returns the commands with these ids; null if one is missing or not unique, which is told.</summary>
+    /// <summary>Returns the commands with these ids or addresses; null if one is missing or not unique, which is told.</summary>
     public static async Task<IReadOnlyList<CommandRecord>?> FindAsync(
         VotingClient client, IEnumerable<string> ids, Action<string> say, CancellationToken cancel)
     {
         if (await AllAsync(client, say, cancel) is not { } list) return null;
         var found = new List<CommandRecord>();
+        var open = list.Commands.Values.Where(one => one.IsOpen).ToLookup(one => one.Target);
         foreach (var id in ids)
         {
-            var fitting = list.Commands.Values.Where(one => one.Id.StartsWith(id, StringComparison.OrdinalIgnoreCase)).ToList();
+            if (AddressRange.Parse(id, out _) is { } range)
+            {
+                found.AddRange(open[range.ToString()]);
+                if (!open.Contains(range.ToString())) say($"No command for {range} is in force or waits.");
+                continue;
+            }
+
+            List<CommandRecord> fitting = list.Commands.TryGetValue(id, out var exact)
+                ? [exact]
+                : [.. list.Commands.Values.Where(one => IsId(id) && one.Id.StartsWith(id, StringComparison.OrdinalIgnoreCase))];
             if (fitting is [var only])
             {
                 found.Add(only);
@@ -43,7 +58,7 @@ internal static class CommandChoice
             }
 
             say(fitting.Count == 0
-                ? $"There is no command {id}. See: massif command ls --all"
+                ? $"There is no command {Output.Printable(id)}. See: massif command ls --all"
                 : $"{id} fits {fitting.Count} commands; give more digits.");
             return null;
         }
@@ -51,11 +66,26 @@ internal static class CommandChoice
         return found;
     }
 
-    private static void Check(ArgumentResult result)
+    /// <summary>Makes the option for a file with more words.</summary>
+    public static Option<string?> FileOption(string what) => new("--file")
     {
-        foreach (var token in result.Tokens)
-            if (token.Value.Length is < DigitsMin or > 16 || !token.Value.All(char.IsAsciiHexDigit))
-                result.AddError($"\"{token.Value}\" is no id of a command. massif command ls shows them.");
+        Description = $"A file with one {what} per line; - for standard input.",
+        HelpName = "FILE",
+    };
+
+    /// <summary>Returns the words of the command line and those of a file; null if it cannot be read, which is told.</summary>
+    public static List<string>? WordsOf(ParseResult parse, IEnumerable<string>? words, string? file)
+    {
+        try
+        {
+            var lines = file is null ? [] : file == "-" ? Console.In.ReadToEnd().Split('\n') : File.ReadAllLines(file);
+            return [.. words ?? [], .. lines.Select(line => line.Split('#')[0].Trim()).Where(line => line.Length > 0)];
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            parse.InvocationConfiguration.Error.WriteLine($"{file}: {failure.Message}");
+            return null;
+        }
     }
 
     /// <summary>Returns all commands; null if the cores do not agree on them, which is told.</summary>
@@ -64,5 +94,13 @@ internal static class CommandChoice
         if (await client.GetCommandsAsync(null, cancel) is { Answered: true } list) return list;
         say("f + 1 replicas do not agree on the commands at the moment. See: massif status");
         return null;
+    }
+
+    private static bool IsId(string word) => word.Length is >= DigitsMin and <= 16 && word.All(char.IsAsciiHexDigit);
+
+    private static void Check(ArgumentResult result, Func<string, bool> isRight)
+    {
+        foreach (var token in result.Tokens.Where(token => !isRight(token.Value)))
+            result.AddError($"\"{token.Value}\" is no id of a command. massif command ls shows them.");
     }
 }

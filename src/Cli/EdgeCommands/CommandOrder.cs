@@ -16,8 +16,23 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Makes a request. Returns the exit code: 1 if an edge does not do it.</summary>
+    private int _ordered;
+
+    /// <summary>Makes a request, a long one in parts. Returns the exit code: 1 if an edge does not do it.</summary>
     public async Task<int> RunAsync(CommandRequest request, CancellationToken cancel)
+    {
+        var count = request.Addresses.Count + request.Commands.Count;
+        if (count <= CommandRequest.TargetsMax) return await RunPartAsync(request, cancel);
+        var parts = request.Addresses.Chunk(CommandRequest.TargetsMax).Select(some => request with { Addresses = some })
+            .Concat(request.Commands.Chunk(CommandRequest.TargetsMax).Select(some => request with { Commands = some }));
+        var result = ExitCodes.Ok;
+        foreach (var part in parts)
+            if (await RunPartAsync(part, cancel) is not ExitCodes.Ok and var code) result = code;
+        if (_ordered < count) session.Say($"Only {_ordered} of {count} were ordered. See: massif command ls");
+        return result;
+    }
+
+    private async Task<int> RunPartAsync(CommandRequest request, CancellationToken cancel)
     {
         var errors = new ConfigErrors();
         if (CommandRequest.Parse(request.ToString(), errors) is null)
@@ -30,13 +45,15 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         var before = await client.GetCommandsAsync(null, cancel);
         if (await Decision.MakeAsync(session, DecisionKind.Commands, request.ToString(), cancel) is not ExitCodes.Ok and var failure)
             return failure;
+        _ordered += request.Addresses.Count + request.Commands.Count;
         if (request.Deed == CommandDeed.Policy) return ExitCodes.Ok;
         var results = await SettledAsync(client, before, request, cancel);
         // What an edge had refused before does not make an undo fail.
         var isUndo = request.Deed == CommandDeed.Undo;
         foreach (var one in results) Print(one, place => !isUndo || place.State == CommandStage.Undone);
-        var hasFailed = !isUndo && results.Any(one => one.Edges.Any(place =>
-            place.State is CommandStage.Failed or CommandStage.Refused || place.Detail == CommandPlace.NeverConfirmed));
+        var hasFailed = results.Any(one => one.Edges.Any(place => isUndo
+            ? place.IsNotLifted
+            : place.State is CommandStage.Failed or CommandStage.Refused || place.Detail == CommandPlace.NeverConfirmed));
         if (results.Count > 0) return hasFailed ? ExitCodes.Failed : ExitCodes.Ok;
         session.Say("The cores have the command, but do not show it yet. See: massif command ls");
         return ExitCodes.Failed;
@@ -48,10 +65,11 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
     {
         IReadOnlyList<CommandRecord> found = [];
         var list = before;
+        HashSet<string?> names = [request.Setting, .. request.Commands, .. request.Addresses.Select(range => range.ToString())];
         for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience; await Task.Delay(Pause, cancel))
         {
             list = await client.GetCommandsAsync(list, cancel);
-            found = [.. list.Commands.Values.Where(one => IsAbout(request, one, before)).OrderBy(one => one.Change)];
+            found = [.. list.Commands.Values.Where(one => IsAbout(request, names, one, before)).OrderBy(one => one.Change)];
             var expected = Math.Max(1, Math.Max(request.Commands.Count, request.Addresses.Distinct().Count()));
             if (found.Count >= expected && found.All(IsSettled)) break;
         }
@@ -59,16 +77,14 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         return found;
     }
 
-    // What was undone has a detail until the edge has said that it ended there.
     private static bool IsSettled(CommandRecord one) =>
-        one.Edges.All(place => place.State != CommandStage.Sent && (place.State != CommandStage.Undone || place.Detail is null));
+        one.Edges.All(place => place.State != CommandStage.Sent && !place.IsNotLifted);
 
-    private static bool IsAbout(CommandRequest request, CommandRecord one, CommandList before)
+    private static bool IsAbout(CommandRequest request, HashSet<string?> names, CommandRecord one, CommandList before)
     {
         var known = before.Commands.GetValueOrDefault(one.Id);
-        if (request.Commands.Count > 0) return request.Commands.Contains(one.Id) && one.Change > (known?.Change ?? 0);
-        return known is null && one.Action == request.Deed
-            && (one.Target == request.Setting || request.Addresses.Any(range => range.ToString() == one.Target));
+        if (request.Commands.Count > 0) return names.Contains(one.Id) && one.Change > (known?.Change ?? 0);
+        return known is null && one.Action == request.Deed && names.Contains(one.Target);
     }
 
     private void Print(CommandRecord one, Func<CommandPlace, bool> isShown)

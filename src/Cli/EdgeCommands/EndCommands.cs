@@ -9,8 +9,12 @@ namespace Massif.Cli.EdgeCommands;
 internal static class EndCommands
 {
     /// <summary>Makes <c>undo</c>.</summary>
-    public static Command CreateUndo() => Create(CommandDeed.Undo, "undo", "End commands before their time.")
-        .WithExamples("massif command undo 5f0c2a91 --reason \"it was a customer\"");
+    public static Command CreateUndo() => Create(
+        CommandDeed.Undo, "undo", "End commands before their time. Exit code 1: an edge has not lifted one yet, and will when it can.")
+        .WithExamples(
+            "massif command undo 5f0c2a91 --reason \"it was a customer\"",
+            "massif command undo 198.51.100.7",
+            "massif command undo --file addresses.txt");
 
     /// <summary>Makes <c>approve</c>.</summary>
     public static Command CreateApprove() => Create(
@@ -22,12 +26,20 @@ internal static class EndCommands
         var (ids, domain) = (CommandChoice.Several(), OperatorAccess.DomainOption());
         var reason = new Option<string?>("--reason") { Description = "Why, for others and for later.", HelpName = "TEXT" };
         var json = new Option<bool>("--json") { Description = "Print one JSON object for each command." };
-        var command = new Command(name, description) { ids, reason, json, domain };
+        var file = CommandChoice.FileOption("id, address or network");
+        var command = new Command(name, description) { ids, file, reason, json, domain };
         command.SetAction(async (parse, cancel) =>
         {
+            if (CommandChoice.WordsOf(parse, parse.GetValue(ids), parse.GetValue(file)) is not { } words) return ExitCodes.Usage;
+            if (words.Count == 0)
+            {
+                await parse.InvocationConfiguration.Error.WriteLineAsync("Give an id, an address, or --file.");
+                return ExitCodes.Usage;
+            }
+
             if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             using var client = session.Connect();
-            if (await CommandChoice.FindAsync(client, parse.GetValue(ids)!, session.Say, cancel) is not { } found) return ExitCodes.Failed;
+            if (await CommandChoice.FindAsync(client, words, session.Say, cancel) is not { Count: > 0 } found) return ExitCodes.Failed;
             var request = new CommandRequest(deed)
             {
                 Commands = [.. found.Select(one => one.Id).Distinct()],

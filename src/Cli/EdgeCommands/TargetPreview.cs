@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Massif.Cli.Changes;
 using Massif.Cli.Commands;
 using Massif.Client;
@@ -8,7 +9,7 @@ using Massif.Domain;
 
 namespace Massif.Cli.EdgeCommands;
 
-/// <summary>Shows whom a block would hit, by the events of the last day that came from there, and what would become of it.</summary>
+/// <summary>Shows whom a command would hit, by the events of the last day that came from there, and what would become of it.</summary>
 internal static class TargetPreview
 {
     private const int LinesMax = 5;
@@ -17,19 +18,12 @@ internal static class TargetPreview
 
     private static readonly string[] Fields = ["event.dataset", "host.name", "user.name", "event.outcome"];
 
-    /// <summary>Prints it. Returns whether every edge would do it; null if the cores would refuse it.</summary>
-    public static async Task<bool?> PrintAsync(
+    /// <summary>Prints it. Returns whether every edge would do it, as far as the cores know.</summary>
+    public static async Task<bool> PrintAsync(
         ParseResult parse, DomainSession session, CommandRequest request, TextWriter output, CancellationToken cancel)
     {
         using var client = session.Connect();
         var (known, ranges) = (await client.GetCommandsAsync(null, cancel), request.Addresses);
-        var refusals = ranges.Select(range => CommandLimits.RefusalOf(range, session.Domain) ?? known.RefusalOf(range));
-        if (refusals.FirstOrDefault(one => one is not null) is { } refusal)
-        {
-            session.Say($"This would be refused: {refusal}.");
-            return null;
-        }
-
         foreach (var range in ranges.Take(AddressesMax)) await PrintAsync(parse, client, range, output, cancel);
         if (ranges.Count > AddressesMax) await output.WriteLineAsync($"... and {ranges.Count - AddressesMax} more addresses");
         foreach (var line in (request with { Addresses = [.. ranges.Take(AddressesMax)] }).Changes())
@@ -37,26 +31,55 @@ internal static class TargetPreview
         var notes = CommandForecast.Of(request, known.Commands.Values, TimeProvider.System.GetUtcNow());
         foreach (var note in notes.Take(AddressesMax)) await output.WriteLineAsync(Output.Printable($"Note: {note.Text}."));
         if (notes.Count > AddressesMax) await output.WriteLineAsync($"... and {notes.Count - AddressesMax} more notes");
+        if (request.Deed == CommandDeed.Deny)
+            await output.WriteLineAsync("Each edge can still refuse it, by limits of its own. See: massif command query limits");
         return !notes.Any(note => note.IsInVain);
     }
+
+    /// <summary>Prints one object for each address. Returns the same as the text for people.</summary>
+    public static async Task<bool> PrintJsonAsync(
+        ParseResult parse, DomainSession session, CommandRequest request, CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        var (known, works) = (await client.GetCommandsAsync(null, cancel), true);
+        foreach (var range in request.Addresses)
+        {
+            var notes = CommandForecast.Of(request with { Addresses = [range] }, known.Commands.Values, TimeProvider.System.GetUtcNow());
+            works &= !notes.Any(note => note.IsInVain);
+            var one = new JsonObject
+            {
+                ["action"] = YamlMap.Word(request.Deed),
+                ["target"] = range.ToString(),
+                ["events_last_day"] = await CountAsync(client, range, cancel),
+                ["notes"] = new JsonArray([.. notes.Select(note => (JsonNode)note.Text)]),
+            };
+            await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, one.ToJsonString()));
+        }
+
+        return works;
+    }
+
+    private static SearchRequest EventsOf(AddressRange range) => new()
+    {
+        Where = $"source.ip == {range}",
+        Since = TimeProvider.System.GetUtcNow().AddDays(-1),
+        NewestFirst = true,
+        Limit = LinesMax,
+    };
+
+    private static async Task<long?> CountAsync(VotingClient client, AddressRange range, CancellationToken cancel) =>
+        (await client.SearchAsync(EventsOf(range) with { Kind = SearchKind.Count }, cancel)).Json?.GetProperty("count").GetInt64();
 
     private static async Task PrintAsync(
         ParseResult parse, VotingClient client, AddressRange range, TextWriter output, CancellationToken cancel)
     {
-        var events = new SearchRequest
-        {
-            Where = $"source.ip == {range}",
-            Since = TimeProvider.System.GetUtcNow().AddDays(-1),
-            NewestFirst = true,
-            Limit = LinesMax,
-        };
-        if ((await client.SearchAsync(events with { Kind = SearchKind.Count }, cancel)).Json is not { } counted)
+        var events = EventsOf(range);
+        if (await CountAsync(client, range, cancel) is not { } count)
         {
             await output.WriteLineAsync($"{range}: the cores could not be searched, so it is not known whom this would hit.");
             return;
         }
 
-        var count = counted.GetProperty("count").GetInt64();
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{range}: {count:N0} events in the last day"));
         if (count == 0) return;
         foreach (var field in Fields)

@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace Massif.Domain;
 
-/// <summary>Something that a person should know before ordering a block.</summary>
+/// <summary>Something that a person should know before ordering a block or an allow.</summary>
 /// <param name="Text">What it is.</param>
 /// <param name="IsInVain">Whether the block will not take effect at some edge because of it.</param>
 public sealed record CommandNote(string Text, bool IsInVain);
 
-/// <summary>Compares a new block with the commands that are in force.</summary>
+/// <summary>Compares a new block or allow with the commands that are in force.</summary>
 public static class CommandForecast
 {
     private const int EdgesShown = 5;
@@ -19,16 +19,17 @@ public static class CommandForecast
         return $"{allow.By} allowed {allow.Target} until {Time(allow.Until)}, and \"massif command undo {allow.Id}\" ends that";
     }
 
-    /// <summary>Returns where a block would not take effect, and which blocks it would make shorter.</summary>
+    /// <summary>Returns where a block would not take effect and which blocks it would make shorter, or which ones an allow lifts.</summary>
     /// <param name="request">What somebody wants to order.</param>
     /// <param name="commands">The known commands.</param>
     /// <param name="now">The time.</param>
     public static IReadOnlyList<CommandNote> Of(CommandRequest request, IEnumerable<CommandRecord> commands, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (request.Deed != CommandDeed.Deny) return [];
+        if (request.Deed is not (CommandDeed.Deny or CommandDeed.Allow)) return [];
         var inForce = commands.Where(one => one.Action is CommandDeed.Deny or CommandDeed.Allow)
             .Select(one => (Command: one, Where: WhereOf(one, request))).Where(one => one.Where.Length > 0).ToList();
+        if (request.Deed == CommandDeed.Allow) return OfAllow(request, inForce.FindAll(one => one.Command.Action == CommandDeed.Deny));
         var denied = inForce.Where(one => one.Command.Action == CommandDeed.Deny).ToLookup(one => one.Command.Target);
         var allowed = inForce.Where(one => one.Command.Action == CommandDeed.Allow)
             .Select(one => (one.Command, one.Where, Range: AddressRange.Parse(one.Command.Target, out _))).ToList();
@@ -48,6 +49,16 @@ public static class CommandForecast
 
         return notes;
     }
+
+    private static List<CommandNote> OfAllow(CommandRequest request, List<(CommandRecord Command, string Where)> denied) =>
+    [
+        .. request.Addresses.Where(CommandLimits.IsLarge).Select(range => new CommandNote(
+            $"{range} is a large network: no person and no rule can block anything in it meanwhile", IsInVain: false)),
+        .. denied.Where(one => AddressRange.Parse(one.Command.Target, out _) is { } range && request.Addresses.Any(range.Overlaps))
+            .Select(one => new CommandNote(
+                $"this wins over the block of {one.Command.Target} at {one.Where} (command {one.Command.Id} by {one.Command.By})",
+                IsInVain: false)),
+    ];
 
     private static string Time(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 

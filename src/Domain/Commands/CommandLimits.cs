@@ -13,7 +13,7 @@ public static class CommandLimits
     [
         .. new[]
         {
-            ("0.0.0.0/8", "this network"),
+            ("0.0.0.0/8", "addresses that name no machine"),
             ("127.0.0.0/8", "the machine itself (loopback)"),
             ("169.254.0.0/16", "addresses that are valid on one link only"),
             ("224.0.0.0/3", "multicast and reserved addresses"),
@@ -26,14 +26,20 @@ public static class CommandLimits
     /// <summary>Returns whether a range has addresses that mean something else on each machine or link, such as loopback.</summary>
     public static bool IsSpecial(AddressRange range) => Special.Any(one => range.Hits(one.Range));
 
+    /// <summary>Returns whether a range is larger than any block can be.</summary>
+    public static bool IsLarge(AddressRange range)
+    {
+        var counted = range.BehindNat64 ?? range;
+        return counted.Prefix < (counted.IsIPv6 ? PrefixMinIPv6 : PrefixMinIPv4);
+    }
+
     /// <summary>Returns why a range cannot be blocked anywhere in a domain; null if it can.</summary>
     /// <param name="range">The range.</param>
     /// <param name="domain">The domain, whose own nodes are never blocked.</param>
     public static string? RefusalOf(AddressRange range, DomainDescription domain)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        var counted = range.BehindNat64 ?? range;
-        if (counted.Prefix < (counted.IsIPv6 ? PrefixMinIPv6 : PrefixMinIPv4))
+        if (IsLarge(range))
             return $"{range} is too large: at most a /{PrefixMinIPv4} of IPv4 or a /{PrefixMinIPv6} of IPv6 can be blocked";
         foreach (var (special, what) in Special)
             if (range.Hits(special)) return $"{range} has {what}, which is never blocked";

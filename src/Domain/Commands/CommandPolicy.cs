@@ -59,7 +59,7 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
         SecondPerson.Count == 0
             ? "no command needs a second person"
             : $"these commands need a second person: {string.Join(", ", SecondPerson.Select(YamlMap.Word))}",
-        Never.Count == 0 ? "no address is exempt beside those of the edges' own limits" : $"never blocked: {string.Join(", ", Never)}",
+        Never.Count == 0 ? "the policy exempts no address" : $"never blocked: {string.Join(", ", Never)}",
     ];
 
     /// <inheritdoc />

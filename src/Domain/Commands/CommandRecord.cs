@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Massif.Reb.Protocol;
 
 namespace Massif.Domain;
 
@@ -44,6 +45,11 @@ public sealed record CommandPlace(string Id, CommandStage State, string? Detail,
 {
     /// <summary>The detail of a command whose time was over before the edge said anything: it may never have got there.</summary>
     public const string NeverConfirmed = "the edge never confirmed it";
+
+    /// <summary>Gets whether the command has ended, but the edge has not said yet that it has no effect any more.</summary>
+    [JsonIgnore]
+    public bool IsNotLifted => State is CommandStage.Undone or CommandStage.Expired
+        && Detail?.StartsWith(CommandFollower.NotLifted, StringComparison.Ordinal) == true;
 }
 
 /// <summary>One thing that happened to a command.</summary>
@@ -72,7 +78,7 @@ public sealed record CommandRecord(
     DateTimeOffset From,
     DateTimeOffset Until)
 {
-    /// <summary>Most steps; of further ones the oldest after the first are left out.</summary>
+    /// <summary>Most steps; with further ones the oldest reports of edges are left out.</summary>
     public const int StepsMax = 40;
 
     /// <summary>Gets the edges, and where it stands at each.</summary>
@@ -106,11 +112,21 @@ public sealed record CommandRecord(
         && Edges.All(place => place.State != CommandStage.Expired || place.Detail == CommandPlace.NeverConfirmed);
 
     /// <summary>Returns whether it is of interest at a time: it can take effect, or shows what a rule would do now.</summary>
-    public bool IsPresentAt(DateTimeOffset now) => IsOpen || (State == CommandStage.Simulated && Until > now);
+    public bool IsPresentAt(DateTimeOffset now) => IsOpen || (State == CommandStage.Simulated && Until > now) || IsNotLiftedAt(now);
+
+    /// <summary>Returns whether it has ended, but may still take effect at some edge.</summary>
+    /// <remarks>An edge that is away ends it at its time. One whose enforcer fails says so after each attempt, at least hourly.</remarks>
+    public bool IsNotLiftedAt(DateTimeOffset now) => !IsOpen && Edges.Any(place =>
+        place.IsNotLifted && (Until > now || (place.Detail != CommandFollower.NotLifted && now - place.Since < TimeSpan.FromDays(1))));
 
     /// <summary>Returns it with one more step.</summary>
-    public CommandRecord With(CommandStep step) =>
-        this with { Steps = (Steps.Length < StepsMax ? Steps : Steps.RemoveAt(1)).Add(step) };
+    public CommandRecord With(CommandStep step)
+    {
+        if (Steps.Length < StepsMax) return this with { Steps = Steps.Add(step) };
+        // An edge can report as often as it likes. That must not push out what people did.
+        var ofEdge = Steps.ToList().FindIndex(1, one => Edges.Any(place => place.Id == one.By));
+        return this with { Steps = Steps.RemoveAt(Math.Max(1, ofEdge)).Add(step) };
+    }
 
     /// <summary>Returns it as JSON; equal ones give equal bytes.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, CommandJson.Readable.CommandRecord);

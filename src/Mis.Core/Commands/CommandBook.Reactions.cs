@@ -6,22 +6,19 @@ namespace Massif.Mis.Core.Commands;
 /// <content>What becomes of the order of a rule.</content>
 public sealed partial class CommandBook
 {
-    // The commands of a rule for a target, the last one at the end. What was only simulated is apart, so that it never stands in the way
-    // of a real one. All of them are here, and not only the last one, so that a restored replica finds the same one.
-    private readonly Dictionary<(string By, string Target, bool IsSimulated), SortedSet<(DateTimeOffset From, string Id)>> _ordered = [];
+    // The ids of the commands of a rule for a target. What was only simulated is apart, so that it never stands in the way of a real one.
+    private readonly Dictionary<(string By, string Target, bool IsSimulated), SortedSet<string>> _ordered = [];
 
     private static (string By, string Target, bool IsSimulated) KeyOf(CommandRecord command) =>
         (command.By, command.Target, command.State == CommandStage.Simulated);
 
-    /// <summary>Returns whether the attack only goes on: what is there, or what people ended, stays as it is.</summary>
-    private bool IsSettled(ReactionOrder order, string by, string target)
-    {
-        if (LastOf((by, target, false)) is { } known
-            && (known.IsOpen || (known.Alarm == order.Alarm && known.State != CommandStage.Expired
-                && (WasUndoneByPeople(known) || known.Until > _now))))
-            return true;
-        return order.IsSimulated && LastOf((by, target, true))?.Until > _now;
-    }
+    /// <summary>Returns the commands at whose edges the attack only goes on: what is there, or what people ended, stays as it is.</summary>
+    private List<CommandRecord> SettledBy(ReactionOrder order, string by, string target) =>
+    [
+        .. OrderedFor((by, target, false)).Where(known => known.IsOpen
+            || (known.Alarm == order.Alarm && known.State != CommandStage.Expired && (WasUndoneByPeople(known) || known.Until > _now))),
+        .. OrderedFor((by, target, true)).Where(known => order.IsSimulated && known.Until > _now),
+    ];
 
     // An edge that refuses or reverts a block does not decide for the rest of the attack.
     private bool WasUndoneByPeople(CommandRecord command) => command.State == CommandStage.Undone
@@ -41,28 +38,29 @@ public sealed partial class CommandBook
         if (CommandLimits.RefusalOf(range, domain) is { } refusal) return refusal;
         if (EdgeAddress.RefusalOf(range, _addresses.Of(domain)) is { } own) return own;
         if (IsExempt(range)) return "the policy of the domain exempts it";
-        if (_automatic >= AutomaticMax || edges.Exists(edge => !_edges.HasRoom(edge.Index.Value, isOfRule: true)))
+        if (_ends.Count >= OpenMax || _automatic >= AutomaticMax || edges.Exists(edge => !_edges.HasRoom(edge.Index.Value, isOfRule: true)))
             return "there are too many commands of rules";
-        return IsAllowed(range) ? "somebody allowed it" : null;
+        return edges.TrueForAll(edge => IsAllowed(range, edge)) ? "somebody allowed it" : null;
     }
 
-    private bool IsAllowed(AddressRange range) => _ends.Any(one =>
+    private bool IsAllowed(AddressRange range, DomainNode edge) => _ends.Any(one =>
         Find(one.Id) is { Action: CommandDeed.Allow, State: not CommandStage.Proposed } allowed
+        && allowed.Edges.Any(place => place.Id == edge.Id && IsOpen(place.State))
         && AddressRange.Parse(allowed.Target, out _)?.Contains(range) == true);
 
-    private CommandRecord? LastOf((string By, string Target, bool IsSimulated) key) =>
-        _ordered.TryGetValue(key, out var commands) ? Find(commands.Max.Id) : null;
+    private IEnumerable<CommandRecord> OrderedFor((string By, string Target, bool IsSimulated) key) =>
+        _ordered.GetValueOrDefault(key)?.Select(id => Find(id)!) ?? [];
 
     private void KeepOrdered(CommandRecord command)
     {
-        if (!_ordered.TryGetValue(KeyOf(command), out var commands)) _ordered.Add(KeyOf(command), commands = []);
-        commands.Add((command.From, command.Id));
+        if (!_ordered.TryGetValue(KeyOf(command), out var commands)) _ordered.Add(KeyOf(command), commands = new(StringComparer.Ordinal));
+        commands.Add(command.Id);
     }
 
     private void RemoveOrdered(CommandRecord command)
     {
         if (!_ordered.TryGetValue(KeyOf(command), out var commands)) return;
-        commands.Remove((command.From, command.Id));
+        commands.Remove(command.Id);
         if (commands.Count == 0) _ordered.Remove(KeyOf(command));
     }
 }

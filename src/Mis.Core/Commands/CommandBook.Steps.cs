@@ -9,7 +9,6 @@ namespace Massif.Mis.Core.Commands;
 /// <content>How a command begins, changes and ends.</content>
 public sealed partial class CommandBook
 {
-    private const string NotLifted = "not lifted yet"; // The edge says the same, with the reason, when it cannot end a block.
     private const int DetailMax = 200; // Of an edge, which may be Byzantine, in characters. Answers may be longer.
 
     private static IEnumerable<(string Target, string? Value)> TargetsOf(CommandRequest request) =>
@@ -21,15 +20,10 @@ public sealed partial class CommandBook
         ids.Count == 0 ? domain.Edges : domain.Edges.Where(edge => ids.Contains(edge.Id));
 
     private void Add(
-        CommandRequest request, string target, string? value, string by, bool waits, ReactionOrder? order = null, string? refusal = null)
+        CommandRequest request, string target, string? value, string by, CommandStage state, string? alarm = null, string? refusal = null)
     {
         var id = Digest.Of(System.Text.Encoding.UTF8.GetBytes(string.Create(
             CultureInfo.InvariantCulture, $"command {domain.Name} {domain.Epoch} {_time} {++_number}"))).A;
-        var isSimulated = order?.IsSimulated == true;
-        var state = refusal is not null ? CommandStage.Refused
-            : isSimulated ? CommandStage.Simulated
-            : waits ? CommandStage.Proposed
-            : CommandStage.Sent;
         var until = _now + (state == CommandStage.Proposed ? ApprovalMax : request.Length);
         var command = new CommandRecord(
             id.ToString("x16", CultureInfo.InvariantCulture), 0, request.Deed, target, state, by, _now, until)
@@ -38,7 +32,7 @@ public sealed partial class CommandBook
             IsForAll = request.Edges.Count == 0,
             Value = value,
             Reason = request.Reason,
-            Alarm = order?.Alarm,
+            Alarm = alarm,
             Seconds = (long)request.Length.TotalSeconds,
         };
         (refusal is null ? _made : _notMade).Add();
@@ -78,7 +72,7 @@ public sealed partial class CommandBook
         }
 
         if (earlier is not null)
-            EndAt(earlier, edge.Id, CommandStage.Undone, $"replaced by {command.Id}");
+            EndAt(earlier, edge.Id, CommandStage.Undone, ReplacedBy(command));
         _edges.Set(edge.Index.Value, next);
     }
 
@@ -87,6 +81,8 @@ public sealed partial class CommandBook
         _edges.Find(edge.Index.Value, target) is { Kind: CommandKind.Deny } known && known.Until >= NanosecondsOf(until)
             ? IdOf(known.Id)
             : null;
+
+    private static string ReplacedBy(CommandRecord command) => $"replaced by {command.Id}";
 
     private static string IdOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
 
@@ -133,7 +129,7 @@ public sealed partial class CommandBook
             Since = _now,
             Detail = (place.State, state) switch
             {
-                (CommandStage.Active or CommandStage.Failed, CommandStage.Undone) => NotLifted,
+                (CommandStage.Active or CommandStage.Failed, CommandStage.Undone) => CommandFollower.NotLifted,
                 (CommandStage.Sent, CommandStage.Expired) => CommandPlace.NeverConfirmed,
                 _ => null,
             },
@@ -192,7 +188,7 @@ public sealed partial class CommandBook
             .FirstOrDefault(one => YamlMap.Word(one!.Value) == report.State);
         var detail = report.Detail.Length > DetailMax && command.Action != CommandDeed.Query ? report.Detail[..DetailMax] : report.Detail;
         if (outcome is CommandOutcome.Withdrawn or CommandOutcome.Expired or CommandOutcome.Reverted
-            && (place.Detail == CommandPlace.NeverConfirmed || place.Detail?.StartsWith(NotLifted, StringComparison.Ordinal) == true))
+            && (place.Detail == CommandPlace.NeverConfirmed || place.IsNotLifted || (place with { Detail = detail }).IsNotLifted))
             Move(command, edge.Id, place.State, detail, null);
         if (!IsOpen(place.State) || place.State == CommandStage.Proposed) return; // It ended before the edge knew, or never went there.
         switch (outcome)
@@ -204,10 +200,28 @@ public sealed partial class CommandBook
                 Confirm(edge, command);
                 Move(command, edge.Id, outcome == CommandOutcome.Active ? CommandStage.Active : CommandStage.Failed, detail, null);
                 break;
-            case CommandOutcome.Refused: EndAt(command, edge.Id, CommandStage.Refused, detail); break;
+            case CommandOutcome.Refused:
+                EndAt(command, edge.Id, CommandStage.Refused, detail);
+                if (place.State == CommandStage.Sent) OrderReplacedAgain(edge, command);
+                break;
             case CommandOutcome.Expired: EndAt(command, edge.Id, CommandStage.Expired, detail); break;
             case CommandOutcome.Reverted: EndAt(command, edge.Id, CommandStage.Undone, detail); break;
         }
+    }
+
+    /// <summary>
+    /// An edge has refused a block that replaced another one. Whoever prolongs a block does not want to lift it, so the earlier one is
+    /// ordered again for the rest of its time. It gets a new id, because what has ended never takes effect again (K5).
+    /// </summary>
+    private void OrderReplacedAgain(DomainNode edge, CommandRecord refused)
+    {
+        if (refused.Action != CommandDeed.Deny || _ends.Count >= OpenMax || AddressRange.Parse(refused.Target, out _) is not { } range)
+            return;
+        var earlier = _byChange.Values.Select(one => one.Command).FirstOrDefault(one => one.Target == refused.Target
+            && one.Action == CommandDeed.Deny && one.Edges.Any(place => place.Id == edge.Id && place.Detail == ReplacedBy(refused)));
+        if (earlier is null || earlier.Until <= _now || DenyRefusal(range) is not null) return;
+        var request = new CommandRequest(CommandDeed.Deny) { Edges = [edge.Id], Length = earlier.Until - _now, Reason = earlier.Reason };
+        Add(request, earlier.Target, null, earlier.By, CommandStage.Sent, earlier.Alarm);
     }
 
     /// <summary>An edge names its addresses: blocks of them end everywhere.</summary>

@@ -146,8 +146,8 @@ public sealed partial class CommandBook(DomainDescription domain, Func<PeopleLis
                     End(known, CommandStage.Undone, who, "the policy exempts it now");
                 break;
             default:
-                var waits = !IsTrusted(decision) || _policy.NeedsSecondPerson(request);
-                foreach (var (target, value) in TargetsOf(request)) Add(request, target, value, who, waits);
+                var state = !IsTrusted(decision) || _policy.NeedsSecondPerson(request) ? CommandStage.Proposed : CommandStage.Sent;
+                foreach (var (target, value) in TargetsOf(request)) Add(request, target, value, who, state);
                 break;
         }
     }
@@ -171,18 +171,24 @@ public sealed partial class CommandBook(DomainDescription domain, Func<PeopleLis
     {
         ArgumentNullException.ThrowIfNull(order);
         if (AddressRange.Parse(order.Address, out _) is not { } range) return;
-        var (by, target, edges) = ($"rule {order.Rule}", range.ToString(), EdgesOf(order.Edges).ToList());
-        if (IsSettled(order, by, target) || IsDenied(order, target, edges)) return;
+        var (by, target, named) = ($"rule {order.Rule}", range.ToString(), EdgesOf(order.Edges).ToList());
+        var settled = SettledBy(order, by, target);
+        var edges = named.FindAll(edge => !settled.Exists(one => one.IsForAll || one.Edges.Any(place => place.Id == edge.Id)));
+        if ((settled.Count > 0 && edges.Count == 0) || IsDenied(order, target, edges)) return;
         var request = new CommandRequest(CommandDeed.Deny)
         {
             Addresses = [range],
-            Edges = order.Edges,
+            Edges = edges.Count == named.Count ? order.Edges : edges.ConvertAll(edge => edge.Id),
             Length = order.Length,
             Reason = order.Reason.Length <= CommandRequest.TextMax ? order.Reason : order.Reason[..CommandRequest.TextMax],
         };
         var refusal = RefusalOf(range, edges);
         var waits = order.NeedsApproval || _policy.NeedsSecondPerson(request);
-        Add(request, target, null, by, waits, order, refusal);
+        var state = refusal is not null ? CommandStage.Refused
+            : order.IsSimulated ? CommandStage.Simulated
+            : waits ? CommandStage.Proposed
+            : CommandStage.Sent;
+        Add(request, target, null, by, state, order.Alarm, refusal);
         Noted?.Invoke(by, _time, refusal is not null
             ? [$"{range} not denied: {refusal} (alarm {order.Alarm})"]
             : [.. request.Changes().Select(line =>

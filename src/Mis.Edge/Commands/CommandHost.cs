@@ -201,7 +201,7 @@ internal sealed class CommandHost : ICommandEffects
         {
             if (!range.Hits(never)) continue;
             _mustName |= _surroundings.Own.Contains(never); // The cores do not know it, or they would not have asked.
-            return $"{range} has {never}, {what}, which this edge never blocks";
+            return $"{range} {(range == never ? "is" : $"has {never},")} {what}, which this edge never blocks";
         }
 
         return _follower.Blocks > _options.Most // This one is among them.
@@ -209,8 +209,10 @@ internal sealed class CommandHost : ICommandEffects
             : null;
     }
 
-    private static Dictionary<ulong, string> ById(IReadOnlyDictionary<string, string> texts) => texts.ToDictionary(
-        one => ulong.Parse(one.Key, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture), one => one.Value);
+    private static ulong NumberOf(string id) => ulong.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+
+    private static Dictionary<ulong, string> ById(IReadOnlyDictionary<string, string> texts) =>
+        texts.ToDictionary(one => NumberOf(one.Key), one => one.Value);
 
     private void Take(ReplicaId from, ReadOnlySpan<byte> body, in ClockReading now)
     {
@@ -240,6 +242,8 @@ internal sealed class CommandHost : ICommandEffects
             case EnforcementResult result:
                 _result = result;
                 var failures = ById(result.Failures);
+                foreach (var (command, why) in BlockPlan.FailedWith(result.Failures, _blocks, _follower.InForce))
+                    failures.TryAdd(command, why);
                 foreach (var (command, why) in _withoutEffect) failures[command] = why;
                 var list = new EnforcedList(result.Number, failures, result.Trouble)
                 {
@@ -249,6 +253,7 @@ internal sealed class CommandHost : ICommandEffects
                 };
                 _follower.OnEnforced(list, now.Now, this);
                 break;
+            case FetchedBlocks fetched: _follower.OnFetched(fetched.Commands.Select(NumberOf), now.Now); break;
             case EdgeSurroundings surroundings:
                 var isOther = !surroundings.Never.Keys.ToHashSet().SetEquals(_surroundings.Never.Keys);
                 _mustName |= !surroundings.Own.SequenceEqual(_surroundings.Own);

@@ -9,6 +9,7 @@ namespace Massif.Mis.Edge.Commands;
 internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
 {
     private const string NotFinished = ": not finished yet";
+    private const string NoEnforcer = "the node.yaml of this edge names no enforcer under edge.commands";
 
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(30);
@@ -37,8 +38,14 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         TimeProvider time)
     {
         (_answer, _logger, _time) = (answer, logger, time);
-        _runners = [.. options.Select(one => new Runner(one, new(Path.Combine(directory, one.Name), counters, logger)))];
+        _runners = [.. options.Select(one => new Runner(one, new(Path.Combine(directory, one.Name), counters, logger)
+        {
+            Fetched = commands => Fetched?.Invoke(new(commands)),
+        }))];
     }
+
+    /// <summary>Gets who is told when a firewall has fetched blocks.</summary>
+    public Action<FetchedBlocks>? Fetched { get; init; }
 
     /// <summary>Gets the services that run the enforcers, one for each.</summary>
     public IEnumerable<Service> Services => _runners.Select(runner =>
@@ -66,7 +73,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
     public void Enforce(long number, IReadOnlyList<Block> blocks)
     {
         foreach (var runner in _runners) runner.Give(new(number, blocks));
-        if (_runners.Count == 0) _answer(new(number, new Dictionary<string, string>()));
+        if (_runners.Count == 0) _answer(new(number, FailuresOf(blocks, NoEnforcer)));
         else _ = LookLaterAsync(number);
     }
 
@@ -78,6 +85,9 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
 
     private static bool IsExpected(Exception failure) => failure is IOException or UnauthorizedAccessException;
 
+    private static Dictionary<string, string> FailuresOf(IEnumerable<Block> blocks, string reason) =>
+        blocks.Select(block => block.Command).Distinct().ToDictionary(id => id, _ => reason);
+
     private async Task RunAsync(Runner runner, CancellationToken cancel)
     {
         for (var pause = PauseMin; ;)
@@ -86,8 +96,8 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
             var state = list is null ? Applied.Whole : await ApplyAsync(runner, list, cancel);
             if (state == Applied.Partly) continue; // The call has taken its time.
             // A newer list is tried at once.
-            var isNewer = await runner.WaitForNewerAsync(list, state == Applied.Whole ? Timeout.InfiniteTimeSpan : pause, cancel);
-            pause = isNewer ? PauseMin : TimeSpan.FromTicks(Math.Min(2 * pause.Ticks, PauseMax.Ticks));
+            var isNewer = await runner.WaitForNewerAsync(list, state == Applied.Whole ? runner.Rest : pause, cancel);
+            pause = isNewer || state == Applied.Whole ? PauseMin : TimeSpan.FromTicks(Math.Min(2 * pause.Ticks, PauseMax.Ticks));
         }
     }
 
@@ -116,8 +126,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         var reason = failure.Message.TrimEnd('.'); // More text follows.
         var trouble = $"{runner.Name}: {reason}";
         if (runner.Trouble != trouble) LogFailed(_logger, runner.Name, reason);
-        var failures = (list?.Blocks ?? []).Select(block => block.Command).Distinct().ToDictionary(id => id, _ => trouble);
-        Tell(runner, new(list?.Number ?? 0, failures, [], trouble));
+        Tell(runner, new(list?.Number ?? 0, FailuresOf(list?.Blocks ?? [], trouble), [], trouble));
     }
 
     private void Tell(Runner runner, Progress progress)
@@ -206,6 +215,9 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         public BlockList? Newest => _newest;
 
         public string? Trouble => Progress.Trouble;
+
+        /// <summary>Gets how long it needs no call after one that has worked.</summary>
+        public TimeSpan Rest => _enforcer?.CallAgainAfter ?? Timeout.InfiniteTimeSpan;
 
         public Progress Progress
         {

@@ -31,6 +31,10 @@ public sealed record EnforcementResult(long Number, IReadOnlyDictionary<string, 
     public string? Trouble { get; init; }
 }
 
+/// <summary>A firewall has fetched blocks from an enforcer.</summary>
+/// <param name="Commands">The ids of their commands.</param>
+public sealed record FetchedBlocks(IReadOnlyCollection<string> Commands);
+
 /// <summary>What an edge knows of its surroundings, for its own limits.</summary>
 /// <param name="Never">Addresses that must not be blocked, and what they are.</param>
 /// <param name="IsStopped">Whether the operator of the edge has stopped all commands.</param>

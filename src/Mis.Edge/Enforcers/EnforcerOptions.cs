@@ -8,7 +8,13 @@ namespace Massif.Mis.Edge.Enforcers;
 /// <param name="Directory">A directory of its own for its state. It exists.</param>
 /// <param name="Counters">The counters of the node.</param>
 /// <param name="Logger">The log of the node.</param>
-public sealed record EnforcerContext(string Directory, Counters Counters, ILogger Logger);
+public sealed record EnforcerContext(string Directory, Counters Counters, ILogger Logger)
+{
+    /// <summary>
+    /// Gets what an enforcer calls, with the ids of the commands, when a firewall has fetched blocks: they take effect only then.
+    /// </summary>
+    public Action<IReadOnlyCollection<string>> Fetched { get; init; } = _ => { };
+}
 
 /// <summary>The settings of one enforcer: an entry in <c>edge.commands</c> of <c>node.yaml</c>.</summary>
 /// <param name="Name">Its name in messages, events and metrics.</param>

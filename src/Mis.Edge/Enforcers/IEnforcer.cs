@@ -29,6 +29,9 @@ public interface IEnforcer : IAsyncDisposable
     /// </summary>
     IReadOnlyCollection<string> Unfinished => [];
 
+    /// <summary>Gets after which time it wants the next call, also without a newer list; null if it needs none.</summary>
+    TimeSpan? CallAgainAfter => null;
+
     /// <summary>
     /// Makes exactly these blocks take effect, and removes all others that this enforcer made, also those of an earlier run of the node.
     /// The ranges do not overlap. Blocks that have ended are not in the list; an enforcer that can ends them by itself, too.

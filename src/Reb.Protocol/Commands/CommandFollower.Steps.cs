@@ -46,11 +46,11 @@ public sealed partial class CommandFollower
         if (_progress.TryGetValue(command.Id, out var known))
         {
             known.Command = command;
-            if (command.IsConfirmed && known.AnswerAfter is null) known.ConfirmBy = null;
+            if (command.IsConfirmed && known.Proof is null) known.ConfirmBy = null;
             return;
         }
 
-        var one = new Progress(command) { Epoch = State.Epoch, Index = State.Index };
+        var one = new Progress(command) { Epoch = State.Epoch, Index = State.Index, NewUntil = now.PlusMilliseconds(NewMs) };
         Limit(one, now, own);
         _progress.Add(command.Id, one);
         if (one.IsOpenBlock) Blocks++;
@@ -63,6 +63,7 @@ public sealed partial class CommandFollower
         if (one.Command.Kind is CommandKind.Deny or CommandKind.Set)
             one.Longest = new(now.Nanoseconds + (long)(most.TotalSeconds * 1e9));
         (one.EndsBy, one.IsEndAgreed) = (EndOf(one, now, own), _clock.IsKnown);
+        one.IsInDoubt = !_clock.IsKnown && own >= one.Command.Until && one.Command.Kind != CommandKind.Query;
     }
 
     private Instant EndOf(Progress one, Instant now, long own)
@@ -89,24 +90,27 @@ public sealed partial class CommandFollower
         effects.Enforce();
     }
 
-    /// <summary>Ends what is over. Returns whether something was in force that must not be any more.</summary>
+    /// <summary>Ends what is over. Returns whether that changes what must be in force.</summary>
     private bool Advance(Instant now, long own, ICommandEffects effects)
     {
-        var (isOver, time) = (false, _clock.Read(now, own));
+        var (isOther, time) = (false, _clock.Read(now, own));
         foreach (var one in _progress.Values.Where(one => one.End is null).ToList())
         {
+            if (one.IsInDoubt && !_clock.IsKnown) continue;
+            isOther |= one.IsInDoubt && time < one.Command.Until;
+            one.IsInDoubt = false;
             CommandOutcome outcome;
             if (now >= one.EndsBy || time >= one.Command.Until) outcome = CommandOutcome.Expired;
             else if (now >= one.ConfirmBy) outcome = CommandOutcome.Reverted;
             else continue;
             var detail = outcome == CommandOutcome.Reverted ? "the cores did not confirm it within 30 s: it may have cut this edge off"
-                : now >= one.Longest ? "this edge blocks nothing for longer" : "";
-            isOver |= one.IsGiven;
+                : now >= one.Longest ? "it has reached the longest time that this edge allows" : "";
+            isOther |= one.IsGiven;
             End(one, outcome, detail, effects);
         }
 
         Plan();
-        return isOver;
+        return isOther;
     }
 
     private void End(Progress one, CommandOutcome outcome, string detail, ICommandEffects effects)
@@ -145,16 +149,41 @@ public sealed partial class CommandFollower
         else effects.Report(one.Command, outcome, detail);
     }
 
+    /// <summary>An enforcer cannot lift a block that ended before the edge started. That is reported until it works, too.</summary>
+    private void AddUnknownLiftings(EnforcedList result)
+    {
+        var known = _lifting.Select(one => one.Command.Id).ToHashSet();
+        foreach (var id in result.Failures.Keys.Order())
+        {
+            var stored = _progress.GetValueOrDefault(id);
+            if (known.Contains(id) || stored is { End: null }) continue;
+            var command = stored?.Command ?? new(id, CommandKind.Deny, "of an earlier run", "", 0, IsConfirmed: true);
+            _lifting.Add(new(command, CommandOutcome.Withdrawn, "") { List = Math.Max(1, result.Number) });
+        }
+    }
+
+    /// <summary>The block ends in 30 s, unless the replicas answer a question that is asked from a time on (K6).</summary>
+    private void AwaitProof(Progress one, Instant now, Instant from)
+    {
+        if (!one.MustBeConfirmed) one.ConfirmBy = now.PlusMilliseconds(ConfirmMs); // Otherwise the time runs already.
+        one.Proof = (_question, from);
+    }
+
     private void Plan()
     {
         _next = null;
-        foreach (var one in _progress.Values)
-            if (one.End is null) _next = Instant.Earlier(_next, Instant.Earlier(one.EndsBy, one.ConfirmBy));
+        foreach (var one in _progress.Values.Where(one => one.End is null))
+        {
+            if (!one.IsInDoubt) _next = Instant.Earlier(_next, Instant.Earlier(one.EndsBy, one.ConfirmBy));
+            else if (_clock.IsKnown) _next = Instant.Earlier(_next, _lastAsk); // At once.
+        }
     }
 
     private void Ask(Instant now, ICommandEffects effects)
     {
-        (_lastAsk, _askAt) = (now, now.PlusMilliseconds(AskMs));
+        // One question that is lost must not end a block.
+        var isAwaited = _progress.Values.Any(one => one is { Proof: not null, End: null });
+        (_lastAsk, _askAt) = (now, now.PlusMilliseconds(isAwaited ? AgreedClock.AnswerMs : AskMs));
         _clock.Ask(++_question, now);
         effects.Ask(_question);
     }
@@ -200,10 +229,18 @@ public sealed partial class CommandFollower
         /// <summary>Gets or sets whether <see cref="EndsBy"/> comes from the clocks of the replicas.</summary>
         public bool IsEndAgreed { get; set; }
 
+        /// <summary>
+        /// Gets or sets whether it is over by the edge's own clock only, which may be wrong. It has no effect then, and has not ended (K5).
+        /// </summary>
+        public bool IsInDoubt { get; set; }
+
         public Instant? ConfirmBy { get; set; }
 
-        /// <summary>Gets or sets the question after which answers prove that the edge is not cut off; null if none is needed.</summary>
-        public ulong? AnswerAfter { get; set; }
+        /// <summary>Gets or sets which questions prove by their answers that the edge is not cut off; null if none is needed.</summary>
+        public (ulong After, Instant From)? Proof { get; set; }
+
+        /// <summary>Gets until when it counts as new; null if it is from an earlier run.</summary>
+        public Instant? NewUntil { get; init; }
 
         public CommandOutcome? End { get; set; }
 
@@ -212,7 +249,7 @@ public sealed partial class CommandFollower
         public bool NeedsEnforcers => Command.Kind is CommandKind.Deny or CommandKind.Allow;
 
         /// <summary>Gets whether it must be in force now. A question is answered instead.</summary>
-        public bool IsDue => IsDurable && End is null && Command.Kind != CommandKind.Query;
+        public bool IsDue => IsDurable && End is null && !IsInDoubt && Command.Kind != CommandKind.Query;
 
         public bool MustBeConfirmed => Command is { IsConfirmed: false, Kind: CommandKind.Deny };
     }

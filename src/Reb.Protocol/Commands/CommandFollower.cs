@@ -15,6 +15,11 @@ public sealed partial class CommandFollower
     /// <summary>The shortest time between two questions, in milliseconds.</summary>
     public const int AskAgainMs = 1_000;
 
+    /// <summary>How the detail of a report begins if a command has ended, but may still take effect.</summary>
+    public const string NotLifted = "not lifted yet";
+
+    private const int ApplyMs = 5_000; // The time that a firewall gets to carry out what it has fetched.
+    private const int NewMs = 600_000; // An older block has been in force elsewhere; one more firewall must not put it at risk.
     private const string Stopped = "all commands are stopped at this edge";
     private const int OffersMax = 8; // Of one replica: while much changes, the others may be some states behind.
     private const int OfferBytesMax = 2 * 1024 * 1024;
@@ -85,6 +90,8 @@ public sealed partial class CommandFollower
             if (one.End is { } outcome) effects.Report(one.Command, outcome, "");
         foreach (var one in _progress.Values.Where(one => one is { End: null, MustBeConfirmed: true }).ToList())
             End(one, CommandOutcome.Reverted, "the edge was restarted before the cores had confirmed it", effects);
+        foreach (var one in _progress.Values.Where(one => one.End is null).ToList())
+            if (effects.Refusal(one.Command) is { } stricter) End(one, CommandOutcome.Refused, stricter, effects); // Limits can change.
         foreach (var one in _progress.Values) Limit(one, now, own);
         Advance(now, own, effects);
         foreach (var one in _progress.Values) Answer(one, effects);
@@ -124,8 +131,8 @@ public sealed partial class CommandFollower
         {
             var end = EndOf(one, now, own: 0);
             (one.EndsBy, one.IsEndAgreed) = (one.IsEndAgreed && one.EndsBy < end ? one.EndsBy : end, true);
-            if (one.AnswerAfter is not { } earlier || question == earlier) continue;
-            one.AnswerAfter = null;
+            if (one.Proof is not { } proof || question == proof.After || _lastAsk < proof.From) continue;
+            one.Proof = null;
             if (!one.MustBeConfirmed) one.ConfirmBy = null;
         }
 
@@ -200,6 +207,25 @@ public sealed partial class CommandFollower
             if (_progress.TryGetValue(id, out var one) && one.Told is not null) one.Told = "it blocks more than before";
     }
 
+    /// <summary>
+    /// A firewall has fetched these blocks, so only now can they cut the edge off. New ones need another proof that they have not (K6).
+    /// </summary>
+    public void OnFetched(IEnumerable<ulong> commands, Instant now)
+    {
+        ArgumentNullException.ThrowIfNull(commands);
+        var from = now.PlusMilliseconds(ApplyMs);
+        foreach (var id in commands)
+        {
+            // A proof that is awaited is not put off, or a firewall that asks again and again would end the block.
+            if (IsStopped || _progress.GetValueOrDefault(id) is not { IsOpenBlock: true, Proof: null } one || !(now < one.NewUntil))
+                continue;
+            AwaitProof(one, now, from);
+            _askAt = Instant.Earlier(_askAt, from)!.Value;
+        }
+
+        Plan();
+    }
+
     /// <summary>The settings in <see cref="InForce"/> hold, and no others. They need no enforcer.</summary>
     /// <param name="failures">Why some cannot hold, by the ids of their commands.</param>
     /// <param name="effects">Gets the effects.</param>
@@ -224,13 +250,14 @@ public sealed partial class CommandFollower
         ArgumentNullException.ThrowIfNull(result);
         ArgumentNullException.ThrowIfNull(effects);
         var failures = result.Failures;
+        AddUnknownLiftings(result);
         foreach (var one in _lifting.Where(one => one.List > 0 && WhyUnfinished(one.Command, one.List, result) is null).ToList())
         {
             var trouble = failures.GetValueOrDefault(one.Command.Id) ?? result.Trouble ?? "";
             if (trouble.Length == 0) _lifting.Remove(one);
             if (one.Told == trouble) continue;
             one.Told = trouble;
-            effects.Report(one.Command, one.Outcome, trouble.Length == 0 ? one.Detail : $"not lifted yet: {trouble}");
+            effects.Report(one.Command, one.Outcome, trouble.Length == 0 ? one.Detail : $"{NotLifted}: {trouble}");
         }
 
         foreach (var one in _progress.Values.Where(one => one is { IsDue: true, NeedsEnforcers: true, List: > 0 }).ToList())
@@ -241,8 +268,7 @@ public sealed partial class CommandFollower
             if (one.Told == trouble) continue;
             if (one is { Told.Length: > 0, IsOpenBlock: true } && !IsStopped)
             {
-                if (!one.MustBeConfirmed) one.ConfirmBy = now.PlusMilliseconds(ConfirmMs); // Otherwise the time runs already.
-                one.AnswerAfter = _question;
+                AwaitProof(one, now, from: now);
                 OnReachable(now);
                 Plan();
             }

@@ -24,16 +24,18 @@ internal static class CommandWords
         CommandStage.Simulated => ("none", "simulated, without effect"),
         CommandStage.Sent => ("none", "sent, not confirmed yet"),
         CommandStage.Active => ("good", "in force"),
-        CommandStage.Failed => ("bad", "failed, the edge tries again"),
-        CommandStage.Refused => ("bad", "refused by the edge"),
+        CommandStage.Failed => ("bad", "failed"),
+        CommandStage.Refused => ("bad", "refused"),
         CommandStage.Answered => ("good", "answered"),
         CommandStage.Expired => ("none", "ended at its time"),
         _ => ("none", "undone"),
     };
 
     /// <summary>Returns the kind of mark and the words for where a command stands.</summary>
-    public static (string Kind, string Text) Of(CommandRecord one) =>
-        one.IsNeverConfirmed ? ("none", "over, and no edge ever confirmed it") : Of(one.State);
+    public static (string Kind, string Text) Of(CommandRecord one, DateTimeOffset now) =>
+        one.IsNeverConfirmed ? ("none", "over, and no edge ever confirmed it")
+        : one.IsNotLiftedAt(now) ? ("warn", $"{Of(one.State).Text}, but may still take effect")
+        : Of(one.State);
 
     /// <summary>Returns what happened in a step. Edges tell a state, and people did something.</summary>
     public static string Of(CommandStep step)

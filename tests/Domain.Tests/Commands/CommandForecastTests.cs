@@ -35,6 +35,18 @@ public sealed class CommandForecastTests
         Assert.Empty(CommandForecast.Of(Deny(30), [deny with { Edges = [new("edge1", CommandStage.Refused, null, Now)] }], Now));
     }
 
+    [Fact]
+    public void An_allow_names_the_blocks_that_it_lifts_and_says_when_it_is_large()
+    {
+        CommandRecord[] known = [Command(CommandDeed.Deny, Bad, 60, "edge1")];
+        IEnumerable<string> Notes(string allowed) =>
+            CommandForecast.Of(new(CommandDeed.Allow) { Addresses = [Range(allowed)] }, known, Now).Select(note => note.Text);
+        const string Wins = $"this wins over the block of {Bad} at edge1 (command 00000000000000aa by ann)";
+        Assert.Equal([Wins], Notes("192.0.2.0/24"));
+        Assert.Empty(Notes("192.0.3.0/24"));
+        Assert.Equal(["0.0.0.0/0 is a large network: no person and no rule can block anything in it meanwhile", Wins], Notes("0.0.0.0/0"));
+    }
+
     private static CommandRequest Deny(int minutes, params string[] edges) =>
         new(CommandDeed.Deny) { Addresses = [Range(Bad)], Length = TimeSpan.FromMinutes(minutes), Edges = edges };
 

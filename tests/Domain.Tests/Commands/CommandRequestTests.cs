@@ -30,7 +30,7 @@ public sealed class CommandRequestTests
         },
         {
             new(CommandDeed.Policy) { Policy = CommandPolicy.Default },
-            "no command needs a second person\nno address is exempt beside those of the edges' own limits"
+            "no command needs a second person\nthe policy exempts no address"
         },
     };
 

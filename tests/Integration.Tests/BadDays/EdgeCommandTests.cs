@@ -80,6 +80,8 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
             () => output + error);
         Assert.Equal(0, code);
         Assert.Contains($"Would be: {address} denied at all edges for 1 h", output, StringComparison.Ordinal);
+        var forPrograms = JsonElement.Parse((await shared.RunAsync("allow", address, "--dry-run", "--json")).Output);
+        Assert.Equal((address, 3), (Text(forPrograms, "target"), forPrograms.GetProperty("events_last_day").GetInt32()));
 
         await shared.DenyAsync("198.51.100.22"); // An earlier order would be in force by now.
         Assert.DoesNotContain(await shared.ListAsync("--all"), one => one.Target == address);
@@ -113,7 +115,7 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         const string lifted = "198.51.100.40", kept = "198.51.100.41";
         var id = await shared.DenyAsync(lifted);
         await shared.DenyAsync(kept);
-        Assert.Equal(id, await shared.OrderAsync("undo", id[..8], "--reason", "a customer"));
+        Assert.Equal(id, await shared.OrderAsync("undo", lifted, "--reason", "a customer"));
         foreach (var edge in CommandedDomain.Edges)
             Assert.Contains(kept, (await shared.BlocksAsync(edge, blocks => !blocks.Contains(lifted))).Keys);
 
@@ -184,11 +186,13 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         await shared.BlocksAsync("edge1", blocks => !blocks.Contains(undone));
         var deny = shared.OrderAsync("deny", added, "--yes");
         await shared.BlocksAsync("edge1", blocks => blocks.Contains(added));
+        Assert.Equal(1, (await undo).Code);
+        Assert.Matches($@"\n{id} +deny +{undone} +lifting ", await shared.ReadAsync("command", "ls"));
 
         _domain.StartProcess("edge2");
         var blocked = (await shared.BlocksAsync("edge2", blocks => blocks.Contains(added))).Keys;
         Assert.Equal([kept], blocked.Intersect([kept, undone]));
-        await undo;
+        await Wait.UntilAsync(async () => (await shared.ListAsync()).TrueForAll(one => one.Id != id), () => "ls still shows it");
         await shared.UntilAsync(await deny, CommandStage.Active);
     }
 
@@ -214,6 +218,15 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         }
 
         Assert.DoesNotContain(await shared.ListAsync("--all"), one => one.Target == beside);
+    }
+
+    [Fact]
+    public async Task Nobody_blocks_the_address_from_which_they_are_logged_in()
+    {
+        string[] deny = ["command", "deny", "198.51.100.88/29", "--yes", "--domain", _domain.Home];
+        var result = await Shell.RunAsync("env", ["SSH_CONNECTION=198.51.100.90 40000 192.0.2.1 22", .. SelfCommand.Line, .. deny]);
+        Assert.Equal(1, result.Code);
+        Assert.Contains("could lock you out: 198.51.100.90 is where you log in from", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]

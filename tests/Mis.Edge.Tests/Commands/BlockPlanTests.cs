@@ -38,6 +38,33 @@ public sealed class BlockPlanTests
     }
 
     [Fact]
+    public void A_network_that_exceptions_split_into_too_many_ranges_fails_and_smaller_blocks_in_it_hold()
+    {
+        EdgeCommand[] commands =
+        [
+            new(1, CommandKind.Deny, "2001:db8::/48", "", 0, true), new(2, CommandKind.Deny, "2001:db8::7", "", 0, true),
+            .. Enumerable.Range(3, 1_000).Select(i => new EdgeCommand((ulong)i, CommandKind.Allow, $"2001:db8:0:{i}::1", "", 0, true)),
+        ];
+        Assert.Equal(Range("2001:db8::7"), Assert.Single(BlockPlan.Of(commands, [])).Range);
+        Assert.Equal(1UL, Assert.Single(BlockPlan.WithoutEffect(commands, [])).Key);
+        Assert.Empty(BlockPlan.WithoutEffect(commands[..12], []));
+    }
+
+    [Fact]
+    public void An_address_fails_with_the_network_that_stands_for_it()
+    {
+        EdgeCommand[] commands =
+        [
+            new(1, CommandKind.Deny, "10.0.0.0/30", "", 0, true), new(2, CommandKind.Deny, "10.0.0.1", "", 0, true),
+            new(3, CommandKind.Deny, "10.0.0.9", "", 0, true),
+        ];
+        var failures = new Dictionary<string, string> { ["0000000000000001"] = "no networks" };
+        var failed = BlockPlan.FailedWith(failures, BlockPlan.Of(commands, []), commands).ToDictionary();
+        Assert.Equal("it is part of 10.0.0.0/30: no networks", failed[2]);
+        Assert.DoesNotContain(3UL, failed.Keys);
+    }
+
+    [Fact]
     public void Questions_and_settings_block_nothing()
     {
         EdgeCommand[] commands = [new(1, CommandKind.Set, "10.0.0.1", "", 0, true), new(2, CommandKind.Query, "10.0.0.2", "", 0, true)];

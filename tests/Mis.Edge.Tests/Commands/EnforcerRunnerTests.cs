@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Enforcers.Decisions;
+using Massif.Mis.Edge.Tests.Enforcers.Decisions;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -21,6 +22,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     private readonly FakeTimeProvider _time = new();
     private readonly Counters _counters = new();
     private readonly ConcurrentQueue<EnforcementResult> _results = [];
+    private readonly ConcurrentQueue<FetchedBlocks> _fetched = [];
     private readonly CancellationTokenSource _stop = new();
     private readonly TestEnforcer _fast = new("fast");
     private readonly TestEnforcer _slow = new("slow") { IsOpen = false };
@@ -83,6 +85,39 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         Assert.InRange(_results.Count, 2, 3); // Each only when something changed.
     }
 
+    [Fact]
+    public async Task An_enforcer_that_wants_to_try_again_is_called_without_a_new_list()
+    {
+        var repeating = new TestEnforcer("router") { CallAgainAfter = TimeSpan.FromMilliseconds(10) };
+        await StartAsync(repeating);
+        _runner!.Enforce(1, []);
+        await Wait.UntilAsync(() => repeating.Calls >= 2);
+    }
+
+    [Fact]
+    public async Task An_edge_without_an_enforcer_does_not_say_that_it_blocks()
+    {
+        await StartAsync();
+        _runner!.Enforce(1, [Bad]);
+        Assert.Contains("names no enforcer", Last.Failures[Bad.Command], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_host_learns_when_a_component_has_fetched_a_block()
+    {
+        var options = new DecisionsOptions(OwnAddress.AnyPort, Path.Combine(_directory, "keys"));
+        RunningDecisions.WriteKeys(options.KeyFile, $"fw {RunningDecisions.Key}\n");
+        var watched = new WatchedOptions(options);
+        await StartAsync(watched);
+        _runner!.Enforce(1, [Bad]);
+        await Wait.UntilAsync(() => !_results.IsEmpty && Last.Number == 1);
+        Assert.Empty(_fetched);
+        using var client = new HttpClient { DefaultRequestHeaders = { { "X-Api-Key", RunningDecisions.Key } } };
+        await client.GetStringAsync(new Uri($"http://{watched.EndPoint}/v1/decisions/stream"));
+        await Wait.UntilAsync(() => !_fetched.IsEmpty);
+        Assert.Equal([Bad.Command], Assert.Single(_fetched).Commands);
+    }
+
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()
@@ -101,9 +136,22 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
 
     private async Task StartAsync(params EnforcerOptions[] options)
     {
-        _runner = new(options, _directory, _counters, _results.Enqueue, NullLogger.Instance, _time);
+        _runner = new(options, _directory, _counters, _results.Enqueue, NullLogger.Instance, _time) { Fetched = _fetched.Enqueue };
         await _runner.OpenAsync();
         _services = Task.WhenAll(_runner.Services.Select(service => service.RunAsync(_stop.Token)));
+    }
+
+    /// <summary>The real list for components, which tells the test its port.</summary>
+    private sealed record WatchedOptions(DecisionsOptions Real) : EnforcerOptions(Real.Name)
+    {
+        public IPEndPoint? EndPoint { get; private set; }
+
+        public override async Task<IEnforcer> OpenAsync(EnforcerContext context)
+        {
+            var enforcer = await DecisionsEnforcer.OpenAsync(Real, context, TimeProvider.System);
+            EndPoint = enforcer.EndPoint;
+            return enforcer;
+        }
     }
 
     /// <summary>An enforcer that waits until the test lets it work.</summary>
@@ -114,6 +162,8 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         private int _calls;
 
         public bool IsOpen { get; init; } = true;
+
+        public TimeSpan? CallAgainAfter { get; init; }
 
         public int Calls => Volatile.Read(ref _calls);
 

@@ -144,6 +144,22 @@ public sealed class CommandFollowerTests
         Assert.Empty(_rig.Blocked);
     }
 
+    [Theory]
+    [InlineData(100, true)]
+    [InlineData(5, false)]
+    public void K5_a_clock_that_is_ahead_at_the_start_ends_nothing_for_good(int seconds, bool isBack)
+    {
+        Confirmed(seconds);
+        _rig.Skew = 5_000 * Second;
+        _rig.Restart();
+        _rig.Pass(31);
+        Assert.Empty(_rig.Blocked);
+        _rig.Answer(0, 0, 0);
+        _rig.Pass(0);
+        Assert.Equal(isBack ? [Bad] : Array.Empty<string>(), _rig.Blocked);
+        Assert.Equal(!isBack, _rig.Reports.Contains($"{Bad} expired"));
+    }
+
     [Fact]
     public void K5_what_has_ended_stays_ended_through_a_restart()
     {
@@ -199,6 +215,57 @@ public sealed class CommandFollowerTests
         if (isAnswered) _rig.Answer(0, 0, 0);
         _rig.Pass(40);
         Assert.Equal(isAnswered ? [Bad] : Array.Empty<string>(), _rig.Blocked);
+    }
+
+    [Theory]
+    [InlineData(1, false)] // The firewall has not carried it out yet, so this answer proves nothing.
+    [InlineData(6, true)]
+    [InlineData(22, true)] // Several questions were lost.
+    [InlineData(35, false)]
+    public void K6_a_block_that_a_firewall_fetches_stays_only_if_the_replicas_answer_after_that(int answeredAfter, bool stays)
+    {
+        _rig.Offer(State(1, Deny(1, Bad, isConfirmed: true)), 0, 1);
+        _rig.Sync();
+        _rig.Pass(29.5); // The next question comes in half a second.
+        _rig.Follower.OnFetched([1], _rig.Now);
+        _rig.Pass(answeredAfter);
+        _rig.Follower.OnFetched([1], _rig.Now); // Another firewall does not put the proof off.
+        _rig.Answer(0, 0, 0);
+        _rig.Pass(40);
+        Assert.Equal(stays ? [Bad] : Array.Empty<string>(), _rig.Blocked);
+    }
+
+    [Fact]
+    public void A_firewall_that_starts_while_the_cores_are_away_ends_no_old_block()
+    {
+        _rig.Offer(State(1, Deny(1, Bad, isConfirmed: true)), 0, 1);
+        _rig.Sync();
+        _rig.Pass(601);
+        _rig.Follower.OnFetched([1], _rig.Now);
+        _rig.Pass(40);
+        Assert.Equal([Bad], _rig.Blocked);
+    }
+
+    [Fact]
+    public void K7_stricter_limits_hold_for_stored_commands_too()
+    {
+        _rig.Offer(State(1, Deny(1, Bad, isConfirmed: true), Deny(2, Worse, isConfirmed: true)), 0, 1);
+        _rig.Sync();
+        _rig.Forbidden.Add(Bad);
+        _rig.Restart();
+        Assert.Equal([Worse], _rig.Blocked);
+        Assert.Contains($"{Bad} refused", _rig.Reports);
+    }
+
+    [Fact]
+    public void A_block_of_an_earlier_run_that_cannot_be_lifted_is_reported_until_it_is()
+    {
+        foreach (var failure in (string[])["attempt 1", "attempt 1", "attempt 2"])
+            _rig.Follower.OnEnforced(new(1, new Dictionary<ulong, string> { [9] = failure }), _rig.Now, _rig);
+        Assert.Equal(2, _rig.Reports.Count);
+        _rig.TellResult();
+        _rig.TellResult();
+        Assert.Equal(3, _rig.Reports.Count);
     }
 
     [Fact]

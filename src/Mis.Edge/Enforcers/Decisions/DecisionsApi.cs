@@ -14,11 +14,17 @@ namespace Massif.Mis.Edge.Enforcers.Decisions;
 /// </remarks>
 /// <param name="keys">The keys of the components.</param>
 /// <param name="look">Returns the present list.</param>
+/// <param name="fetched">Is told the commands whose blocks a component has got for the first time.</param>
 /// <param name="time">The clock.</param>
 /// <param name="counters">The counters.</param>
 /// <param name="logger">The log.</param>
 internal sealed partial class DecisionsApi(
-    ComponentKeys keys, Func<DecisionState> look, TimeProvider time, ComponentCounters counters, ILogger logger)
+    ComponentKeys keys,
+    Func<DecisionState> look,
+    Action<IReadOnlyCollection<string>> fetched,
+    TimeProvider time,
+    ComponentCounters counters,
+    ILogger logger)
 {
     private const string ListPath = "/v1/decisions";
     private const string StreamPath = ListPath + "/stream";
@@ -94,9 +100,9 @@ internal sealed partial class DecisionsApi(
         var agent = http.Request.Headers.UserAgent.ToString();
         var program = agent[..Math.Min(agent.Length, ProgramLengthMax)];
         var component = new Component(key.Name, Convert.ToHexString(key.Hash), AddressOf(http), program);
-        var known = _memory.VersionOf(component);
-        if (known is null) LogComponent(logger, component.Name, component.Program, component.Address);
-        if (http.Request.Query["startup"] is ["true", ..]) known = null;
+        var last = _memory.VersionOf(component);
+        if (last is null) LogComponent(logger, component.Name, component.Program, component.Address);
+        var known = http.Request.Query["startup"] is ["true", ..] ? null : last;
 
         var (state, now, isFirewall) = (look(), time.GetUtcNow(), program.StartsWith(FirewallComponent, StringComparison.Ordinal));
         var ended = state.EndedSince(known);
@@ -114,6 +120,7 @@ internal sealed partial class DecisionsApi(
         await http.Response.CompleteAsync();
         cancel.ThrowIfCancellationRequested();
         _memory.Note(component, state.Version);
+        if (state.NewSince(last).Select(one => one.Block.Command).ToHashSet() is { Count: > 0 } commands) fetched(commands);
     }
 
     private async Task RefuseStrangerAsync(HttpContext http, CancellationToken cancel)

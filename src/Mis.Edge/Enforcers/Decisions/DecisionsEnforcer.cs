@@ -47,7 +47,7 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
         _file = new(context.Directory, "decisions.json");
         _list = new(Restored(context.Logger));
         _saved = _list.State;
-        var api = new DecisionsApi(new(options.KeyFile, context.Logger), Look, time, _counters, context.Logger);
+        var api = new DecisionsApi(new(options.KeyFile, context.Logger), Look, context.Fetched, time, _counters, context.Logger);
         _tls = options.Tls is { } files ? new(options.Name, files, context.Logger) : null;
         _socket = TcpListenerCollector.Listen(options.Address);
         EndPoint = (IPEndPoint)_socket.LocalEndPoint!;

@@ -27,6 +27,12 @@ internal sealed partial class NftablesEnforcer(
     private readonly Counters.Counter _failures = context.Counters.Of($"massif_enforcer_failures_total{{enforcer=\"{options.Name}\"}}");
     private string[]? _earlier; // Tables of earlier settings that may still be there; null before the first call.
 
+    /// <remarks>
+    /// Nobody tells the edge when the firewall is reloaded, which deletes the table. So the table is written again and again, which leaves
+    /// no gap. nft needs longer for long lists.
+    /// </remarks>
+    public TimeSpan? CallAgainAfter => _blocks.Value == 0 ? null : TimeSpan.FromMilliseconds(5_000 + (2.5 * _blocks.Value));
+
     public async Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel)
     {
         try

@@ -10,8 +10,8 @@ namespace Massif.Mis.Edge.Enforcers.Programs;
 /// <summary>Runs a program of the operator when a block begins, and again when it ends.</summary>
 /// <remarks>
 /// Nobody can read back what a program did. So each run is written down before it starts, with an unknown outcome, and this is replaced
-/// when the program has ended. No run is repeated for the same command. Runs for different addresses go on side by side, also from one
-/// list to the next, so that a slow one does not hold up the others.
+/// when the program has ended. The beginning of a block is never repeated. An end that did not work is, because the block would stay for
+/// ever. Runs for different addresses go on side by side, also from one list to the next, so that a slow one does not hold up the others.
 /// </remarks>
 internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerContext context, TimeProvider time) : IEnforcer
 {
@@ -23,24 +23,26 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     // How long a call waits for runs. A newer list waits for no more than that.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(200);
 
+    private static readonly TimeSpan RepeatMin = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RepeatMax = TimeSpan.FromHours(1);
+
     private readonly RunFiles _files = new(context.Directory);
     private readonly Counters.Counter _blocks = context.Counters.Of($"massif_enforcer_blocks{{enforcer=\"{options.Name}\"}}");
     private readonly Counters.Counter _failures = context.Counters.Of($"massif_enforcer_failures_total{{enforcer=\"{options.Name}\"}}");
-    private readonly HashSet<ProgramRun> _told = []; // Ends that did not work and were returned.
+    private readonly Dictionary<AddressRange, (int Attempts, DateTimeOffset Next)> _repeats = []; // Of ends that did not work.
     private readonly Dictionary<AddressRange, (ProgramRun Run, Task<string> Problem)> _going = [];
     private readonly CancellationTokenSource _stop = new();
     private Dictionary<AddressRange, ProgramRun>? _runs; // Null before the first call.
-    private IReadOnlyList<Block>? _last;
 
     public IReadOnlyCollection<string> Unfinished { get; private set; } = [];
+
+    public TimeSpan? CallAgainAfter => _repeats.Count > 0 ? RepeatMin / 4 : null;
 
     public async Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel)
     {
         try
         {
-            _runs ??= _files.Read();
-            if (blocks != _last) Forget(); // Not while the same list is tried on: the failure would be gone before anybody reads it.
-            _last = blocks;
+            _runs ??= Read();
             for (var patience = Task.Delay(Patience, cancel); ;)
             {
                 Settle(_runs);
@@ -59,9 +61,8 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
 
         var ended = _runs.Values.Where(run => !_going.ContainsKey(run.Range)).ToList();
         var wrong = ended.Where(run => run.Problem.Length > 0).ToList();
-        _told.UnionWith(wrong.Where(run => run.IsEnd));
         _blocks.Value = ended.Count - wrong.Count;
-        return [.. wrong.Select(run => new EnforcerFailure(run.Command, run.Problem))];
+        return [.. wrong.Select(run => new EnforcerFailure(run.Command, ReasonOf(run)))];
     }
 
     /// <summary>Stops what still runs.</summary>
@@ -80,7 +81,10 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         var current = blocks.Where(block => block.Until > now).ToDictionary(block => block.Range);
         // Ends come first, because lifting a block must not wait for others.
         // Also if the beginning did not work or its outcome is unknown: the program may have blocked something.
-        var ends = runs.Values.Where(run => !run.IsEnd && !current.ContainsKey(run.Range)).Select(run => (run with { IsEnd = true }, now));
+        var ends = runs.Values
+            .Where(run => !current.ContainsKey(run.Range))
+            .Where(run => !run.IsEnd || (_repeats.TryGetValue(run.Range, out var repeat) && repeat.Next <= now))
+            .Select(run => (run with { IsEnd = true }, now));
         // If a new command prolongs a block, the program runs for the new one, and the block does not end in between.
         var begins = current.Values
             .Where(block => runs.GetValueOrDefault(block.Range) is not { IsEnd: false } last || last.Command != block.Command)
@@ -99,17 +103,23 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         return unfinished;
     }
 
-    /// <summary>Forgets ends that did not work, after the caller got them.</summary>
-    private void Forget()
+    private Dictionary<AddressRange, ProgramRun> Read()
     {
-        foreach (var run in _told)
-        {
-            _files.Delete(run.Range);
-            _runs!.Remove(run.Range);
-        }
-
-        _told.Clear();
+        var runs = _files.Read();
+        foreach (var run in runs.Values.Where(run => run.IsEnd)) PlanRepeat(run.Range);
+        return runs;
     }
+
+    private void PlanRepeat(AddressRange range)
+    {
+        var attempts = _repeats.GetValueOrDefault(range).Attempts + 1;
+        var minutes = Math.Min(RepeatMin.TotalMinutes * Math.Pow(2, attempts - 1), RepeatMax.TotalMinutes);
+        _repeats[range] = (attempts, time.GetUtcNow().AddMinutes(minutes));
+    }
+
+    // With the number each attempt is news, so the cores hear that the block is still there.
+    private string ReasonOf(ProgramRun run) =>
+        _repeats.TryGetValue(run.Range, out var repeat) ? $"attempt {repeat.Attempts}: {run.Problem}" : run.Problem;
 
     private void Begin(Dictionary<AddressRange, ProgramRun> runs, ProgramRun run, DateTimeOffset until)
     {
@@ -156,6 +166,8 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
                 LogFailure(context.Logger, options.Name, run.IsEnd ? "unblock" : "block", range, run.Command, problem);
             }
 
+            if (run.IsEnd && problem.Length > 0) PlanRepeat(range);
+            else _repeats.Remove(range);
             if (run.IsEnd && problem.Length == 0) Remove(runs, range);
             else Note(runs, run with { Problem = problem });
         }

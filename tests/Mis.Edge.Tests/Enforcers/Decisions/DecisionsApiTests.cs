@@ -169,6 +169,18 @@ public sealed class DecisionsApiTests
     }
 
     [Fact]
+    [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
+    public async Task A_file_of_keys_counts_as_soon_as_its_mode_is_right()
+    {
+        await using var list = await StartAsync();
+        RunningDecisions.WriteKeys(list.KeyFile, "fw another-key-of-32-characters-now\n");
+        File.SetUnixFileMode(list.KeyFile, UnixFileMode.UserRead | UnixFileMode.OtherRead);
+        Assert.Equal(200, (await list.AskAsync("/v1/decisions")).Status);
+        File.SetUnixFileMode(list.KeyFile, UnixFileMode.UserRead);
+        Assert.Equal(403, (await list.AskAsync("/v1/decisions")).Status);
+    }
+
+    [Fact]
     public async Task An_answer_has_20_000_addresses_and_the_list_has_a_limit()
     {
         await using var list = await StartAsync();

@@ -120,6 +120,7 @@ public sealed class NftablesEnforcerTests : IDisposable
         await using var enforcer = Open();
         Block[] blocks = [Block("192.0.2.7", TimeSpan.FromHours(1)), Block("192.0.2.8/29", TimeSpan.FromHours(2))];
         await ApplyAsync(enforcer, blocks);
+        Assert.InRange(enforcer.CallAgainAfter!.Value.TotalSeconds, 1, 6); // Nobody has to order anything for that.
         var right = Shape();
         const string Anew = "delete table inet massif; add table inet massif; ";
         string[] changes =
@@ -153,6 +154,15 @@ public sealed class NftablesEnforcerTests : IDisposable
         await ApplyAsync(enforcer, Block("192.0.2.9", TimeSpan.FromHours(1)));
         Assert.Equal(["input"], Words(@"chain (\S+)"));
         Assert.Equal(["192.0.2.9"], Words(@"(\S+) timeout"));
+    }
+
+    [ToolFact("nft", asRoot: true)]
+    public async Task No_form_of_an_IPv6_address_makes_the_list_fail()
+    {
+        await using var enforcer = Open();
+        string[] addresses = ["2001:db8:1:2:0:5efe:c000:201", "2001:db8::5efe:0:0/96", "::c000:201", "::ffff:0:c000:201"];
+        await ApplyAsync(enforcer, [.. addresses.Select(address => Block(address, TimeSpan.FromHours(1)))]);
+        Assert.Equal(addresses.Length, Words(@"(\S+) timeout").Count);
     }
 
     [ToolFact("nft", asRoot: true)]

@@ -63,10 +63,35 @@ public sealed class ProgramEnforcerTests : IDisposable
         var wrong = new EnforcerFailure(First, $"{Program} ended with code 3: no such device");
         Assert.Equal([wrong], await ApplyAsync(enforcer, Block("192.0.2.7", First)));
         Assert.Equal([wrong], await ApplyAsync(enforcer, Block("192.0.2.7", First)));
-        Assert.Equal([wrong], await ApplyAsync(enforcer)); // The end, because the program may have done something.
-        Assert.Empty(await ApplyAsync(enforcer));
+        Assert.Null(enforcer.CallAgainAfter);
+        Assert.Single(await ApplyAsync(enforcer)); // The end, because the program may have done something.
         Assert.Equal(["add", "remove"], await File.ReadAllLinesAsync(Said));
         Assert.Equal(2, _counters.Of("massif_enforcer_failures_total{enforcer=\"router\"}").Value);
+    }
+
+    [Fact]
+    public async Task An_end_that_did_not_work_is_a_failure_and_is_repeated_until_it_works_also_after_a_restart()
+    {
+        var repaired = Path.Combine(_directory, "repaired");
+        Write($"echo \"$1\" >>{Said}; [ $1 = add ] || [ -e {repaired} ]");
+        EnforcerFailure[] Attempt(int number) => [new(First, $"attempt {number}: {Program} ended with code 1")];
+        await using (var enforcer = Open())
+        {
+            Assert.Empty(await ApplyAsync(enforcer, Block("192.0.2.7", First)));
+            Assert.Equal(Attempt(1), await ApplyAsync(enforcer));
+            Assert.Equal(Attempt(1), await ApplyAsync(enforcer));
+            _time.Advance(TimeSpan.FromMinutes(1));
+            Assert.Equal(Attempt(2), await ApplyAsync(enforcer));
+        }
+
+        await File.WriteAllTextAsync(repaired, "");
+        await using var restarted = Open();
+        Assert.Equal(Attempt(1), await ApplyAsync(restarted));
+        Assert.NotNull(restarted.CallAgainAfter);
+        _time.Advance(TimeSpan.FromMinutes(1));
+        Assert.Empty(await ApplyAsync(restarted));
+        Assert.Null(restarted.CallAgainAfter);
+        Assert.Equal(["add", "remove", "remove", "remove"], await File.ReadAllLinesAsync(Said));
         Assert.Empty(Directory.EnumerateFileSystemEntries(State));
     }
 
