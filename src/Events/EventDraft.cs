@@ -105,6 +105,10 @@ public sealed partial class EventDraft
     /// <summary>Gets how many bytes the event adds to a batch at most, because its header may already be there.</summary>
     public int EncodedLength => EventFormat.HeaderLength + BatchLayout.ColumnBytes + FieldsLength + _rawLength;
 
+    /// <summary>Gets which fields of the table the event has, with one bit for each.</summary>
+    public ulong WholeMask =>
+        _mask | (_channel.IsEmpty ? 0 : EventFormat.ChannelFields) | (_attributesLength > 0 ? EventFormat.AttributeFields : 0);
+
     /// <summary>Gets the length of what <see cref="WriteFields"/> writes.</summary>
     internal int FieldsLength =>
         (BitOperations.PopCount(WholeMask) * (IsWide ? 8 : 4)) + ValuesLength;
@@ -112,9 +116,6 @@ public sealed partial class EventDraft
     private int ValuesLength => AreaLength - _rawLength;
 
     private int AreaLength => _areaLength + _channel.Length + _attributesLength;
-
-    private ulong WholeMask =>
-        _mask | (_channel.IsEmpty ? 0 : EventFormat.ChannelFields) | (_attributesLength > 0 ? EventFormat.AttributeFields : 0);
 
     private bool IsWide => AreaLength > ushort.MaxValue;
 

@@ -8,13 +8,16 @@ namespace Massif.Mis.Edge.Pipeline;
 /// <summary>Sets labels, which are shown as <c>labels.NAME</c>.</summary>
 internal sealed partial class LabelStep(IReadOnlyList<(byte[] Name, byte[] Value)> labels) : PipelineStep
 {
+    /// <summary>The key that selects this kind of step.</summary>
+    public const string Key = "label";
+
     private const int LabelsMax = 16;
     private const int ValueCharactersMax = 256;
 
     public static Func<PipelineStep> Read(YamlMap entry)
     {
         var labels = new List<(byte[] Name, byte[] Value)>();
-        if (entry.Map("label") is { } map)
+        if (entry.Map(Key) is { } map)
         {
             foreach (var (name, value) in map.Entries)
             {
@@ -28,7 +31,7 @@ internal sealed partial class LabelStep(IReadOnlyList<(byte[] Name, byte[] Value
                     labels.Add((Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(map.Text(name, ""))));
             }
 
-            if (map.Entries.Count is 0 or > LabelsMax) entry.Error("label", $"has {map.Entries.Count} labels", $"1 to {LabelsMax}");
+            if (map.Entries.Count is 0 or > LabelsMax) entry.Error(Key, $"has {map.Entries.Count} labels", $"1 to {LabelsMax}");
         }
 
         return () => new LabelStep(labels);

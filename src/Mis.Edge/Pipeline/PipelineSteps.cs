@@ -13,7 +13,7 @@ public static class PipelineSteps
     [
         new("drop", DropStep.Read),
         new("keep", KeepStep.Read),
-        new("label", LabelStep.Read),
+        new(LabelStep.Key, LabelStep.Read),
         new(ChannelStep.Key, ChannelStep.Read),
         new("sample", SampleStep.Read),
         new("limit", LimitStep.Read),

@@ -4,7 +4,7 @@ using Massif.Events;
 
 namespace Massif.Mis.Edge.Probes;
 
-/// <summary>Makes the event that reports an alert of a probe. It has the fields of the event that caused it.</summary>
+/// <summary>Makes the event that reports an alert of a probe. It has the fields and the channel of the event that caused it.</summary>
 /// <param name="edge">The name of the edge.</param>
 internal sealed class AlertEvent(string edge)
 {
@@ -39,7 +39,10 @@ internal sealed class AlertEvent(string edge)
         foreach (var field in Copied) Copy(field, last, draft);
         draft.SetText(EventField.RuleName, probe.Name.Utf8);
         draft.SetSpan(first.EventTime, last.EventTime);
-        if (!ReferenceEquals(alert.First, alert.Last)) draft.AddAttribute("first_line"u8, LineOf(first));
+        draft.Channel = EventChannel.Encode(Encoding.UTF8.GetString(last.Channel));
+        // Who may read the channel of the alert may not be allowed to read that of the first event.
+        if (!ReferenceEquals(alert.First, alert.Last) && first.Channel.SequenceEqual(last.Channel))
+            draft.AddAttribute("first_line"u8, LineOf(first));
         draft.AddAttribute("last_line"u8, LineOf(last));
     }
 

@@ -10,7 +10,7 @@ namespace Massif.Mis.Edge.Probes;
 
 /// <summary>The probes of an edge. They see every event of the inputs before the pipeline, which can drop and change events.</summary>
 /// <remarks>
-/// An alert shows events only as the steps <c>anonymise</c> of the pipeline leave them. Deterministic: time is an argument. Not
+/// An alert shows events only as anonymous as the pipeline makes them, and only in their channel. Deterministic: time is an argument. Not
 /// thread-safe.
 /// </remarks>
 public sealed class EdgeProbes
@@ -22,7 +22,7 @@ public sealed class EdgeProbes
 
     private readonly RunningProbe[] _probes;
     private readonly Dictionary<Header, RunningProbe[]> _byHeader = []; // Most events do not matter to most probes.
-    private readonly EventPipeline? _anonymise; // Null if it has no steps.
+    private readonly EventPipeline? _changes; // The steps that change what alerts show; null if there are none.
     private readonly EncodedEvent _seen = new();
     private readonly EventDraft _shown = new();
     private readonly AlertEvent _alert;
@@ -40,8 +40,9 @@ public sealed class EdgeProbes
         ArgumentNullException.ThrowIfNull(probes);
         ArgumentNullException.ThrowIfNull(counters);
         _probes = [.. probes.Select(one => new RunningProbe(one.Probe, counters))];
-        var anonymise = pipeline.Where(step => step.Kind == AnonymiseStep.Kind).ToArray();
-        if (anonymise.Length > 0) _anonymise = new(anonymise, new());
+        // Alerts do not show labels, but the conditions of later steps can depend on them.
+        var changes = pipeline.Where(step => step.Kind is AnonymiseStep.Kind or ChannelStep.Key or LabelStep.Key).ToArray();
+        if (changes.Any(step => step.Kind != LabelStep.Key)) _changes = new(changes, new());
         _alert = new(edge);
         _show = Show;
     }
@@ -116,9 +117,9 @@ public sealed class EdgeProbes
     private EncodedEvent Show()
     {
         if (_copy is not null) return _copy;
-        if (_anonymise is null) return _copy = _seen.Copy();
+        if (_changes is null) return _copy = _seen.Copy();
         _seen.CopyTo(_shown);
-        _anonymise.Take(_shown, default);
+        _changes.Take(_shown, default);
         _copy = new();
         _copy.Set(_shown);
         return _copy;
@@ -126,13 +127,14 @@ public sealed class EdgeProbes
 
     /// <summary>Everything on which conditions of headers depend. Parsers create their words once, so references are enough.</summary>
     private readonly record struct Header(
-        EventWord? Action, EventWord Dataset, EventWord? ParserName, EventFlags Flags, ulong Bytes)
+        EventWord? Action, EventWord Dataset, EventWord? ParserName, EventFlags Flags, ulong Fields, ulong Bytes)
     {
         public static Header Of(EventDraft draft) => new(
             draft.Action,
             draft.Dataset,
             draft.ParserName,
             draft.Flags,
+            draft.WholeMask,
             (byte)draft.Category | ((ulong)(byte)draft.Outcome << 8) | ((ulong)(byte)draft.Severity << 16)
                 | ((ulong)(byte)draft.Parser << 24) | ((ulong)(byte)draft.Quality << 32) | ((ulong)(byte)draft.Transport << 40));
 
@@ -140,7 +142,7 @@ public sealed class EdgeProbes
         public override int GetHashCode()
         {
             var (action, dataset) = ((uint)RuntimeHelpers.GetHashCode(Action), (uint)RuntimeHelpers.GetHashCode(Dataset));
-            var words = Bytes ^ ((ulong)Flags << 20) ^ ((ulong)action << 32) ^ dataset;
+            var words = Bytes ^ Fields ^ ((ulong)Flags << 20) ^ ((ulong)action << 32) ^ dataset;
             return (int)((words * 0x9E37_79B9_7F4A_7C15) >> 32); // Knuth: golden ratio.
         }
     }

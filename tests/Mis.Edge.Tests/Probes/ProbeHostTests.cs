@@ -3,12 +3,9 @@ using System.Text;
 using System.Text.Json;
 using Massif.Domain;
 using Massif.Domain.Tests;
-using Massif.Events;
 using Massif.Reb.Kernel;
-using Massif.Reb.Overlay;
 using Massif.Reb.Source;
 using Massif.Reb.Tests.Kernel;
-using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests.Probes;
 
@@ -59,6 +56,50 @@ public sealed class ProbeHostTests : IDisposable
         Assert.Contains("for *** from 203.0.113.0 port", alert.GetProperty("labels.first_line").GetString(), StringComparison.Ordinal);
         foreach (var secret in new[] { "bob", "alice", "203.0.113.9" })
             Assert.DoesNotContain(secret, alert.GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("label: {zone: office}", "labels.zone == office")]
+    [InlineData("channel: urgent", "massif.channel == urgent")]
+    public void An_alert_is_anonymous_if_the_condition_for_it_depends_on_an_earlier_step(string step, string condition)
+    {
+        var host = Open($$"""
+            probes: [ssh-session]
+            pipeline:
+              - {{step}}
+              - anonymise: {fields: [user.name], how: mask}
+                if: {{condition}}
+            """);
+        Datagram(host, "sshd[12]: pam_unix(sshd:session): session opened for user alice(uid=1001) by (uid=0)");
+        var alert = Assert.Single(Events(host), IsAlert);
+        Assert.Equal("***", alert.GetProperty("user.name").GetString());
+        Assert.DoesNotContain("alice", alert.GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("pay-bob", "pay-alice", "payments", true)]
+    [InlineData("pay-bob", "alice", "events", false)]
+    [InlineData("bob", "pay-alice", "payments", false)]
+    [InlineData("bob", "alice", "events", true)]
+    public void An_alert_is_in_the_channel_of_its_last_event_and_shows_no_line_of_another_one(
+        string first, string last, string channel, bool showsFirst)
+    {
+        var host = Open("probes: [login-after-guessing]\npipeline: [{channel: payments, if: user.name starts_with pay-}]");
+        for (var i = 0; i < 10; i++) Datagram(host, $"sshd[{i}]: Failed password for {first} from 203.0.113.9 port 40001 ssh2");
+        Datagram(host, $"sshd[99]: Accepted password for {last} from 203.0.113.9 port 40001 ssh2");
+        var alert = Assert.Single(Events(host), IsAlert);
+        Assert.Equal(channel, alert.GetProperty("massif.channel").GetString());
+        Assert.Equal(showsFirst, alert.GetRawText().Contains(first, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void An_event_without_a_field_does_not_hide_later_ones_from_a_probe()
+    {
+        var host = Open("probes: [service-stopped]");
+        Datagram(host, "systemd[1]: Stopped -.");
+        Datagram(host, "systemd[1]: Stopped auditd.service - Security Auditing Service.");
+        Pass(host, 301_000);
+        Assert.Single(Events(host), IsAlert);
     }
 
     [Fact]
@@ -141,21 +182,6 @@ public sealed class ProbeHostTests : IDisposable
     {
         Pass(host, 5);
         AnswerDisk(host);
-        var (events, seen) = (new List<JsonElement>(), new HashSet<ulong>());
-        foreach (var (_, frame) in _links.Sent)
-        {
-            if (!Envelope.TryOpen(frame.Span, out var envelope) || !InitialMessage.TryRead(envelope.Body, out var initial)) continue;
-            if (!seen.Add(initial.Header.Instance.Seq)) continue;
-            var unpacked = new BatchUnpacker().Unpack(initial.Payload, initial.Header.UnpackedLength);
-            Assert.True(BatchReader.TryOpen(unpacked, out var batch, out var reason), reason);
-            foreach (var view in batch)
-            {
-                using var json = new MemoryStream();
-                using (var writer = new Utf8JsonWriter(json)) EventJson.Write(writer, view, new("edge1", 1, 1, 0));
-                events.Add(JsonSerializer.Deserialize<JsonElement>(json.ToArray()));
-            }
-        }
-
-        return events;
+        return SentEvents.Of(_links);
     }
 }
