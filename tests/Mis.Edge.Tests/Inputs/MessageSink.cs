@@ -10,6 +10,7 @@ namespace Massif.Mis.Edge.Tests.Inputs;
 internal sealed class MessageSink : IInputSink
 {
     private readonly List<(byte[] Bytes, IPEndPoint? Peer, MessageFacts? Known)> _messages = [];
+    private (byte[] Bytes, Task Room)? _blocked;
 
     /// <summary>Gets or sets what the input waits for before it takes data.</summary>
     public Task Room { get; set; } = Task.CompletedTask;
@@ -39,15 +40,22 @@ internal sealed class MessageSink : IInputSink
         return Texts;
     }
 
+    /// <summary>Lets the input wait at this message, as a full spool does, until the test sets the result.</summary>
+    public TaskCompletionSource Block(string message)
+    {
+        var room = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        lock (_messages) _blocked = (Encoding.UTF8.GetBytes(message), room.Task);
+        return room;
+    }
+
     public ValueTask Message(int input, ReadOnlyMemory<byte> bytes, IPEndPoint? peer, MessageFacts? known = null)
     {
         lock (_messages)
         {
             if (MemoryMarshal.TryGetArray(bytes, out var buffer)) LargestBuffer = Math.Max(LargestBuffer, buffer.Array!.Length);
             _messages.Add((bytes.ToArray(), peer, known));
+            return _blocked is { } blocked && bytes.Span.SequenceEqual(blocked.Bytes) ? new(blocked.Room) : ValueTask.CompletedTask;
         }
-
-        return ValueTask.CompletedTask;
     }
 
     public Task MessagesDurable(int input) => OnDurable();

@@ -16,6 +16,9 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     /// <summary>A missing file is forgotten after this time. A file system that was away for a weekend is not read again.</summary>
     private static readonly TimeSpan RemembersMissing = TimeSpan.FromDays(7);
 
+    /// <summary>For so long the end of a file counts as known. It is more than the pause between two looks at a closed file.</summary>
+    private static readonly TimeSpan KnowsEnd = TimeSpan.FromSeconds(2);
+
     private readonly Dictionary<FileIdentity, FollowedFile> _files = [];
     private bool _isFull;
     private bool _isOrdered = true;
@@ -223,8 +226,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     private void Update(FollowedFile file, string path, in FileStatus status)
     {
         if (file.Path != path) (file.Path, file.Facts) = (path, options.FactsOf(path));
-        if (file.Handle is null && file.Length != status.Length)
-            (file.Length, file.ChangedAt) = (status.Length, context.Time.GetTimestamp());
+        if (file.Handle is null) file.Measure(status.Length, context.Time.GetTimestamp());
         file.Missing = null;
     }
 
@@ -258,7 +260,8 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
     private void CountLoss(FollowedFile file, string change)
     {
-        if (file.Exhausted?.Length <= file.Position.Offset) return; // Everything in it was read.
+        // Everything in it was read. That is known only for a short time: while the input waits for the spool, it looks at no file.
+        if (file.Exhausted?.Length <= file.Position.Offset && context.Time.GetElapsedTime(file.ExhaustedAt) < KnowsEnd) return;
         Interlocked.Increment(ref _lost);
         LogLoss(context.Logger, options.Name, file.Path, change, file.Position.Offset);
     }

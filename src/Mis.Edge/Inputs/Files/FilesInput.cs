@@ -106,8 +106,7 @@ internal sealed partial class FilesInput : IInput
 
     private bool HasNews(FollowedFile file, out FileEnd end)
     {
-        if (file.Handle is { } open && RandomAccess.GetLength(open) is var length && length != file.Length)
-            (file.Length, file.ChangedAt) = (length, _context.Time.GetTimestamp());
+        if (file.Handle is { } open) file.Measure(RandomAccess.GetLength(open), _context.Time.GetTimestamp());
         var quiet = _context.Time.GetElapsedTime(file.ChangedAt);
         end = !file.IsListed && quiet >= FinalAfter ? FileEnd.Final
             : _options.Lines is not null && quiet >= QuietAfter ? FileEnd.Quiet
@@ -121,6 +120,7 @@ internal sealed partial class FilesInput : IInput
     {
         var (length, before, written) = (file.Length, file.Position, FileStatus.Of(file.Handle!)?.Modified);
         if (file.Facts is { } facts && facts.WrittenUntil != written) file.Facts = facts with { WrittenUntil = written };
+        var began = _context.Time.GetTimestamp(); // The reader can wait for the spool after it has read.
         var result = await _reader.ReadAsync(file, end, cancel);
         _files.HasMoved |= file.Position != before;
         if (result == ReadResult.OtherContents)
@@ -132,6 +132,7 @@ internal sealed partial class FilesInput : IInput
         (file.IsReported, file.Modified) = (false, written ?? file.Modified);
         file.Exhausted = result == ReadResult.AtEnd ? (length, end) : null;
         if (result == ReadResult.More) return true;
+        file.ExhaustedAt = began;
         _files.HasMoved |= file.IsDone != (end == FileEnd.Final);
         file.IsDone = end == FileEnd.Final;
         if (file.IsListed && _files.Files.Count > OpenFilesMax) file.Dispose();

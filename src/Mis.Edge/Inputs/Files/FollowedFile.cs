@@ -44,6 +44,9 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets up to which length, and with which knowledge of its end, nothing more was found in it.</summary>
     public (long Length, FileEnd End)? Exhausted { get; set; }
 
+    /// <summary>Gets or sets when it was last seen to have nothing more, as a timestamp of the input's clock.</summary>
+    public long ExhaustedAt { get; set; }
+
     /// <summary>Gets or sets why it cannot be read; null if it can.</summary>
     public string? Trouble { get; set; }
 
@@ -55,6 +58,15 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
 
     /// <summary>Gets whether everything in it was read, or it cannot be read.</summary>
     public bool IsAtEnd => Exhausted is not null || Missing is not null || Trouble is not null;
+
+    /// <summary>Notes the length that it has now.</summary>
+    /// <param name="length">The length in bytes.</param>
+    /// <param name="now">A timestamp of the input's clock.</param>
+    public void Measure(long length, long now)
+    {
+        if (length != Length) (Length, ChangedAt) = (length, now);
+        else if (length == Exhausted?.Length) ExhaustedAt = now;
+    }
 
     /// <summary>Opens it under a path.</summary>
     /// <returns>False if another file is there now.</returns>
