@@ -4,7 +4,7 @@ namespace Massif.Get.Sources;
 
 /// <summary>What the next run of an edge has to know of its sources. All times are in nanoseconds.</summary>
 /// <param name="Inputs">The inputs.</param>
-/// <param name="Sources">The sources that have a rhythm; the one that has been idle longest first.</param>
+/// <param name="Sources">The sources that have a rhythm; of each sender, the one that has been idle longest first.</param>
 public sealed record SavedSources(IReadOnlyList<SavedInput> Inputs, IReadOnlyList<SavedSource> Sources);
 
 /// <summary>What is known of an input.</summary>

@@ -63,7 +63,10 @@ public sealed class Source
 
     internal bool WasReported { get; set; }
 
-    /// <summary>Gets its place among the sources, the one that has been idle longest first.</summary>
+    /// <summary>Gets or sets the group that has it.</summary>
+    internal SourceGroup? Group { get; set; }
+
+    /// <summary>Gets its place among the sources of its sender, the one that has been idle longest first.</summary>
     internal LinkedListNode<Source> Place { get; }
 
     /// <summary>Returns the events per second over the last 10 to 20 seconds.</summary>

@@ -6,16 +6,16 @@ namespace Massif.Get.Sources;
 /// <summary>The sources of an edge. Each is added when its first line arrives, and removed when it has been idle for long.</summary>
 /// <remarks>
 /// A pure rule: all times are arguments. <c>now</c> is monotonic time, <c>trusted</c> the trusted time of the edge, both in nanoseconds.
-/// At the limit the source goes that has been idle longest. Sources that have a rhythm keep nine tenths of the places, so that a sender who
-/// invents names cannot remove them. Not thread-safe.
+/// At the limit the sender with the most sources loses one, so that a sender who invents names removes its own. Sources that have a rhythm
+/// keep nine tenths of the places, so that a flood from invented addresses cannot remove them. Not thread-safe.
 /// </remarks>
 public sealed class SourceList
 {
     /// <summary>Most sources.</summary>
     public const int SourcesMax = 10_000;
 
-    /// <summary>Most memory of a source in bytes, with its name.</summary>
-    public const int SourceBytes = 1_024;
+    /// <summary>Most memory of a source in bytes, with its name and its sender.</summary>
+    public const int SourceBytes = 1_280;
 
     /// <summary>A source that has been idle for so long is removed: 7 days.</summary>
     public const long IdleMax = 7 * SourceRhythm.LimitMax;
@@ -28,8 +28,8 @@ public sealed class SourceList
     private readonly int _limit;
     private readonly InputActivity[] _inputs;
     private readonly Dictionary<ulong, Source> _byHash = [];
-    private readonly LinkedList<Source> _new = []; // Idle longest first, here and below.
-    private readonly LinkedList<Source> _known = []; // Those with a rhythm.
+    private readonly SourceGroup _new = new();
+    private readonly SourceGroup _known = new(); // Those with a rhythm.
     private readonly List<SourceChange> _back = [];
 
     /// <summary>Creates a list.</summary>
@@ -51,7 +51,7 @@ public sealed class SourceList
     public int Silent => All.Count(source => source.IsSilent);
 
     /// <summary>Gets all sources.</summary>
-    public IEnumerable<Source> All => _known.Concat(_new);
+    public IEnumerable<Source> All => _known.All.Concat(_new.All);
 
     /// <summary>Adds a line to its source, and returns the source.</summary>
     /// <param name="key">The name of the source.</param>
@@ -85,7 +85,7 @@ public sealed class SourceList
             silent.Add(ChangeOf(input, isBack: false, now, trusted));
         }
 
-        foreach (var source in _known)
+        foreach (var source in _known.All)
         {
             var silence = source.Input.Clock - source.Clock;
             if (source.WasReported || !source.Input.IsLive || source.Rhythm.Limit is not { } limit || silence <= limit) continue;
@@ -93,8 +93,7 @@ public sealed class SourceList
             silent.Add(ChangeOf(source, isBack: false, trusted));
         }
 
-        while (Idle(_new, trusted) is { } idle) Remove(idle);
-        while (Idle(_known, trusted) is { } idle) Remove(idle);
+        foreach (var idle in All.Where(source => trusted - source.LastSeen > IdleMax).ToList()) Remove(idle);
         IReadOnlyList<SourceChange> changes = [.. Together(silent), .. Together(_back)];
         _back.Clear();
         return changes;
@@ -117,7 +116,7 @@ public sealed class SourceList
     public SavedSources Save(long now) => new(
         [.. _inputs.Select(input => new SavedInput(
             input.Name, input.HeardAt is { } heard ? now - heard : null, input.LastSeen, input.Rhythm, input.WasReported))],
-        [.. _known.Select(source => SavedSource.Of(source))]);
+        [.. _known.All.Select(source => SavedSource.Of(source))]);
 
     /// <summary>Continues where the last run ended. The time between was no silence of the sources.</summary>
     /// <remarks>Inputs that no longer exist are left out with their sources.</remarks>
@@ -141,13 +140,9 @@ public sealed class SourceList
             (source.Rhythm, source.WasReported, source.Pause) = (one.Rhythm, one.WasReported, one.Pause);
             source.Clock -= one.Silence;
             if (EventWord.TryCreate(one.Dataset, out var dataset)) source.Restore(dataset, one.ConfidencePercent);
-            _new.Remove(source.Place);
-            _known.AddLast(source.Place);
+            _known.Put(source);
         }
     }
-
-    private static Source? Idle(LinkedList<Source> sources, long trusted) =>
-        sources.First?.Value is { } first && trusted - first.LastSeen > IdleMax ? first : null;
 
     /// <summary>Makes one report of those of a host, and of those above the limit.</summary>
     private static SourceChange[] Together(List<SourceChange> changes)
@@ -187,7 +182,7 @@ public sealed class SourceList
     {
         var source = new Source(new(key), hash, input, now) { LastSeen = lastSeen };
         _byHash.Add(hash, source);
-        _new.AddLast(source.Place);
+        _new.Put(source);
         input.Sources++;
         return source;
     }
@@ -200,20 +195,19 @@ public sealed class SourceList
         source.Rhythm = source.Rhythm.After(input.Clock - source.Clock, source.WasReported);
         (source.Clock, source.Time, source.LastSeen, source.WasReported) = (input.Clock, input.Time, trusted, false);
         source.CountRate(now);
-        source.Place.List!.Remove(source.Place);
-        (source.Rhythm.Limit is null ? _new : _known).AddLast(source.Place);
+        (source.Rhythm.Limit is null ? _new : _known).Put(source);
     }
 
     private void MakeRoom()
     {
         var from = _new.Count > _limit / 10 || _known.Count == 0 ? _new : _known;
-        Remove(from.First!.Value);
+        Remove(from.Spare);
         Replaced++;
     }
 
     private void Remove(Source source)
     {
-        source.Place.List!.Remove(source.Place);
+        source.Group!.Remove(source);
         var removed = _byHash.Remove(source.Hash);
         Debug.Assert(removed, "Every source is in both.");
         source.Input.Sources--;

@@ -180,6 +180,43 @@ public sealed class SourceListTests
     }
 
     [Fact]
+    public void Invented_names_that_keep_speaking_do_not_remove_a_source_of_another_address()
+    {
+        Run(20 * Hour, second =>
+        {
+            if (second % 600 == 0 && second < 18 * Hour) Line("real");
+            // A new name every 10 minutes has the time to get a rhythm.
+            for (var i = 0; i <= second / 600 && second % 10 == 0; i++) Line($"invented{i}", address: 66);
+        });
+        Assert.NotEqual(0, _list.Replaced);
+        Assert.Equal("real", NameOf(Assert.Single(_changes).Change));
+    }
+
+    [Fact]
+    public void A_new_source_gets_its_rhythm_while_another_address_invents_names()
+    {
+        var number = 0;
+        Run(3 * Hour, second =>
+        {
+            if (second % 60 == 0 && second < 2 * Hour) Line("real");
+            for (var i = 0; i < 5; i++) Line($"invented{number++}", address: 66);
+        });
+        Assert.Equal("real", NameOf(Assert.Single(_changes).Change));
+    }
+
+    [Fact]
+    public void Invented_addresses_do_not_remove_the_sources_of_a_relay_that_have_a_rhythm()
+    {
+        var address = 1u;
+        Run(3 * Hour, second =>
+        {
+            for (var i = 0; i < 50 && second < 2 * Hour; i++) Line($"host{i}", address: 1);
+            if (second >= 2 * Hour) Line("invented", address: ++address);
+        });
+        Assert.Equal(50, _changes.Sum(one => one.Change.Others + 1));
+    }
+
+    [Fact]
     public void A_source_is_forgotten_a_week_after_its_last_line()
     {
         Run(10 * Day, second =>
@@ -237,8 +274,8 @@ public sealed class SourceListTests
         Assert.InRange(source.RateAt((_now + 1000) * Second), 0, 0.1);
     }
 
-    private static SourceKey Key(string host, string application = "", int input = 0) =>
-        new(input, default, default, Encoding.UTF8.GetBytes(host), Encoding.UTF8.GetBytes(application));
+    private static SourceKey Key(string host, string application = "", int input = 0, uint address = 7) =>
+        new(input, IpAddress.FromIPv4(address), default, Encoding.UTF8.GetBytes(host), Encoding.UTF8.GetBytes(application));
 
     private static string HostOf(Source? source) => source is null ? "" : Encoding.UTF8.GetString(source.Name.Key.Host);
 
@@ -254,6 +291,6 @@ public sealed class SourceListTests
         }
     }
 
-    private void Line(string host, string application = "", int input = 0) =>
-        _list.Add(Key(host, application, input), null, _now * Second, _now * Second);
+    private void Line(string host, string application = "", int input = 0, uint address = 7) =>
+        _list.Add(Key(host, application, input, address), null, _now * Second, _now * Second);
 }
