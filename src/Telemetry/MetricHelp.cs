@@ -74,7 +74,7 @@ public static class MetricHelp
             "Time from the closing of a batch at its edge until it was handed on in the one order, by the clocks of both machines.",
         ["massif_order_state_transfers_total"] = "Times that this replica went to a checkpoint of the total order.",
         ["massif_order_view_changes_total"] = "Times that a cut was not decided in time and this replica went to the next leader.",
-        ["massif_parser_failures_total"] = "Lines at which a parser had an error and which were read without it, by parser.",
+        ["massif_parser_failures_total"] = "Lines at which a parser had an error or reached its limit, by parser.",
         ["massif_pair_copied_batches"] = "Batches of the other machine of this edge that wait here for the replicas.",
         ["massif_pair_refused_total"] = "Messages of the other machine of this edge that could not be used.",
         ["massif_pair_together"] = "Whether what this edge acknowledges is durable on both of its machines.",

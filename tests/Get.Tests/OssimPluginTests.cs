@@ -189,6 +189,20 @@ public sealed class OssimPluginTests
         Assert.NotEqual(Plugin(Doors).Version, Plugin(Doors + "\n# changed").Version);
     }
 
+    [Theory]
+    [InlineData(40, 100, false)]
+    [InlineData(40, 7_000, true)] // Too many expressions read it.
+    [InlineData(1, 7_000, false)]
+    [InlineData(1, 9_000, true)] // Its end is not read.
+    public void A_line_that_is_too_long_for_a_plug_in_names_it(int sections, int padding, bool isOverLimit)
+    {
+        var rules = Enumerable.Range(1, sections).Select(i => $"[{i:00}]\nregexp=badge \\w+ \\d{{{i}}}$\nplugin_sid={i}\n");
+        var plugin = Plugin($"[DEFAULT]\nplugin_id=9001\n[config]\ntype=detector\n{string.Concat(rules)}");
+        var draft = Translate(plugin, $"<13>Dec  1 10:00:00 gate doord: badge {new string('x', padding)} {new string('7', sections)}");
+        Assert.Equal(isOverLimit ? null : plugin.Name, draft.ParserName);
+        Assert.Equal(isOverLimit, Labels(draft).Contains("parser_over_limit=ossim.doors"));
+    }
+
     private static OssimPlugin Plugin(string text)
     {
         var plugin = OssimPlugin.Read("Doors", text, out var mistake);

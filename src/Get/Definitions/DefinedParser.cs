@@ -72,6 +72,7 @@ public sealed class DefinedParser : IMessageParser
     {
         if (_contains is not null && message.IndexOf(_contains) < 0) return false;
         var left = TextPattern.LimitFor(message.Length);
+        var isOverLimit = false;
         foreach (var i in _byFirst[message.IsEmpty ? 0 : message[0]])
         {
             if (!message.StartsWith(_forms[i].Text.Start)) continue;
@@ -80,6 +81,9 @@ public sealed class DefinedParser : IMessageParser
             var rest = share;
             if (TryRead(_forms[i], message, context, draft, ref rest)) return true;
             left = Math.Max(0, left - (share - rest));
+            if (rest > 0 || isOverLimit) continue;
+            isOverLimit = true; // Also if a later form fits: that one can say less about the message.
+            ParserFailures.AddOverLimit(Name, context, draft);
         }
 
         return false;

@@ -10,7 +10,9 @@ namespace Massif.Get.Ossim;
 /// </summary>
 internal static class LogFileLine
 {
-    private const int LengthMax = 8_192;
+    /// <summary>Most characters of a line.</summary>
+    public const int LengthMax = 8_192;
+
     private const int HeaderMax = 512;
 
     /// <summary>Returns the most characters that a line can have. What is longer is not read.</summary>

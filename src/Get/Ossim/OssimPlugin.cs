@@ -101,19 +101,22 @@ public sealed class OssimPlugin : IMessageParser
         ArgumentNullException.ThrowIfNull(draft);
         Span<char> room = stackalloc char[LogFileLine.Room(message, draft)];
         var length = LogFileLine.Write(message, context, draft, room);
-        if (TryRead(room[..length], context, draft)) return true;
+        var isOverLimit = false;
+        if (TryRead(room[..length], context, draft, ref isOverLimit)) return true;
         // The plug-in may be for a log with other headers or none, for example that of a web server.
         length = LogFileLine.WriteOwn(message, draft, room);
-        return length > 0 && TryRead(room[..length], context, draft);
+        var isRead = length > 0 && TryRead(room[..length], context, draft, ref isOverLimit);
+        if (isOverLimit && !isRead) ParserFailures.AddOverLimit(Name, context, draft);
+        return isRead;
     }
 
-    private bool TryRead(ReadOnlySpan<char> line, scoped in ReceiveContext context, EventDraft draft)
+    private bool TryRead(ReadOnlySpan<char> line, scoped in ReceiveContext context, EventDraft draft, ref bool isOverLimit)
     {
         var (text, left, isOwn) = (default(string), CharactersMax, IsOfLog(context.Known));
         foreach (var rule in _rules)
         {
             if ((rule.FitsAnyLine && !isOwn) || !rule.MayFit(line)) continue;
-            if ((left -= line.Length) < 0) return false;
+            if ((left -= line.Length) < 0) break;
             text ??= line.ToString();
             if (rule.Pattern.Regex.Match(text) is not { Success: true } match) continue;
             draft.Dataset = Name;
@@ -121,6 +124,8 @@ public sealed class OssimPlugin : IMessageParser
             return true;
         }
 
+        // A line that was cut counts only if it has the text of a section. Otherwise every long line would count for every plug-in.
+        isOverLimit |= left < 0 || (text is not null && draft.Raw.Length > LogFileLine.LengthMax);
         return false;
     }
 

@@ -15,6 +15,7 @@ public interface IMessageParser
     bool MayBegin(byte first) => true;
 
     /// <summary>Reads the message into the draft. If the message is unknown, returns false and changes nothing.</summary>
+    /// <remarks>A parser that gives up at a limit says so with <see cref="ParserFailures.AddOverLimit"/>.</remarks>
     /// <param name="app">The name of the application, without a path.</param>
     /// <param name="message">The message without its header.</param>
     /// <param name="context">Information of the receiver.</param>

@@ -24,9 +24,11 @@ public readonly record struct ParserReport(EventWord Parser, int Lines, bool Was
 /// <remarks>
 /// A line at which a parser fails is read without it. Otherwise the parser goes on: whoever knows a line at which it fails must not be able
 /// to switch it off for others. Only if the failures of one sender take too much time, it is left out for this sender until the next
-/// report.
+/// report. A parser that reaches its limit at a line is only reported, and never left out: the limit bounds the time already, and the
+/// visitors of a web server can all write such lines into the log of one sender.
 /// </remarks>
-public sealed class ParserFailures
+/// <param name="counted">Is called with the name of the parser for each failure.</param>
+public sealed class ParserFailures(Action<EventWord>? counted = null)
 {
     /// <summary>Most failures of a parser at lines of one sender between two reports. Each takes some 20 microseconds.</summary>
     public const int LinesMax = 1_000;
@@ -35,18 +37,28 @@ public sealed class ParserFailures
     private const long Pause = 60_000_000_000;
 
     private readonly List<Entry> _entries = [];
+    private bool _hadError;
 
     /// <summary>Gets or sets the name of a parser that is switched off for all lines; null if there is none.</summary>
     public string? SwitchedOff { get; set; }
 
-    /// <summary>Gets whether a parser failed since the start, or is switched off. Nearly always there is none.</summary>
-    public bool Any => _entries.Count > 0 || SwitchedOff is not null;
+    /// <summary>Gets whether a parser had an error since the start, or is switched off. Nearly always there is none.</summary>
+    public bool Any => _hadError || SwitchedOff is not null;
 
     /// <summary>
     /// Gets all parsers that failed since the start, each with the number of lines, and whether it is left out now for any sender.
     /// </summary>
     public IEnumerable<(EventWord Parser, long Lines, bool IsLeftOut)> All =>
         _entries.Select(entry => (entry.Parser, entry.Total, entry.IsLeftOut));
+
+    /// <summary>Notes that a parser gave up a line at its limit. The event names the parser, so that rules can find such lines.</summary>
+    public static void AddOverLimit(EventWord parser, scoped in ReceiveContext context, EventDraft draft)
+    {
+        ArgumentNullException.ThrowIfNull(parser);
+        ArgumentNullException.ThrowIfNull(draft);
+        draft.SetAttribute("parser_over_limit"u8, parser.Utf8);
+        context.Failures?.Count(parser, "over its limit");
+    }
 
     /// <summary>Returns whether the present line is read without this parser.</summary>
     public bool LeavesOut(EventWord? parser, in ReceiveContext context)
@@ -61,15 +73,11 @@ public sealed class ParserFailures
     public void Add(ParserFailedException failure, in ReceiveContext context)
     {
         ArgumentNullException.ThrowIfNull(failure);
-        var entry = _entries.Find(one => one.Parser == failure.Parser);
-        if (entry is null) _entries.Add(entry = new(failure.Parser));
+        var entry = Count(failure.Parser, failure.InnerException?.GetType().Name ?? "");
         var sender = SenderOf(context);
         if (entry.BySender.Count < SendersMax || entry.BySender.ContainsKey(sender))
             entry.BySender[sender] = entry.BySender.GetValueOrDefault(sender) + 1;
-        entry.Lines++;
-        entry.Total++;
-        entry.IsTried = true;
-        entry.Reason = failure.InnerException?.GetType().Name ?? "";
+        entry.IsTried = _hadError = true;
     }
 
     /// <summary>Ends the line at which parsers failed.</summary>
@@ -79,7 +87,11 @@ public sealed class ParserFailures
     }
 
     /// <summary>Forgets the failures of a parser that was replaced or withdrawn.</summary>
-    public void Forget(EventWord parser) => _entries.RemoveAll(entry => entry.Parser == parser);
+    public void Forget(EventWord parser)
+    {
+        _entries.RemoveAll(entry => entry.Parser == parser);
+        _hadError &= _entries.Count > 0;
+    }
 
     /// <summary>Returns the failures of parsers that were not reported within the last minute.</summary>
     /// <param name="now">Monotonic time in nanoseconds.</param>
@@ -100,6 +112,17 @@ public sealed class ParserFailures
     /// <summary>Returns who sent a line, by what the edge itself knows: the sender can choose the rest.</summary>
     private static ulong SenderOf(in ReceiveContext context) =>
         new SourceKey(0, context.PeerAddress.GetValueOrDefault(), context.Known is { } known ? known.Origin.Span : default, [], []).Hash();
+
+    private Entry Count(EventWord parser, string reason)
+    {
+        var entry = _entries.Find(one => one.Parser == parser);
+        if (entry is null) _entries.Add(entry = new(parser));
+        entry.Lines++;
+        entry.Total++;
+        entry.Reason = reason;
+        counted?.Invoke(parser);
+        return entry;
+    }
 
     private sealed class Entry(EventWord parser)
     {

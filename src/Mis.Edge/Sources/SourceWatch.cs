@@ -17,7 +17,6 @@ public sealed class SourceWatch
     private const int PauseMilliseconds = 10_000;
 
     private readonly SourceList _list;
-    private readonly Counters _counters;
     private readonly Counters.Counter _known;
     private readonly Counters.Counter _silent;
     private readonly Counters.Counter _replaced;
@@ -25,7 +24,8 @@ public sealed class SourceWatch
 
     internal SourceWatch(IReadOnlyList<InputOptions> inputs, ParserSet parsers, Counters counters)
     {
-        (Parsers, _counters) = (parsers, counters);
+        Parsers = parsers;
+        Failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
         _list = new(inputs.Select(input => (input.Name, input.Messages.Mode == InputMode.Live)));
         _known = counters.Of("massif_sources");
         _silent = counters.Of("massif_sources_silent");
@@ -39,7 +39,7 @@ public sealed class SourceWatch
     public ParserSet Parsers { get; private set; }
 
     /// <summary>Gets the parsers that fail, and the one that is switched off.</summary>
-    public ParserFailures Failures { get; } = new();
+    public ParserFailures Failures { get; }
 
     /// <summary>Gets when <see cref="Check"/> is due; null before the first line.</summary>
     internal Instant? NextCheck { get; private set; }
@@ -78,7 +78,6 @@ public sealed class SourceWatch
             {
                 hasFailed = true;
                 Failures.Add(failure, context);
-                _counters.Of($"massif_parser_failures_total{{parser=\"{failure.Parser}\"}}").Add();
             }
         }
     }

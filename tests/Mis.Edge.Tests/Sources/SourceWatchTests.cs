@@ -1,11 +1,13 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Sources;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
+using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
@@ -17,9 +19,11 @@ public sealed class SourceWatchTests
 {
     private const long Second = 1_000_000_000;
 
+    private static readonly string Padded = $"<38>Nov 20 12:00:01 web1 doord: {string.Concat(Enumerable.Repeat("x at ", 200))}y end";
+
     private readonly Counters _counters = new();
     private readonly EventDraft _draft = new();
-    private readonly SourceWatch _watch;
+    private SourceWatch _watch;
     private long _now;
 
     public SourceWatchTests() => _watch = New();
@@ -77,13 +81,62 @@ public sealed class SourceWatchTests
         Assert.Equal(new FailedParser("broken", 1, false), Assert.Single(SourcePage.Of(_watch, new(0)).FailedParsers));
     }
 
+    [Fact]
+    public void A_parser_that_gives_up_is_reported_and_named_in_the_event_and_goes_on_for_the_same_sender()
+    {
+        _watch = New(Door("'<user.name> at <labels.door> at <labels.floor> at <source.port> end'"));
+        for (var i = 0; i <= ParserFailures.LinesMax; i++) Line(Padded);
+        Assert.Equal((null, "door"), (_draft.ParserName, OverLimit()));
+        Assert.Equal(Padded, Encoding.UTF8.GetString(_draft.Raw));
+        Assert.False(_watch.Failures.Any); // Otherwise every later line would cost more.
+        Line("<38>Nov 20 12:00:01 web1 doord: bob at gate at first at 7 end");
+        Assert.Equal(("door", null), (_draft.ParserName?.Text, OverLimit()));
+        Line("<38>Nov 20 12:00:01 web1 doord: bob at gate");
+        Assert.Equal((null, null), (_draft.ParserName, OverLimit()));
+        Assert.Equal(1001, _counters.Of("massif_parser_failures_total{parser=\"door\"}").Value);
+        Assert.Equal("parser door failed at 1001 lines (over its limit)", Assert.Single(Check()).Message);
+    }
+
+    [Fact]
+    public void A_parser_that_gives_up_one_form_is_reported_even_if_a_later_one_fits()
+    {
+        _watch = New(Door("['<user.name> at <labels.door> at <labels.floor> at <source.port> end', '<_> end']"));
+        Line(Padded);
+        Assert.Equal(("door", "door"), (_draft.ParserName?.Text, OverLimit()));
+        Assert.Single(Check());
+    }
+
+    private static ParserSet Door(string text)
+    {
+        var file = $$$"""
+            parser: door
+            version: 1
+            dataset: door
+            applications: [doord]
+            messages: [{text: {{{text}}}}]
+            examples: [{line: '<13>Dec  1 10:00:00 gate doord: a at b at c at 1 end', fields: {user.name: a}}]
+            """;
+        var errors = new ConfigErrors();
+        var parser = ParserFile.Parse("door.yaml", file, errors);
+        Assert.Empty(errors.Items);
+        return ParserSet.Of([parser!]);
+    }
+
+    private string? OverLimit()
+    {
+        var labels = _draft.Attributes;
+        return labels.Find("parser_over_limit"u8) ? Encoding.UTF8.GetString(labels.Value) : null;
+    }
+
+    private SourceWatch New(ParserSet parsers) => new([new SyslogUdpOptions("udp", new(IPAddress.Loopback, 1))], parsers, _counters);
+
     private SourceWatch New()
     {
         var parsers = ParserList.Standard with
         {
             Messages = [new(new BrokenParser(), Version: 1) { Name = EventWord.Of("broken") }, .. ParserList.Standard.Messages],
         };
-        return new([new SyslogUdpOptions("udp", new(IPAddress.Loopback, 1))], new([], new(parsers)), _counters);
+        return New(new([], new(parsers)));
     }
 
     private IReadOnlyList<SourceReport> Check() => _watch.Check(new(_now * Second), _now * Second);
