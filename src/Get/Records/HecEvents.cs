@@ -6,21 +6,23 @@ using Massif.Get.Parsers;
 namespace Massif.Get.Records;
 
 /// <summary>The events that Splunk's HTTP Event Collector takes: objects in JSON, one after another.</summary>
-/// <remarks>Source: Splunk, "Format events for HTTP Event Collector".</remarks>
+/// <remarks>
+/// Source: Splunk, "Format events for HTTP Event Collector". Unlike Splunk, it takes every object, also one with a blank event or none:
+/// shippers do not repeat a refused request, so the events after it would be lost.
+/// </remarks>
 public static class HecEvents
 {
     /// <summary>Reads the events one by one.</summary>
-    /// <exception cref="MalformedRecordException">An event has a mistake; those before it were returned.</exception>
+    /// <exception cref="MalformedRecordException">The rest is not an object in JSON; the events before it were returned.</exception>
     public static IEnumerable<SentRecord> Read(ReadOnlyMemory<byte> text)
     {
         var rest = JsonParts.SkipBlanks(text);
-        for (var next = 0; !rest.IsEmpty; next++)
+        for (var number = 0; !rest.IsEmpty; number++)
         {
-            var number = next;
-            var length = JsonParts.LengthOfObject(rest.Span);
-            if (length == 0) throw new MalformedEventException(MalformedEventException.InvalidData, "Invalid data format", number);
+            var length = JsonParts.LengthOfObject(rest.Span, depthMax: int.MaxValue);
+            if (length == 0) throw new MalformedRecordException("Invalid data format", number);
             var json = rest[..length];
-            yield return JsonParts.Read(json, null, root => ReadOne(root, json, number));
+            yield return JsonParts.Read(json, null, root => ReadOne(root, json));
             rest = JsonParts.SkipBlanks(rest[length..]);
         }
     }
@@ -36,13 +38,8 @@ public static class HecEvents
         return fields.Facts;
     }
 
-    private static SentRecord ReadOne(JsonElement root, ReadOnlyMemory<byte> json, int number)
+    private static SentRecord ReadOne(JsonElement root, ReadOnlyMemory<byte> json)
     {
-        if (!root.TryGetProperty("event"u8, out var content) || content.ValueKind == JsonValueKind.Null)
-            throw new MalformedEventException(MalformedEventException.NoEvent, "Event field is required", number);
-        if (content.ValueKind == JsonValueKind.String && content.ValueEquals(""u8))
-            throw new MalformedEventException(MalformedEventException.BlankEvent, "Event field cannot be blank", number);
-
         var fields = new RecordFields(new());
         fields.TrySet(Fact.Host, Member(root, "host"u8));
         fields.TrySet(Fact.Time, Member(root, "time"u8));
@@ -58,8 +55,9 @@ public static class HecEvents
         }
 
         TakeSourcetype(Member(root, "sourcetype"u8), fields);
-        // Labels that do not fit are in the whole object.
-        return fields.IsFull ? new(json, fields.Facts) : JsonRecord.Read(content, fields.Facts);
+        var hasEvent = root.TryGetProperty("event"u8, out var content) && content.ValueKind != JsonValueKind.Null;
+        // Labels that do not fit are in the whole object, and so is a text under another name.
+        return fields.IsFull || !hasEvent ? new(json, fields.Facts) : JsonRecord.Read(content, fields.Facts);
     }
 
     private static ReadOnlySpan<byte> Member(JsonElement root, ReadOnlySpan<byte> name) =>
@@ -76,18 +74,4 @@ public static class HecEvents
             || name.SequenceEqual("httpevent"u8);
         if (!isFormat) fields.TrySet(Fact.App, name);
     }
-}
-
-/// <summary>An event that Splunk's HTTP Event Collector would refuse.</summary>
-/// <param name="code">The code of the answer.</param>
-/// <param name="message">The text of the answer.</param>
-/// <param name="number">The number of the event, from 0.</param>
-public sealed class MalformedEventException(int code, string message, int number) : MalformedRecordException(message, number)
-{
-    internal const int InvalidData = 6;
-    internal const int NoEvent = 12;
-    internal const int BlankEvent = 13;
-
-    /// <summary>Gets the code of the answer (Splunk, "Troubleshoot HTTP Event Collector").</summary>
-    public int Code => code;
 }

@@ -15,10 +15,12 @@ internal static class JsonParts
     private static ReadOnlySpan<byte> Blanks => " \t\r\n"u8;
 
     /// <summary>Returns the length of the object at the start of the text; 0 if there is none, or it is broken.</summary>
-    public static int LengthOfObject(ReadOnlySpan<byte> text)
+    /// <param name="text">The text.</param>
+    /// <param name="depthMax">An object that is nested more deeply counts as broken.</param>
+    public static int LengthOfObject(ReadOnlySpan<byte> text, int depthMax = 64)
     {
         if (!text.StartsWith("{"u8)) return 0;
-        var reader = new Utf8JsonReader(text);
+        var reader = new Utf8JsonReader(text, new JsonReaderOptions { MaxDepth = depthMax });
         try
         {
             reader.Read();
@@ -32,8 +34,8 @@ internal static class JsonParts
     }
 
     /// <summary>
-    /// Reads an object with a function. The object is a text if it is too large, or has an escape for half a character in a name, which
-    /// cannot be compared with others.
+    /// Reads an object with a function. The object is a text if it is too large, is nested too deeply, or has an escape for half a
+    /// character in a name, which cannot be compared with others.
     /// </summary>
     /// <param name="json">A valid object.</param>
     /// <param name="given">What is already known of the message.</param>
@@ -46,7 +48,7 @@ internal static class JsonParts
             using var document = JsonDocument.Parse(json);
             return read(document.RootElement);
         }
-        catch (InvalidOperationException)
+        catch (Exception mistake) when (mistake is InvalidOperationException or JsonException)
         {
             return new(json, given);
         }

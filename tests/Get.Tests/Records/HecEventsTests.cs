@@ -41,18 +41,34 @@ public sealed class HecEventsTests
     }
 
     [Theory]
-    [InlineData("""{"event":"a"}{"event":"b"} x""", 2, 6)]
-    [InlineData("""{"event":"a"}{"host":"b"}""", 1, 12)]
-    [InlineData("""{"event":""}""", 0, 13)]
-    [InlineData("hello", 0, 6)]
-    public void A_mistake_is_told_with_its_place_and_what_came_before_is_kept(string sent, int number, int code)
+    [InlineData("""{"host":"web1","event":""}""", "")]
+    [InlineData("""{"host":"web1","event":null}""", """{"host":"web1","event":null}""")]
+    [InlineData("""{"host":"web1","text":"b"}""", """{"host":"web1","text":"b"}""")]
+    public void An_event_without_a_text_is_kept_and_so_are_those_after_it(string sent, string message)
+    {
+        var events = Events($$"""{"event":"a"}{{sent}}{"event":"c"}""");
+        Assert.Equal(["a", message, "c"], events.Select(one => one[EventField.Message] ?? ""));
+        Assert.Equal("web1", events[1][EventField.Host]);
+    }
+
+    [Fact]
+    public void An_event_that_is_nested_too_deeply_is_kept_as_a_text_and_so_are_those_after_it()
+    {
+        var deep = $$"""{"event":{{new string('[', 100)}}{{new string(']', 100)}}}""";
+        Assert.Equal([deep, "c"], Events(deep + """{"event":"c"}""").Select(one => one[EventField.Message]));
+    }
+
+    [Theory]
+    [InlineData("""{"event":"a"}{"event":"b"} x""", 2)]
+    [InlineData("hello", 0)]
+    public void A_mistake_is_told_with_its_place_and_what_came_before_is_kept(string sent, int number)
     {
         var read = 0;
-        var mistake = Assert.Throws<MalformedEventException>(() =>
+        var mistake = Assert.ThrowsAny<MalformedRecordException>(() =>
         {
             foreach (var _ in HecEvents.Read(Encoding.UTF8.GetBytes(sent))) read++;
         });
-        Assert.Equal((number, number, code), (read, mistake.Number, mistake.Code));
+        Assert.Equal((number, number), (read, mistake.Number));
     }
 
     private static Translated[] Events(string sent) =>

@@ -1,4 +1,3 @@
-using Massif.Get.Records;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Edge.Inputs.Http;
@@ -49,10 +48,7 @@ internal sealed record Refusal(int Status, string Reason, string Text, int HecCo
     public static IReadOnlyList<string> Reasons { get; } =
         ["no_token", "wrong_token", "malformed", "too_large", "too_slow", "edge_full", "too_many", "unknown_path", "not_supported"];
 
-    public static Refusal Malformed(string text, int code = InvalidData) => new(StatusCodes.Status400BadRequest, "malformed", text, code);
-
-    public static Refusal Of(MalformedRecordException mistake) =>
-        Malformed(mistake.Message, mistake is MalformedEventException one ? one.Code : InvalidData);
+    public static Refusal Malformed(string text) => new(StatusCodes.Status400BadRequest, "malformed", text, InvalidData);
 
     public static Refusal NotSupported(string text) =>
         new(StatusCodes.Status415UnsupportedMediaType, "not_supported", text, InvalidData);

@@ -65,7 +65,7 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
         }
         catch (MalformedRecordException mistake)
         {
-            await RefuseAsync(http, protocol, Refusal.Of(mistake), mistake.Number);
+            await RefuseAsync(http, protocol, Refusal.Malformed(mistake.Message), mistake.Number);
         }
         catch (InvalidOperationException) when (!Failure.IsFaulted)
         {

@@ -75,6 +75,7 @@ public sealed class HttpInputTests : IAsyncDisposable
     [InlineData(Hec, """{"event":"a","host":"h"}""", 200, """{"text":"Success","code":0}""")]
     [InlineData(Hec + "/event/", """{"event":"a"}""", 200, """{"text":"Success","code":0}""")]
     [InlineData(Hec + "/raw?host=h&sourcetype=sshd", "a\nb", 200, """{"text":"Success","code":0}""")]
+    [InlineData(Hec, """{"event":""}{"event":"a"}""", 200, """{"text":"Success","code":0}""")]
     [InlineData(Hec, " ", 400, """{"text":"No data","code":5}""")]
     [InlineData(Hec, """{"event":"a"}{""", 400, """{"text":"Invalid data format","code":6,"invalid-event-number":1}""")]
     [InlineData(Hec + "/ack", "{}", 400, """{"text":"ACK is disabled: an answer with status 200 is the acknowledgement","code":14}""")]
