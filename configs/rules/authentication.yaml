@@ -88,6 +88,98 @@ rules:
             line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for invalid user user{n} from 203.0.113.9 port 40001 ssh2'
         alarms: []
 
+  # Some logs have the name of the client in place of its address. Names cannot be blocked, so these three rules have no reaction.
+  - id: guessing-from-name
+    version: 1
+    title: Five or more failed logins from one host name within a minute
+    description: >-
+      A program guesses passwords, and the log has only the name of its host. Look for a login from this name that succeeded. The client may
+      have chosen the name, so find its address before you block it.
+    severity: high
+    attack: [T1110.001]
+    where: >-
+      event.category == authentication and event.action == login and event.outcome == failure
+      and not tags has same_attempt and exists source.domain and not exists source.ip
+    key: [source.domain]
+    threshold: 5
+    window_seconds: 60
+    examples:
+      - lines:
+          - repeat: 5
+            every_seconds: 10
+            line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for root from dsl-7.example.net port 4000{n} ssh2'
+        alarms: [dsl-7.example.net]
+      - lines: # An old system, where only PAM writes a line.
+          - repeat: 5
+            line: '<38>Dec  1 10:00:00 web-1 sshd(pam_unix)[81{n}]: authentication failure; logname= uid=0 euid=0 tty=NODEVssh ruser= rhost=dsl-7.example.net  user=root'
+        alarms: [dsl-7.example.net]
+      - lines: # Four in each minute.
+          - repeat: 12
+            every_seconds: 15
+            line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for alice from pc-7.example port 4000{n} ssh2'
+        alarms: []
+      - lines: # With an address too, ssh-bruteforce counts them.
+          - repeat: 5
+            line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: dsl-7.example.net[203.0.113.9]: SASL LOGIN authentication failed: UGFzc3dvcmQ6'
+        alarms: []
+
+  - id: login-after-guessing-from-name
+    version: 1
+    title: A password was accepted after many wrong ones for the same account from the same host name
+    description: >-
+      Somebody has probably found a password. Lock the account, end its sessions, and look at what they did since.
+    severity: critical
+    attack: [T1110.001, T1078]
+    where: >-
+      event.category == authentication and event.action == login and not tags has same_attempt and not labels.method == publickey
+      and exists source.domain and not exists source.ip
+    key: [source.domain, user.name]
+    sequence:
+      - where: event.outcome == failure
+        count: 8
+      - where: event.outcome == success
+    window_seconds: 1800
+    examples:
+      - lines:
+          - repeat: 8
+            every_seconds: 20
+            line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for alice from dsl-7.example.net port 4000{n} ssh2'
+          - '<38>Dec  1 10:05:00 web-2 sshd[97]: Accepted password for alice from dsl-7.example.net port 40022 ssh2'
+        alarms: [dsl-7.example.net alice]
+      - lines: # Seven times is a forgotten password.
+          - repeat: 7
+            every_seconds: 20
+            line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for alice from pc-7.example port 4000{n} ssh2'
+          - '<38>Dec  1 10:05:00 web-1 sshd[811]: Accepted password for alice from pc-7.example port 40022 ssh2'
+        alarms: []
+
+  - id: password-spraying-from-name
+    version: 1
+    title: One host name tried to log in to many existing accounts
+    description: >-
+      Somebody tries a few common passwords at many accounts, so that none is locked. Look for a login from this name that succeeded. The client
+      may have chosen the name, so find its address before you block it.
+    severity: high
+    attack: [T1110.003]
+    where: >-
+      event.category == authentication and event.action == login and event.outcome == failure
+      and not tags has same_attempt and not labels.invalid_user == 1 and exists source.domain and not exists source.ip
+    key: [source.domain]
+    distinct: user.name
+    threshold: 25
+    window_seconds: 900
+    examples:
+      - lines:
+          - repeat: 25
+            every_seconds: 30
+            line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for user{n} from dsl-7.example.net port 40001 ssh2'
+        alarms: [dsl-7.example.net]
+      - lines: # One account, many times.
+          - repeat: 60
+            every_seconds: 10
+            line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for root from dsl-7.example.net port 40001 ssh2'
+        alarms: []
+
   - id: accounts-locked
     version: 1
     title: Several accounts were locked within minutes
