@@ -60,6 +60,26 @@ rules:
           - '<13>Dec  1 10:06:00 web-1 app: later'
         alarms: []
 
+  - id: temporary-access-left-open
+    version: 1
+    title: A service for debugging or for temporary access has run for hours
+    description: >-
+      Such a service lets somebody in without the usual login. Ask who started it, and stop it; also disable it if it starts with the host.
+    severity: medium
+    attack: [T1219, T1543.002]
+    where: event.dataset == massif.probe and event.action == service_left_running
+    key: [host.name, service.name]
+    examples:
+      - lines:
+          - '<30>Dec  1 10:00:00 web-1 systemd[1]: Started tmate.service - Shared terminal.'
+          - '<13>Dec  1 12:01:00 web-1 app: later'
+        alarms: [web-1 tmate.service]
+      - lines: # Half an hour of help.
+          - '<30>Dec  1 10:00:00 web-1 systemd[1]: Started tmate.service - Shared terminal.'
+          - '<30>Dec  1 10:30:00 web-1 systemd[1]: Stopped tmate.service - Shared terminal.'
+          - '<13>Dec  1 12:01:00 web-1 app: later'
+        alarms: []
+
   - id: audit-changed
     version: 1
     title: Somebody changed what the host records
