@@ -72,7 +72,7 @@ public sealed class DefinedParser : IMessageParser
     {
         if (_contains is not null && message.IndexOf(_contains) < 0) return false;
         var left = TextPattern.LimitFor(message.Length);
-        var isOverLimit = false;
+        var givenUp = 0UL; // One bit for each form. Those after the 64th share bits with earlier ones.
         foreach (var i in _byFirst[message.IsEmpty ? 0 : message[0]])
         {
             if (!message.StartsWith(_forms[i].Text.Start)) continue;
@@ -81,11 +81,19 @@ public sealed class DefinedParser : IMessageParser
             var rest = share;
             if (TryRead(_forms[i], message, context, draft, ref rest)) return true;
             left = Math.Max(0, left - (share - rest));
-            if (rest > 0 || isOverLimit) continue;
-            isOverLimit = true; // Also if a later form fits: that one can say less about the message.
-            ParserFailures.AddOverLimit(Name, context, draft);
+            if (rest <= 0) givenUp |= 1UL << i;
         }
 
+        // Only if no form fits: ordinary messages with many separators use up the shares of the forms before their own.
+        if (givenUp != 0 && MayFit(givenUp, message)) ParserFailures.AddOverLimit(Name, context, draft);
+        return false;
+    }
+
+    /// <summary>Returns whether one of these forms might have fitted without a limit. If not, the message is only unknown.</summary>
+    private bool MayFit(ulong forms, ReadOnlySpan<byte> message)
+    {
+        for (var i = 0; i < _forms.Length; i++)
+            if (((forms >> i) & 1) != 0 && _forms[i].Text.HasTexts(message)) return true;
         return false;
     }
 

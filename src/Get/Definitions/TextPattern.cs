@@ -92,6 +92,19 @@ public sealed class TextPattern
     internal bool Matches(ReadOnlySpan<byte> message, Span<(int From, int To)> found, ref int left) =>
         message.StartsWith(Start) && Matches(message, 0, 0, found, ref left);
 
+    /// <summary>Returns whether a message has all texts of this form in their order. It reads the message once.</summary>
+    internal bool HasTexts(ReadOnlySpan<byte> message)
+    {
+        foreach (var part in _parts)
+        {
+            var at = message.IndexOf(part.Text);
+            if (at < 0) return false;
+            message = message[(at + part.Text.Length)..];
+        }
+
+        return true;
+    }
+
     /// <summary>Sets the fields of the values.</summary>
     internal void Set(
         ReadOnlySpan<byte> message, ReadOnlySpan<(int From, int To)> found, scoped in ReceiveContext context, EventDraft draft)

@@ -93,17 +93,27 @@ public sealed class SourceWatchTests
         Assert.Equal(("door", null), (_draft.ParserName?.Text, OverLimit()));
         Line("<38>Nov 20 12:00:01 web1 doord: bob at gate");
         Assert.Equal((null, null), (_draft.ParserName, OverLimit()));
+        Line(Padded[..^"end".Length]); // It takes as long, but could never fit.
+        Assert.Equal((null, null), (_draft.ParserName, OverLimit()));
         Assert.Equal(1001, _counters.Of("massif_parser_failures_total{parser=\"door\"}").Value);
         Assert.Equal("parser door failed at 1001 lines (over its limit)", Assert.Single(Check()).Message);
     }
 
     [Fact]
-    public void A_parser_that_gives_up_one_form_is_reported_even_if_a_later_one_fits()
+    public void A_parser_that_gives_up_one_form_is_not_reported_if_a_later_one_fits()
     {
         _watch = New(Door("['<user.name> at <labels.door> at <labels.floor> at <source.port> end', '<_> end']"));
         Line(Padded);
-        Assert.Equal(("door", "door"), (_draft.ParserName?.Text, OverLimit()));
-        Assert.Single(Check());
+        Assert.Equal(("door", null), (_draft.ParserName?.Text, OverLimit()));
+        Assert.Empty(Check());
+    }
+
+    [Fact]
+    public void No_parser_of_the_program_gives_up_an_example_of_any_of_them()
+    {
+        _watch = New(ParserSet.Standard);
+        foreach (var one in ParserSet.Standard.Files.SelectMany(file => file.Examples)) Line(one.Example.Line);
+        Assert.Empty(_watch.Failures.All);
     }
 
     private static ParserSet Door(string text)
