@@ -157,8 +157,8 @@ rules:
     version: 1
     title: One host name tried to log in to many existing accounts
     description: >-
-      Somebody tries a few common passwords at many accounts, so that none is locked. Look for a login from this name that succeeded. The client
-      may have chosen the name, so find its address before you block it.
+      Somebody tries a few common passwords at many accounts, so that none is locked. Look for a login from this name that succeeded. The
+      client may have chosen the name, so find its address before you block it.
     severity: high
     attack: [T1110.003]
     where: >-
