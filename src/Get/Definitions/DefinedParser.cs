@@ -90,10 +90,17 @@ public sealed class DefinedParser : IMessageParser
     }
 
     /// <summary>Returns whether one of these forms might have fitted without a limit. If not, the message is only unknown.</summary>
+    /// <remarks>The few forms whose texts it has get the limit once more, without sharing it with the others.</remarks>
     private bool MayFit(ulong forms, ReadOnlySpan<byte> message)
     {
+        Span<(int From, int To)> found = stackalloc (int, int)[TextPattern.PartsMax];
+        var left = TextPattern.LimitFor(message.Length);
         for (var i = 0; i < _forms.Length; i++)
-            if (((forms >> i) & 1) != 0 && _forms[i].Text.HasTexts(message)) return true;
+        {
+            if (((forms >> i) & 1) == 0 || !_forms[i].Text.HasTexts(message)) continue;
+            if (_forms[i].Text.Matches(message, found, ref left) || left <= 0) return true;
+        }
+
         return false;
     }
 

@@ -81,6 +81,7 @@ public sealed class TextPattern
     /// <summary>
     /// Returns how many bytes all patterns of a parser together may look at in a message, some of them again and again. Real messages need
     /// a small part of it. The whole takes less than 1 ms for a message of 1 KB, and some more for one of 64 KB.
+    /// A parser that reaches it can use it once more, to find out whether the limit was the reason that nothing fits.
     /// </summary>
     /// <param name="length">The length of the message in bytes.</param>
     internal static int LimitFor(int length) => (256 * 1024) + (128 * length);
