@@ -72,6 +72,7 @@ public sealed class DefinedParser : IMessageParser
     {
         if (_contains is not null && message.IndexOf(_contains) < 0) return false;
         var left = TextPattern.LimitFor(message.Length);
+        var givenUp = 0UL; // One bit for each form. Those after the 64th share bits with earlier ones.
         foreach (var i in _byFirst[message.IsEmpty ? 0 : message[0]])
         {
             if (!message.StartsWith(_forms[i].Text.Start)) continue;
@@ -80,6 +81,24 @@ public sealed class DefinedParser : IMessageParser
             var rest = share;
             if (TryRead(_forms[i], message, context, draft, ref rest)) return true;
             left = Math.Max(0, left - (share - rest));
+            if (rest <= 0) givenUp |= 1UL << i;
+        }
+
+        // Only if no form fits: ordinary messages with many separators use up the shares of the forms before their own.
+        if (givenUp != 0 && MayFit(givenUp, message)) ParserFailures.AddOverLimit(Name, context, draft);
+        return false;
+    }
+
+    /// <summary>Returns whether one of these forms might have fitted without a limit. If not, the message is only unknown.</summary>
+    /// <remarks>The few forms whose texts it has get the limit once more, without sharing it with the others.</remarks>
+    private bool MayFit(ulong forms, ReadOnlySpan<byte> message)
+    {
+        Span<(int From, int To)> found = stackalloc (int, int)[TextPattern.PartsMax];
+        var left = TextPattern.LimitFor(message.Length);
+        for (var i = 0; i < _forms.Length; i++)
+        {
+            if (((forms >> i) & 1) == 0 || !_forms[i].Text.HasTexts(message)) continue;
+            if (_forms[i].Text.Matches(message, found, ref left) || left <= 0) return true;
         }
 
         return false;

@@ -81,6 +81,7 @@ public sealed class TextPattern
     /// <summary>
     /// Returns how many bytes all patterns of a parser together may look at in a message, some of them again and again. Real messages need
     /// a small part of it. The whole takes less than 1 ms for a message of 1 KB, and some more for one of 64 KB.
+    /// A parser that reaches it can use it once more, to find out whether the limit was the reason that nothing fits.
     /// </summary>
     /// <param name="length">The length of the message in bytes.</param>
     internal static int LimitFor(int length) => (256 * 1024) + (128 * length);
@@ -91,6 +92,19 @@ public sealed class TextPattern
     /// <param name="left">How many bytes it may look at; goes down by those it has looked at.</param>
     internal bool Matches(ReadOnlySpan<byte> message, Span<(int From, int To)> found, ref int left) =>
         message.StartsWith(Start) && Matches(message, 0, 0, found, ref left);
+
+    /// <summary>Returns whether a message has all texts of this form in their order. It reads the message once.</summary>
+    internal bool HasTexts(ReadOnlySpan<byte> message)
+    {
+        foreach (var part in _parts)
+        {
+            var at = message.IndexOf(part.Text);
+            if (at < 0) return false;
+            message = message[(at + part.Text.Length)..];
+        }
+
+        return true;
+    }
 
     /// <summary>Sets the fields of the values.</summary>
     internal void Set(
