@@ -24,6 +24,9 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     /// <summary>Gets all files.</summary>
     public IReadOnlyCollection<FollowedFile> Files => _files.Values;
 
+    /// <summary>Gets the paths that are not read.</summary>
+    public RefusedFiles Refused { get; } = new(options.Name, context.Logger);
+
     /// <summary>Gets or sets whether the position has changed since it was saved.</summary>
     public bool HasMoved { get; set; }
 
@@ -64,9 +67,12 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         foreach (var path in options.Paths.SelectMany(pattern => pattern.Find()).Distinct())
         {
             if (options.Excluded.Any(pattern => pattern.Matches(path))) continue;
-            if (FileStatus.Of(path) is { } status) found.TryAdd(status.Identity, (path, status)); // The first of several names.
+            if (FilePattern.IsNotUtf8(path)) Refused.AddName(path);
+            else if (FileStatus.Of(path) is { } status && IsAllowed(path, status.Identity))
+                found.TryAdd(status.Identity, (path, status)); // The first of several names.
         }
 
+        Refused.ForgetOld();
         if (!_isOrdered) Order(found.Keys);
         // New files first, because they look for the file that had their path before.
         var added = new List<FollowedFile>();
@@ -110,6 +116,29 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     public void Dispose()
     {
         foreach (var file in _files.Values) file.Dispose();
+    }
+
+    /// <summary>
+    /// Returns whether the links in a path may be followed. A refused name must not take the place of another name of the same file. The
+    /// name that is in use needs no check here, because each opening checks it.
+    /// </summary>
+    private bool IsAllowed(string path, FileIdentity identity)
+    {
+        if (_files.TryGetValue(identity, out var file) && file is { Trouble: null, Missing: null } && file.Path == path) return true;
+        try
+        {
+            using var opened = FileOpener.Open(path);
+            return opened is not null && FileStatus.Of(opened)?.Identity == identity;
+        }
+        catch (RefusedLinkException refusal)
+        {
+            Refused.AddLink(path, refusal);
+            return false;
+        }
+        catch (IOException)
+        {
+            return file is null || file.Path == path; // Reading it reports why it cannot be opened.
+        }
     }
 
     /// <summary>Returns whether a file is followed. The system gives the number of a deleted file to a new one.</summary>
@@ -237,7 +266,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             return;
         }
 
-        var path = Neighbours(file).FirstOrDefault(path => FileStatus.Of(path)?.Identity == file.Identity);
+        var path = Neighbours(file).FirstOrDefault(one => FileStatus.Of(one)?.Identity == file.Identity && IsAllowed(one, file.Identity));
         if (path is not null && path != file.Path && TryOpen(file, path)) return;
         if (path == file.Path || file.IsDone)
         {
@@ -282,11 +311,15 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     }
 
     /// <summary>Opens a file, and checks that it has the bytes before its position.</summary>
-    private static bool TryOpen(FollowedFile file, string path)
+    private bool TryOpen(FollowedFile file, string path)
     {
         try
         {
             if (file.TryOpen(path) && file.Position.Fits(file.Handle!)) return true;
+        }
+        catch (RefusedLinkException refusal)
+        {
+            Refused.AddLink(path, refusal);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

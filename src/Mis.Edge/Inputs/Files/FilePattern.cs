@@ -14,12 +14,16 @@ internal readonly record struct FilePattern(string Text)
     private static readonly EnumerationOptions OneDirectory = new() { AttributesToSkip = 0, IgnoreInaccessible = true };
 
     /// <summary>Returns the paths of the files that exist now. Directories that this user cannot read are left out.</summary>
+    /// <remarks>It also returns files and directories that a wildcard matches and for which <see cref="IsNotUtf8"/> holds.</remarks>
     public IEnumerable<string> Find() => Find("/", Text.Split('/', StringSplitOptions.RemoveEmptyEntries));
 
     /// <summary>Returns whether a path matches. Here <c>*</c> also stands for several directories.</summary>
     /// <param name="path">An absolute path. If the pattern has no slash, only the name counts.</param>
     public bool Matches(string path) =>
         FileSystemName.MatchesSimpleExpression(Text, Text.Contains('/') ? path : Path.GetFileName(path), ignoreCase: false);
+
+    /// <summary>Returns whether a name in a directory is not UTF-8. .NET changes such a name, so that the path leads nowhere.</summary>
+    public static bool IsNotUtf8(string path) => path.Contains('\uFFFD') && !Path.Exists(path);
 
     /// <summary>Returns the paths of everything in a directory; nothing if there is no such directory.</summary>
     public static IReadOnlyList<string> Entries(string directory)
@@ -41,15 +45,17 @@ internal readonly record struct FilePattern(string Text)
         if (name == AnyDirectories)
         {
             // Links could lead back to a directory above.
-            var below = Entries(directory)
-                .Where(path => Path.GetFileName(path)[0] != '.' && Directory.Exists(path) && new DirectoryInfo(path).LinkTarget is null);
-            return Find(directory, rest).Concat(below.SelectMany(path => Find(path, names)));
+            var entries = Entries(directory).Where(path => Path.GetFileName(path)[0] != '.');
+            var below = entries.Where(path => Directory.Exists(path) && new DirectoryInfo(path).LinkTarget is null);
+            return Find(directory, rest).Concat(entries.Where(IsNotUtf8)).Concat(below.SelectMany(path => Find(path, names)));
         }
 
         var found = name.AsSpan().ContainsAny('*', '?')
             ? Entries(directory).Where(path => IsMatch(name, Path.GetFileName(path)))
             : [Path.Combine(directory, name)];
-        return rest.IsEmpty ? found.Where(File.Exists) : found.SelectMany(path => Find(path, rest));
+        return rest.IsEmpty
+            ? found.Where(path => File.Exists(path) || IsNotUtf8(path))
+            : found.SelectMany(path => IsNotUtf8(path) ? [path] : Find(path, rest));
     }
 
     private static bool IsMatch(string pattern, string name) =>

@@ -16,12 +16,27 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode);
 /// <param name="IsDeleted">Whether it has no name any more.</param>
 internal readonly record struct FileStatus(FileIdentity Identity, long Length, long Modified, bool IsDeleted)
 {
+    /// <summary>Returns the status of the file at a path; null if there is none, or it is a directory, device or pipe.</summary>
+    public static FileStatus? Of(string path) => EntryStatus.Of(path)?.File;
+
+    /// <summary>Returns the status of an open file.</summary>
+    public static FileStatus? Of(SafeFileHandle file) => EntryStatus.Of(file).File;
+}
+
+/// <summary>What the system knows of anything that has a name in a directory.</summary>
+/// <param name="Identity">Which one it is.</param>
+/// <param name="Owner">The number of its user.</param>
+/// <param name="IsLink">Whether it is a symbolic link.</param>
+/// <param name="File">Its status if it is a regular file.</param>
+internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, bool IsLink, FileStatus? File)
+{
     // statx(2) of Linux. Unlike stat, its result has the same form on all processors.
     private const int CurrentDirectory = -100;
     private const int EmptyPath = 0x1000;
     private const uint BasicFields = 0x7ff;
     private const int ResultBytes = 256;
     private const int NamesAt = 16;
+    private const int OwnerAt = 20;
     private const int ModeAt = 28;
     private const int InodeAt = 32;
     private const int LengthAt = 40;
@@ -30,18 +45,19 @@ internal readonly record struct FileStatus(FileIdentity Identity, long Length, l
     private const long NanosecondsPerSecond = 1_000_000_000;
     private const int TypeMask = 0xf000;
     private const int RegularFile = 0x8000;
+    private const int Link = 0xa000;
 
-    /// <summary>Returns the status of the file at a path; null if there is none, or it is a directory, device or pipe.</summary>
-    public static FileStatus? Of(string path) => Of(CurrentDirectory, path, 0);
+    /// <summary>Returns the status of that to which a path leads; null if there is nothing.</summary>
+    public static EntryStatus? Of(string path) => Of(CurrentDirectory, path, 0);
 
-    /// <summary>Returns the status of an open file.</summary>
-    public static FileStatus? Of(SafeFileHandle file)
+    /// <summary>Returns the status of a descriptor. If the system does not tell it, it is neither a file nor a link.</summary>
+    public static EntryStatus Of(SafeFileHandle file)
     {
         var held = false;
         try
         {
             file.DangerousAddRef(ref held);
-            return Of((int)file.DangerousGetHandle(), "", EmptyPath);
+            return Of((int)file.DangerousGetHandle(), "", EmptyPath) ?? default;
         }
         finally
         {
@@ -49,17 +65,18 @@ internal readonly record struct FileStatus(FileIdentity Identity, long Length, l
         }
     }
 
-    private static FileStatus? Of(int directory, string path, int flags)
+    private static EntryStatus? Of(int directory, string path, int flags)
     {
         var result = new byte[ResultBytes];
         if (Native.Status(directory, Encoding.UTF8.GetBytes(path + '\0'), flags, BasicFields, result) != 0) return null;
-        if ((MemoryMarshal.Read<ushort>(result.AsSpan(ModeAt)) & TypeMask) != RegularFile) return null;
-        return new(
+        var type = MemoryMarshal.Read<ushort>(result.AsSpan(ModeAt)) & TypeMask;
+        var file = new FileStatus(
             new(MemoryMarshal.Read<ulong>(result.AsSpan(DeviceAt)), MemoryMarshal.Read<ulong>(result.AsSpan(InodeAt))),
             MemoryMarshal.Read<long>(result.AsSpan(LengthAt)),
             (MemoryMarshal.Read<long>(result.AsSpan(ModifiedAt)) * NanosecondsPerSecond)
                 + MemoryMarshal.Read<uint>(result.AsSpan(ModifiedAt + sizeof(long))),
             IsDeleted: MemoryMarshal.Read<uint>(result.AsSpan(NamesAt)) == 0);
+        return new(file.Identity, MemoryMarshal.Read<uint>(result.AsSpan(OwnerAt)), type == Link, type == RegularFile ? file : null);
     }
 
     private static class Native

@@ -42,6 +42,7 @@ internal sealed partial class FilesInput : IInput
     [
         new("massif_listener_skipped_bytes_total", "Bytes of too long messages that were not read.", _reader.Skipped),
         new("massif_listener_file_errors_total", "Files that could not be opened or read.", Interlocked.Read(ref _failures)),
+        .. _files.Refused.Counters,
     ];
 
     public void Open()

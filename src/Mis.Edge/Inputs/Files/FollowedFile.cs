@@ -58,12 +58,11 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
 
     /// <summary>Opens it under a path.</summary>
     /// <returns>False if another file is there now.</returns>
-    /// <exception cref="IOException">It cannot be opened.</exception>
-    /// <exception cref="UnauthorizedAccessException">This user must not read it.</exception>
+    /// <exception cref="IOException">It cannot be opened, or a link on the way is not followed.</exception>
     public bool TryOpen(string at)
     {
         if (Handle is not null) return true;
-        var handle = File.OpenHandle(at, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        if (FileOpener.Open(at) is not { } handle) return false;
         if (FileStatus.Of(handle)?.Identity == Identity)
         {
             Handle = handle;

@@ -1,0 +1,63 @@
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Mis.Edge.Inputs.Files;
+
+/// <summary>The paths that an input finds and does not read. Each is reported and counted once while it is there.</summary>
+/// <param name="input">The name of the input.</param>
+/// <param name="logger">The log of the node.</param>
+internal sealed partial class RefusedFiles(string input, ILogger logger)
+{
+    private const int PathsMax = 1_000;
+
+    private readonly Dictionary<int, bool> _isSeen = []; // By the hash of the path, because a path can be long.
+    private bool _isFull;
+    private long _links;
+    private long _names;
+
+    /// <summary>Gets the counters.</summary>
+    public IEnumerable<InputCounter> Counters => [Counter(ref _links, "foreign_link"), Counter(ref _names, "name_not_utf8")];
+
+    /// <summary>Notes a path with a link that is not followed.</summary>
+    public void AddLink(string path, RefusedLinkException refusal) => Add(path, refusal.Message, ref _links);
+
+    /// <summary>Notes a path that is not UTF-8.</summary>
+    public void AddName(string path) => Add(path, "its name is not UTF-8", ref _names);
+
+    /// <summary>Forgets the paths that were not noted since the last call.</summary>
+    public void ForgetOld()
+    {
+        foreach (var (path, isSeen) in _isSeen.ToArray())
+        {
+            if (isSeen) _isSeen[path] = false;
+            else _isSeen.Remove(path);
+        }
+    }
+
+    private static InputCounter Counter(ref long count, string reason) =>
+        new("massif_listener_files_refused_total", "Files that match and are not read, by reason.", Interlocked.Read(ref count), reason);
+
+    private void Add(string path, string reason, ref long count)
+    {
+        var hash = path.GetHashCode(StringComparison.Ordinal);
+        if (!_isSeen.ContainsKey(hash))
+        {
+            if (_isSeen.Count == PathsMax)
+            {
+                if (!_isFull) LogFull(logger, input, PathsMax);
+                _isFull = true;
+                return;
+            }
+
+            LogRefused(logger, input, path.ReplaceLineEndings(" "), reason);
+            Interlocked.Increment(ref count);
+        }
+
+        _isSeen[hash] = true;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: {File} is not read: {Reason}")]
+    private static partial void LogRefused(ILogger logger, string input, string file, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: more than {Limit} files are refused. The others are not named or counted")]
+    private static partial void LogFull(ILogger logger, string input, int limit);
+}

@@ -1,0 +1,104 @@
+using System.Diagnostics;
+using Massif.Mis.Edge.Inputs.Files;
+
+namespace Massif.Mis.Edge.Tests.Inputs.Files;
+
+/// <summary>Who can write to a watched directory can neither stop the input nor make it read the files of others.</summary>
+public sealed class HostileFilesTests : IDisposable
+{
+    private readonly string _directory = Directory.CreateTempSubdirectory("massif-files-").FullName;
+    private readonly MessageSink _sink = new();
+
+    [Fact]
+    public async Task A_file_that_has_become_a_pipe_is_not_waited_for()
+    {
+        Run("echo one > a.log");
+        using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity);
+        Run("rm a.log; mkfifo a.log");
+        Assert.False(await Task.Run(() => file.TryOpen(file.Path)).WaitAsync(Wait.Hang));
+    }
+
+    [Fact]
+    public async Task A_locked_file_is_read()
+    {
+        Run("echo one > a.log");
+        using var locked = File.OpenHandle(At("a.log"), FileMode.Open, FileAccess.Write, FileShare.None); // As flock -x.
+        await using var input = Start("*.log");
+        Assert.Equal(["one"], await _sink.WaitAsync(1));
+    }
+
+    [Theory]
+    [InlineData("*/*.log")]
+    [InlineData("**/*.log")]
+    public async Task A_name_that_is_not_UTF8_is_counted_once(string pattern)
+    {
+        Run(@"mkdir d $(printf '\376'); echo bad > d/$(printf '\377').log; echo one > d/a.log");
+        await using var input = Start(pattern);
+        await _sink.WaitAsync(1);
+        Run("echo two > d/b.log"); // The next look finds it.
+        Assert.Equal(["one", "two"], await _sink.WaitAsync(2));
+        Assert.Equal(2, Refused(input, "name_not_utf8"));
+    }
+
+    [Fact]
+    public async Task Own_links_are_followed()
+    {
+        Run("mkdir -p pods/a containers; echo one > pods/a/0; echo two > pods/a/1; ln -s \"$PWD/pods\" all");
+        Run("ln -s ../all/a/0 containers/a.log; ln -s \"/proc/self/root$PWD/pods/a/1\" containers/b.log; ln -s c.log containers/c.log");
+        await using var input = Start("containers/*.log");
+        Assert.Equal(["one", "two"], (await _sink.WaitAsync(2)).Order());
+        Assert.Throws<IOException>(() => FileOpener.Open(At("containers/c.log")));
+    }
+
+    [ToolFact("chown", asRoot: true)]
+    public async Task A_link_of_another_user_leads_only_to_files_of_this_user()
+    {
+        Run("""
+            mkdir -p keys w/a; echo secret > keys/k.log; echo own > own; echo other > other; chown 1001 own other
+            ln -s ../../keys/k.log w/a/file.log; ln -s ../keys w/directory; ln -s keys/k.log second; ln -s ../../second w/a/chain.log
+            ln -s ../../own w/a/own.log; ln -s ../../other w/a/of-root.log
+            chown -h 1001 w/a/file.log w/directory second w/a/own.log
+            """);
+        await using var input = Start("w/*/*.log");
+        await _sink.WaitAsync(2);
+        Run("echo last > w/a/last.log"); // The next look finds it.
+        Assert.Equal(["last", "other", "own"], (await _sink.WaitAsync(3)).Order());
+        Assert.Equal(3, Refused(input, "foreign_link"));
+    }
+
+    [ToolFact("chown", asRoot: true)]
+    public async Task A_refused_link_does_not_hide_the_file_to_which_it_leads()
+    {
+        Run("echo one > b.log; ln -s b.log a.log; chown -h 1001 a.log");
+        await using var input = Start("a.log", "b.log");
+        Assert.Equal(["one"], await _sink.WaitAsync(1));
+        Assert.Equal(1, Refused(input, "foreign_link"));
+    }
+
+    [ToolFact("chown", asRoot: true)]
+    public async Task A_link_with_the_name_of_a_rotated_file_is_refused_too()
+    {
+        Run("echo one > a.log");
+        await using (Start("*.log")) await _sink.WaitAsync(1);
+        Run("mv a.log a.log.2; echo secret > key; ln -s key a.log.1; chown -h 1001 a.log.1; echo two > a.log");
+        await using var input = Start("*.log");
+        Assert.Equal(["one", "two"], await _sink.WaitAsync(2));
+        Assert.Equal(1, Refused(input, "foreign_link"));
+    }
+
+    public void Dispose() => Run("rm -r \"$PWD\""); // .NET cannot delete a name that is not UTF-8.
+
+    private static long Refused(RunningInput input, string reason) => input.Input.Counters.Single(one => one.Reason == reason).Value;
+
+    private string At(string name) => Path.Combine(_directory, name);
+
+    private RunningInput Start(params string[] patterns) =>
+        new(new FilesOptions("logs") { Paths = [.. patterns.Select(pattern => new FilePattern(At(pattern)))] }, _sink, At("state"));
+
+    private void Run(string script)
+    {
+        using var shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-ec", script]) { WorkingDirectory = _directory })!;
+        Assert.True(shell.WaitForExit(Wait.Hang));
+        Assert.Equal(0, shell.ExitCode);
+    }
+}
