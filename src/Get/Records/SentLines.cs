@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Massif.Get.Parsers;
 
 namespace Massif.Get.Records;
@@ -11,6 +12,8 @@ public static class SentLines
     // To find a mistake takes 20 microseconds, so a text full of them could keep the edge busy for minutes.
     private const int MistakesMax = 1_000;
 
+    private const int DepthMax = 64; // That of JsonDocument.
+
     private static readonly MessageFacts Nothing = new();
 
     /// <summary>Reads the messages one by one.</summary>
@@ -19,39 +22,69 @@ public static class SentLines
     public static IEnumerable<SentRecord> Read(ReadOnlyMemory<byte> text, MessageFacts? given = null)
     {
         var rest = text;
-        if (TryOpenList(ref rest))
+        var isInJson = TryOpenList(ref rest);
+        if (isInJson)
         {
-            while (JsonParts.LengthOfObject(rest.Span) is > 0 and var length)
+            while (!rest.Span.StartsWith("]"u8) && TryTake(ref rest, given, out var record))
             {
-                yield return JsonRecord.Read(rest[..length], given ?? Nothing);
-                rest = JsonParts.SkipBlanks(rest[length..]);
+                yield return record;
                 if (rest.Span.StartsWith(","u8)) rest = JsonParts.SkipBlanks(rest[1..]);
+                else if (!rest.Span.StartsWith("{"u8)) break;
             }
 
             if (rest.Span.StartsWith("]"u8)) rest = rest[1..];
         }
 
-        for (var mistakes = 0; !rest.IsEmpty;)
+        for (var mistakes = 0; !rest.IsEmpty; isInJson = false)
         {
             var end = rest.Span.IndexOf((byte)'\n');
             var line = end < 0 ? rest : rest[..end];
             rest = end < 0 ? default : rest[(end + 1)..];
             while (line.Span.StartsWith("{"u8) && mistakes < MistakesMax)
             {
-                var length = JsonParts.LengthOfObject(line.Span);
-                if (length == 0)
+                if (!TryTake(ref line, given, out var record))
                 {
                     mistakes++;
                     break;
                 }
 
-                yield return JsonRecord.Read(line[..length], given ?? Nothing);
-                line = JsonParts.SkipBlanks(line[length..]);
+                isInJson = true;
+                yield return record;
             }
 
-            if (!JsonParts.SkipBlanks(line).IsEmpty) yield return new(line.TrimEnd((byte)'\r'), given);
+            if (!JsonParts.SkipBlanks(line).IsEmpty)
+                yield return new(line.TrimEnd((byte)'\r'), given) { MayBeSeveral = isInJson || HasSeveralObjects(line.Span) };
         }
     }
+
+    /// <summary>Takes the value in JSON at the start of a text. It becomes a text if it is no object, or is nested too deeply.</summary>
+    private static bool TryTake(ref ReadOnlyMemory<byte> text, MessageFacts? given, out SentRecord record)
+    {
+        record = default;
+        var reader = new Utf8JsonReader(text.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        var isReadable = text.Span.StartsWith("{"u8);
+        try
+        {
+            while (reader.Read())
+            {
+                if (reader.TokenType is JsonTokenType.StartObject or JsonTokenType.StartArray) isReadable &= reader.CurrentDepth < DepthMax;
+                else if (reader.CurrentDepth == 0) break;
+            }
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+
+        var value = text[..(int)reader.BytesConsumed];
+        record = isReadable ? JsonRecord.Read(value, given ?? Nothing) : new(value, given);
+        text = JsonParts.SkipBlanks(text[value.Length..]);
+        return true;
+    }
+
+    private static bool HasSeveralObjects(ReadOnlySpan<byte> line) =>
+        line.TrimStart(" \t[,"u8).StartsWith("{"u8)
+        && (line.IndexOf("}{"u8) >= 0 || line.IndexOf("} {"u8) >= 0 || line.IndexOf("},{"u8) >= 0 || line.IndexOf("}, {"u8) >= 0);
 
     // A text can begin with a bracket too: "[error] no route".
     private static bool TryOpenList(ref ReadOnlyMemory<byte> text)

@@ -7,6 +7,9 @@ namespace Massif.Get.Records;
 /// <param name="Facts">What the fields say; null if there were none.</param>
 public readonly record struct SentRecord(ReadOnlyMemory<byte> Message, MessageFacts? Facts)
 {
+    /// <summary>Gets whether it is JSON that could not be split into its records. If it is cut, whole records can be lost.</summary>
+    public bool MayBeSeveral { get; init; }
+
     /// <summary>
     /// Returns the record with at most one byte more than this limit. The extra byte shows that the message was longer, and
     /// <see cref="MessageFacts.LeftOutBytes"/> counts the others.

@@ -82,6 +82,8 @@ public sealed class SentLinesTests
     [InlineData("""[{"a":1}, {"b":2}]""", """{"a":1}""", """{"b":2}""")]
     [InlineData("""[{"a":1},{"b":2],{"c":3}]""", """{"a":1}""", """{"b":2],{"c":3}]""")]
     [InlineData("[error] no route\n[{", "[error] no route", "[{")]
+    [InlineData("""[{"a":1},""", """{"a":1}""")]
+    [InlineData("""[{"a":1},null,[1], {"b":2},7]""", """{"a":1}""", "null", "[1]", """{"b":2}""", "7")]
     [InlineData("[]")]
     [InlineData("")]
     [InlineData("""{"\ud800 in a long name":1,"message":"a"}""", """{"\ud800 in a long name":1,"message":"a"}""")]

@@ -18,10 +18,11 @@ internal static class RequestBody
     {
         try
         {
-            await using var stream = Unpack(request, memory);
-            return await ReadAsync(stream, memory, cancel);
+            await using var stream = Unpack(request, memory, out var packed);
+            var body = await ReadAsync(stream, memory, cancel);
+            return packed is { IsWhole: false } ? throw new InvalidDataException("The packed data is cut off, or more follows it.") : body;
         }
-        catch (Exception failure) when (failure is InvalidDataException or ZstdException)
+        catch (Exception failure) when (failure is InvalidDataException or ZstdException or EndOfStreamException)
         {
             throw new RefusedRequestException(Refusal.Malformed($"The body cannot be unpacked: {failure.Message}"));
         }
@@ -54,14 +55,15 @@ internal static class RequestBody
         }
     }
 
-    private static Stream Unpack(HttpRequest request, BodyMemory.Share memory)
+    private static Stream Unpack(HttpRequest request, BodyMemory.Share memory, out PackedBody? packed)
     {
+        packed = null;
         var encoding = request.Headers.ContentEncoding.ToString();
         switch (encoding.ToLowerInvariant())
         {
             case "" or "identity": return request.Body;
-            case "gzip" or "x-gzip": return new GZipStream(request.Body, CompressionMode.Decompress);
-            case "deflate": return new ZLibStream(request.Body, CompressionMode.Decompress);
+            case "gzip" or "x-gzip": return new GZipStream(packed = new(request.BodyReader, isGzip: true), CompressionMode.Decompress);
+            case "deflate": return new ZLibStream(packed = new(request.BodyReader, isGzip: false), CompressionMode.Decompress);
             case "zstd":
                 memory.Take(1 << ZstdWindowBits);
                 var zstd = new DecompressionStream(request.Body);

@@ -90,10 +90,12 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
         var subject = http.Connection.ClientCertificate?.Subject;
         var known = subject is null ? null : new MessageFacts { MayHaveHeader = true, PeerSubject = Encoding.UTF8.GetBytes(subject) };
         var count = 0;
+        int? cut = null;
         try
         {
             foreach (var record in protocol.Read(http.Request, body))
             {
+                if (record.MayBeSeveral && record.Message.Length > messageBytesMax) cut ??= count;
                 var (message, sent) = record.CutTo(messageBytesMax);
                 var facts = known is null ? sent : sent is null ? known : sent with { PeerSubject = known.PeerSubject };
                 await PassAsync(message, sender, facts);
@@ -107,7 +109,11 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
         }
 
         await KeepAsync(count);
-        return count;
+        // Only now, so that one such line does not cost the lines after it.
+        if (cut is not { } number) return count;
+        throw new MalformedRecordException(
+            $"Message {number} cannot be split into records, and only its first {messageBytesMax} bytes were kept, with all others",
+            number);
     }
 
     /// <summary>Waits until the messages of a request are durable.</summary>

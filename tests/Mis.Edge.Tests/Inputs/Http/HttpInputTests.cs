@@ -117,6 +117,55 @@ public sealed class HttpInputTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData("gzip", 200)]
+    [InlineData("deflate", 400)]
+    [InlineData("zstd", 200)]
+    public async Task A_packed_body_is_accepted_only_as_a_whole(string encoding, int statusOfTwo)
+    {
+        Start();
+        var packed = Pack("one\ntwo\n"u8.ToArray(), encoding);
+        for (var length = 1; length < packed.Length; length++) Assert.Equal(400, (await PostAsync("/", packed[..length], encoding)).Status);
+        Assert.Equal(400, (await PostAsync("/", [.. packed, .. packed[..^1]], encoding)).Status);
+        Assert.Equal(400, (await PostAsync("/", [.. packed, .. "x"u8], encoding)).Status);
+        Assert.Equal(400, (await PostAsync("/", [.. packed, .. "three\n"u8], encoding)).Status);
+        Assert.Empty(_sink.Texts);
+        Assert.Equal(statusOfTwo, (await PostAsync("/", [.. packed, .. packed], encoding)).Status);
+        Assert.Equal(statusOfTwo == 200 ? 4 : 0, _sink.Messages.Count);
+        Assert.Equal((200, "{\"accepted\":0}\n"), await PostAsync("/", [], encoding));
+
+        var random = new Random(1);
+        var lines = string.Concat(Enumerable.Range(0, 5_000).Select(_ => $"{random.NextInt64():x} {random.NextInt64():x}\n"));
+        Assert.Equal((200, "{\"accepted\":5000}\n"), await PostAsync("/", Pack(Encoding.ASCII.GetBytes(lines), encoding), encoding));
+    }
+
+    [Theory]
+    [InlineData(63)]
+    [InlineData(64)]
+    [InlineData(5_000)]
+    public async Task A_deeply_nested_record_does_not_cost_those_after_it(int depth)
+    {
+        Start();
+        var deep = $"{{\"a\":{new string('[', depth)}1{new string(']', depth)}}}";
+        Assert.Equal((200, "{\"accepted\":1004}\n"), await PostAsync("/", $"[{{}},{deep},7,\"text\",{ManyRecords(",")}]"));
+        Assert.Equal(["{}", deep, "7", "\"text\""], _sink.Texts.Take(4));
+        Assert.Equal((200, "{\"accepted\":1001}\n"), await PostAsync("/", deep + ManyRecords("")));
+    }
+
+    [Theory]
+    [InlineData("[{},{broken},", ",")]
+    [InlineData("[{broken},", ",")]
+    [InlineData("[{}]\n[", ",")]
+    [InlineData("{broken}", "")]
+    public async Task Records_that_cannot_be_split_and_are_cut_off_are_not_acknowledged(string start, string between)
+    {
+        Start();
+        var (status, text) = await PostAsync("/", $"{start}{ManyRecords(between)}]\nlast");
+        Assert.Equal(400, status);
+        Assert.Contains("cannot be split into records", text, StringComparison.Ordinal);
+        Assert.Equal("last", _sink.Texts[^1]);
+    }
+
+    [Theory]
     [InlineData("gzip")]
     [InlineData("deflate")]
     [InlineData("zstd")]
@@ -265,6 +314,9 @@ public sealed class HttpInputTests : IAsyncDisposable
         using var answer = await _client.PostAsync(Url(path), content).WaitAsync(Wait.Hang);
         return ((int)answer.StatusCode, await answer.Content.ReadAsStringAsync());
     }
+
+    private static string ManyRecords(string between) =>
+        string.Join(between, Enumerable.Repeat($"{{\"message\":\"{new string('x', 100)}\"}}", 1_000));
 
     private static byte[] Pack(byte[] bytes, string encoding)
     {
