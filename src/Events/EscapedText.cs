@@ -19,6 +19,7 @@ internal static class EscapedText
         {
             if (at == text.Length) return 0;
             var length = Read(text[at..], one, out var written);
+            if (text[at] == '+' && value[0] == ' ') one[0] = (byte)' '; // In the query of a URL.
             if (!value.StartsWith(one[..written])) return 0;
             at += length;
             value = value[written..];
@@ -28,7 +29,7 @@ internal static class EscapedText
     }
 
     /// <summary>Reads one character or escape, writes its bytes, and returns its length in the text.</summary>
-    private static int Read(ReadOnlySpan<byte> text, Span<byte> bytes, out int written)
+    public static int Read(ReadOnlySpan<byte> text, Span<byte> bytes, out int written)
     {
         (bytes[0], written) = (text[0], 1);
         switch (text[0])

@@ -7,47 +7,55 @@ namespace Massif.Events;
 /// <content>Replaces values everywhere in the event.</content>
 public sealed partial class EventDraft
 {
+    private const string LabelPrefix = "labels.";
+    private const int MarkLengthMax = 1024;
+
     private EncodedEvent? _before;
 
+    /// <summary>The attribute that names the other fields that a replacement has changed, with spaces between them.</summary>
+    private static ReadOnlySpan<byte> MarkName => "anonymised_in"u8;
+
+    private static ReadOnlySpan<byte> Withheld => "(withheld)"u8;
+
     /// <summary>
-    /// Replaces values in the raw line, in all texts, addresses and attributes. Other fields keep their values. A line that becomes too
-    /// long is cut and flagged.
+    /// Replaces values in the raw line, in texts and attributes, and in the address fields that are named. Other fields keep their values.
+    /// A line that becomes too long is cut and flagged.
     /// </summary>
+    /// <remarks>
+    /// A sender can choose a value so that it erases the signs of an attack elsewhere. So the event says which other fields have changed.
+    /// A line is withheld if a value that was read from it is not found in it, because it has the value in an unknown form.
+    /// </remarks>
     public void Replace(Replacements replacements)
     {
         ArgumentNullException.ThrowIfNull(replacements);
         _before ??= new();
         _before.Set(this);
         var view = _before.View;
-        var line = ReplaceRaw(replacements, view);
+        var line = FindInRaw(replacements, view);
+        var missing = replacements.MissingIn(line);
+        var isWithheld = missing.Count > 0;
+        SetRaw(isWithheld ? Withheld : line.Bytes);
+        List<string> changed = isWithheld || replacements.IsRepeatedIn(line) ? [FieldNames.NameOf(EventField.Original)] : [];
         _mask = view.Mask & EventFormat.NumberFields;
         _fieldBytes = _channel.Length;
-        const ulong Others = EventFormat.NumberFields | EventFormat.ChannelFields | EventFormat.AttributeFields;
-        for (var rest = view.Mask & ~Others; rest != 0; rest &= rest - 1)
+        var fields = view.Mask & ~(EventFormat.NumberFields | EventFormat.ChannelFields | EventFormat.AttributeFields);
+        ReplaceAddresses(fields, replacements, view); // First, so that long texts cannot take their room.
+        for (var rest = fields; rest != 0; rest &= rest - 1)
         {
             var field = (EventField)BitOperations.TrailingZeroCount(rest);
-            if (FieldNames.KindOf(field) == FieldKind.Text)
-                ReplaceText(field, replacements, line, view);
-            else if (!view.TryGetAddress(field, out var address) || !replacements.TryGet(address, out var changed))
-                Append(field, view.BytesAt(view.EntryOf(field)));
-            else if (changed is { } other)
-                SetAddress(field, other);
+            if (FieldNames.KindOf(field) != FieldKind.Text) continue;
+            var isOfLine = field is EventField.Message or EventField.StructuredData;
+            if (!isWithheld || !isOfLine) ReplaceText(field, replacements, isWithheld ? null : line, view);
+            else if (field == EventField.Message) SetBytes(field, 0, _rawLength);
+            if (!isOfLine && !replacements.Named.Has(field) && !Text(field).SequenceEqual(view.Text(field)))
+                changed.Add(FieldNames.NameOf(field));
         }
 
-        _attributesLength = 0;
-        for (var attributes = view.Attributes; attributes.MoveNext();)
-        {
-            var text = attributes.IsNumber
-                ? replacements.Find(Encoding.ASCII.GetBytes(attributes.Number.ToString(CultureInfo.InvariantCulture)))
-                : replacements.Replace(attributes.Value).Bytes;
-            if (text is null) AddAttribute(attributes.Name, attributes.Number);
-            else AddAttribute(attributes.Name, text);
-        }
-
+        ReplaceAttributes(replacements, missing, changed, view);
         KeepFieldLimit();
     }
 
-    private ReplacedText ReplaceRaw(Replacements replacements, in EventView view)
+    private static ReplacedText FindInRaw(Replacements replacements, in EventView view)
     {
         Span<int> ends = stackalloc int[2 * 64];
         var count = 0;
@@ -59,20 +67,38 @@ public sealed partial class EventDraft
             count += 2;
         }
 
-        var line = replacements.Replace(view.Raw, ends[..count]);
-        var raw = line.Bytes.AsSpan(0, Math.Min(line.Bytes.Length, RawBytesMax));
-        if (raw.Length < line.Bytes.Length) Flags |= EventFlags.Truncated;
+        return replacements.Replace(view.Raw, ends[..count]);
+    }
+
+    private void SetRaw(ReadOnlySpan<byte> line)
+    {
+        var raw = line[..Math.Min(line.Length, RawBytesMax)];
+        if (raw.Length < line.Length) Flags |= EventFlags.Truncated;
         if (_area.Length < raw.Length) _area = new byte[raw.Length + 4096];
         raw.CopyTo(_area);
         (_rawLength, _areaLength) = (raw.Length, raw.Length);
-        return line;
     }
 
-    private void ReplaceText(EventField field, Replacements replacements, ReplacedText line, in EventView view)
+    /// <summary>Sets the fields that are not texts. Rules block addresses, so the value of another field never changes one.</summary>
+    private void ReplaceAddresses(ulong fields, Replacements replacements, in EventView view)
+    {
+        for (var rest = fields; rest != 0; rest &= rest - 1)
+        {
+            var field = (EventField)BitOperations.TrailingZeroCount(rest);
+            if (FieldNames.KindOf(field) == FieldKind.Text) continue;
+            var isNamed = replacements.Named.Has(field);
+            if (!isNamed || !view.TryGetAddress(field, out var address) || !replacements.TryGet(address, out var next))
+                Append(field, view.BytesAt(view.EntryOf(field)));
+            else if (next is { } other)
+                SetAddress(field, other);
+        }
+    }
+
+    private void ReplaceText(EventField field, Replacements replacements, ReplacedText? line, in EventView view)
     {
         var text = view.Text(field);
-        var whole = replacements.Find(text);
-        if (!view.Raw.Overlaps(text, out var at))
+        var whole = replacements.Excepted.Has(field) ? text.ToArray() : replacements.Find(text);
+        if (line is null || !view.Raw.Overlaps(text, out var at))
         {
             SetText(field, whole ?? replacements.Replace(text).Bytes);
             return;
@@ -83,4 +109,52 @@ public sealed partial class EventDraft
         if (whole is null || Raw[start..end].SequenceEqual(whole)) SetBytes(field, start, end - start);
         else SetText(field, whole);
     }
+
+    private void ReplaceAttributes(Replacements replacements, List<byte[]> missing, List<string> changed, in EventView view)
+    {
+        var (texts, labels) = (new Queue<byte[]?>(), new List<string>());
+        for (var one = view.Attributes; one.MoveNext();)
+        {
+            if (one.Name.SequenceEqual(MarkName))
+            {
+                // An earlier replacement has written it, or the sender.
+                if (!one.IsNumber) changed.AddRange(EventText.Decode(one.Value).Split(' ').Where(IsFieldName));
+                continue;
+            }
+
+            var text = replacements.Excepted.Has(one.Name) ? null : NewTextOf(one, replacements, missing);
+            if (text is not null && !replacements.Named.Has(one.Name)) labels.Add(LabelPrefix + EventText.Decode(one.Name));
+            texts.Enqueue(text);
+        }
+
+        _attributesLength = 0;
+        if (changed.Count + labels.Count > 0)
+        {
+            // First, so that other attributes cannot take its room.
+            var mark = string.Join(' ', changed.Concat(labels).Distinct());
+            AddAttribute(MarkName, Encoding.UTF8.GetBytes(mark[..Math.Min(mark.Length, MarkLengthMax)]));
+        }
+
+        for (var one = view.Attributes; one.MoveNext();)
+        {
+            if (one.Name.SequenceEqual(MarkName)) continue;
+            if (texts.Dequeue() is { } text) AddAttribute(one.Name, text);
+            else if (one.IsNumber) AddAttribute(one.Name, one.Number);
+            else AddAttribute(one.Name, one.Value);
+        }
+    }
+
+    /// <summary>Returns what takes the place of the value of an attribute; null if it stays.</summary>
+    private static byte[]? NewTextOf(AttributeReader one, Replacements replacements, List<byte[]> missing)
+    {
+        if (one.IsNumber) return replacements.Find(Encoding.ASCII.GetBytes(one.Number.ToString(CultureInfo.InvariantCulture)));
+        if (replacements.Find(one.Value) is { } whole) return whole;
+        foreach (var value in missing)
+            if (ValueParts.IsPart(one.Value, value)) return Withheld.ToArray();
+        var text = replacements.Replace(one.Value).Bytes;
+        return one.Value.SequenceEqual(text) ? null : text;
+    }
+
+    private static bool IsFieldName(string name) =>
+        name.StartsWith(LabelPrefix, StringComparison.Ordinal) || FieldNames.TryParse(name, out _);
 }

@@ -13,12 +13,14 @@ internal readonly record struct ReplacedPlace(int At, int Length, byte[] Replace
 internal sealed class ReplacedText
 {
     private readonly List<ReplacedPlace> _places = []; // In order, without overlaps.
+    private readonly List<ReplacedPlace> _found;
 
     /// <summary>Makes the new text.</summary>
     /// <param name="text">The old text.</param>
     /// <param name="found">The places, in any order; they may overlap.</param>
     public ReplacedText(ReadOnlySpan<byte> text, List<ReplacedPlace> found)
     {
+        _found = found;
         found.Sort((left, right) => left.At != right.At ? left.At - right.At : right.Length - left.Length);
         foreach (var place in found)
         {
@@ -42,6 +44,9 @@ internal sealed class ReplacedText
 
     /// <summary>Gets the new text.</summary>
     public byte[] Bytes { get; }
+
+    /// <summary>Returns at how many places the value was found that has this very array as its replacement.</summary>
+    public int CountOf(byte[] replacement) => _found.Count(place => place.Replacement == replacement);
 
     /// <summary>Returns where a part of the old text is now. If it begins or ends within a value, it has the whole replacement.</summary>
     public (int Start, int End) Map(int start, int end)

@@ -11,6 +11,12 @@ public sealed class Replacements
 {
     private readonly List<Entry> _entries = [];
 
+    /// <summary>Gets the fields from which the values come. Of the address fields, only these change.</summary>
+    public FieldSet Named { get; init; } = FieldSet.None;
+
+    /// <summary>Gets the fields that keep their texts.</summary>
+    public FieldSet Excepted { get; init; } = FieldSet.None;
+
     /// <summary>Gets whether there is none.</summary>
     public bool IsEmpty => _entries.Count == 0;
 
@@ -18,14 +24,17 @@ public sealed class Replacements
     public void Clear() => _entries.Clear();
 
     /// <summary>Adds a text of at least one byte.</summary>
-    public void Add(ReadOnlySpan<byte> text, ReadOnlySpan<byte> replacement)
+    /// <param name="text">The text.</param>
+    /// <param name="replacement">What takes its place.</param>
+    /// <param name="isFromLine">Whether a parser has read it from the line. Then the line is withheld if the text is not found.</param>
+    public void Add(ReadOnlySpan<byte> text, ReadOnlySpan<byte> replacement, bool isFromLine = false)
     {
-        if (!text.IsEmpty) _entries.Add(new(text.ToArray(), replacement.ToArray(), null, null));
+        if (!text.IsEmpty) _entries.Add(new(text.ToArray(), replacement.ToArray(), null, null, isFromLine));
     }
 
     /// <summary>Adds an address. If its replacement is null, fields lose it, and texts get a hyphen.</summary>
-    public void Add(IpAddress address, IpAddress? replacement) =>
-        _entries.Add(new(Encoding.ASCII.GetBytes(address.ToString()), TextOf(replacement), address, replacement));
+    public void Add(IpAddress address, IpAddress? replacement, bool isFromLine = false) =>
+        _entries.Add(new(Encoding.ASCII.GetBytes(address.ToString()), TextOf(replacement), address, replacement, isFromLine));
 
     /// <summary>Returns whether an address disappears, and what takes its place.</summary>
     internal bool TryGet(IpAddress address, out IpAddress? replacement)
@@ -52,6 +61,14 @@ public sealed class Replacements
         foreach (var entry in _entries) AddPlaces(text, ends, entry, places);
         return new(text, places);
     }
+
+    /// <summary>Returns the values that were read from a line and were not found in it.</summary>
+    internal List<byte[]> MissingIn(ReplacedText line) =>
+        [.. _entries.Where(entry => entry.IsFromLine && line.CountOf(entry.Replacement) == 0).Select(entry => entry.Text)];
+
+    /// <summary>Returns whether a value was found at more places of a line than there are named fields with it.</summary>
+    internal bool IsRepeatedIn(ReplacedText line) =>
+        _entries.Exists(entry => line.CountOf(entry.Replacement) > _entries.Count(other => other.Text.AsSpan().SequenceEqual(entry.Text)));
 
     private static byte[] TextOf(IpAddress? address) => address is { } one ? Encoding.ASCII.GetBytes(one.ToString()) : "-"u8.ToArray();
 
@@ -86,17 +103,26 @@ public sealed class Replacements
         _ => char.IsAsciiHexDigit((char)one),
     };
 
-    /// <summary>Returns the length of the text with which an IPv6 address begins here; 0 if none does.</summary>
+    /// <summary>Returns the length of the text with which an IPv6 address begins here, also with escapes; 0 if none does.</summary>
     private static int AddressAt(ReadOnlySpan<byte> text, IpAddress address)
     {
-        var most = Math.Min(text.Length, IpAddress.TextLengthMax);
+        if (!IsOfAddress(text[0]) && text[0] is not ((byte)'\\' or (byte)'&' or (byte)'%')) return 0;
+        Span<byte> plain = stackalloc byte[IpAddress.TextLengthMax + 8]; // With room for the longest escape.
+        Span<int> ends = stackalloc int[IpAddress.TextLengthMax + 1];
         var (length, colons) = (0, 0);
-        for (; length < most && (char.IsAsciiHexDigit((char)text[length]) || text[length] is (byte)':' or (byte)'.'); length++)
-            if (text[length] == ':') colons++;
+        for (; length < IpAddress.TextLengthMax && ends[length] < text.Length; length++)
+        {
+            ends[length + 1] = ends[length] + EscapedText.Read(text[ends[length]..], plain[length..], out var written);
+            if (written != 1 || !IsOfAddress(plain[length])) break;
+            if (plain[length] == ':') colons++;
+        }
+
         if (colons < 2) return 0;
-        while (length > 0 && !(IpAddress.TryParse(text[..length], out var found) && found == address)) length--;
-        return length;
+        while (length > 0 && !(IpAddress.TryParse(plain[..length], out var found) && found == address)) length--;
+        return ends[length];
     }
 
-    private sealed record Entry(byte[] Text, byte[] Replacement, IpAddress? Address, IpAddress? NewAddress);
+    private static bool IsOfAddress(byte one) => char.IsAsciiHexDigit((char)one) || one is (byte)':' or (byte)'.';
+
+    private sealed record Entry(byte[] Text, byte[] Replacement, IpAddress? Address, IpAddress? NewAddress, bool IsFromLine);
 }

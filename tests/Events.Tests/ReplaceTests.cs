@@ -18,7 +18,7 @@ public sealed class ReplaceTests
         var draft = new EventDraft();
         Samples.FillFull(draft);
         draft.AddAttribute("who"u8, "root, again"u8);
-        var replacements = new Replacements();
+        var replacements = new Replacements { Named = new([EventField.UserName, EventField.SourceAddress], []) };
         replacements.Add("root"u8, "somebody"u8);
         replacements.Add(Samples.Address("203.0.113.7"), Samples.Address("198.51.100.9"));
         draft.Replace(replacements);
@@ -32,7 +32,7 @@ public sealed class ReplaceTests
         Assert.True(view.TryGetAddress(EventField.PeerAddress, out var peer) && peer.ToString() == "2001:db8::1");
         Assert.True(view.TryGetNumber(EventField.SourcePort, out var port) && port == 51022);
         Assert.Equal((Samples.Observed - 5, Samples.Observed), (view.TimeFirst, view.TimeLast));
-        Assert.Equal(["text=value", "number=-7", "who=somebody, again"], Attributes(view));
+        Assert.Equal(["anonymised_in=labels.who", "text=value", "number=-7", "who=somebody, again"], Attributes(view));
     }
 
     [Theory]
@@ -42,6 +42,7 @@ public sealed class ReplaceTests
     [InlineData("a<b", "<u>a&lt;b</u><u>a&#60;b</u>", "<u>*</u><u>*</u>")]
     [InlineData("DOM\\bob", "DOM\\bob DOM\\\\bob", "* *")]
     [InlineData("😀x", """ "\ud83d\ude00x" """, """ "*" """)]
+    [InlineData("a b", "/?u=a+b&v=a%20b", "/?u=*&v=*")]
     [InlineData("a b", "a b a b b", "* * b")]
     public void A_text_is_found_as_a_whole_word_and_with_escapes(string value, string line, string changed)
     {
@@ -54,11 +55,29 @@ public sealed class ReplaceTests
     [InlineData("10.0.0.7", "v10.0.0.7 10.0.0.77 110.0.0.7 10.0.0.7:80 ::ffff:10.0.0.7", "v- 10.0.0.77 110.0.0.7 -:80 ::ffff:-")]
     [InlineData(
         "2001:db8::7", "[2001:db8::7]:80 addr:2001:DB8:0:0:0:0:0:7. 2001:db8::77 2001:db8::7%eth0", "[-]:80 addr:-. 2001:db8::77 -%eth0")]
+    [InlineData("2001:db8::77", "?a=2001%3Adb8%3A%3A77&b=%5B2001%3aDB8%3a0%3a%3a77%5D", "?a=-&b=%5B-%5D")]
+    [InlineData("2001:db8::7", @"2001\u003adb8::7 2001&#58;db8::7 2001%3Adb8%3A%3A77", "- - 2001%3Adb8%3A%3A77")]
     public void An_address_is_found_in_all_its_forms(string address, string line, string changed)
     {
         var replacements = new Replacements();
         replacements.Add(Samples.Address(address), null);
         Assert.Equal(changed, Decode(Replaced(line, replacements).Raw));
+    }
+
+    [Fact]
+    public void Long_texts_push_out_neither_an_address_nor_the_mark()
+    {
+        var draft = new EventDraft();
+        draft.Reset("a"u8);
+        draft.SetAddress(EventField.SourceAddress, Samples.Address("203.0.113.7"));
+        draft.SetText(EventField.Host, Encoding.UTF8.GetBytes("a " + new string('x', EventDraft.ExtraBytesMax - 6)));
+        draft.AddAttribute("n"u8, new byte[EventDraft.AttributeBytesMax - 8]);
+        var replacements = new Replacements();
+        replacements.Add("a"u8, "bcd"u8);
+        draft.Replace(replacements);
+        var view = ViewOf(draft);
+        Assert.True(view.TryGetAddress(EventField.SourceAddress, out _));
+        Assert.Equal(["anonymised_in=host.name"], Attributes(view));
     }
 
     [Fact]
@@ -127,7 +146,7 @@ public sealed class ReplaceTests
                 Assert.True(view.Has(field) && whole.Replace(text, replacement) == changed, $"round {round}: {field} of {line}: {changed}");
             }
 
-            Assert.Equal([$"n={whole.Replace(line, replacement)}", "k=5"], Attributes(view));
+            Assert.Equal([$"n={whole.Replace(line, replacement)}", "k=5"], Attributes(view).TakeLast(2));
             Assert.Equal((Samples.Observed, 7), (view.TimeObserved, view.Severity));
         }
 

@@ -18,49 +18,59 @@ public enum AnonymousForm : byte
 }
 
 /// <summary>Replaces the values of fields everywhere in the event, also in the line as it was received.</summary>
-internal sealed class AnonymiseStep(
-    IReadOnlyList<EventField> fields, IReadOnlyList<byte[]> labels, AnonymousForm form, Pseudonyms? pseudonyms) : PipelineStep
+internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, AnonymousForm form, Pseudonyms? pseudonyms) : PipelineStep
 {
     public const string Kind = "anonymise";
 
     private const int FieldsMax = 64;
     private const string LabelPrefix = "labels.";
+    private const string AllowedNames = "fields with texts from messages or addresses, labels.NAME";
 
-    private readonly Replacements _replacements = new();
+    private readonly Replacements _replacements = new() { Named = named, Excepted = excepted };
 
     public static Func<PipelineStep> Read(YamlMap entry)
     {
-        if (entry.Map(Kind) is not { } map) return () => new AnonymiseStep([], [], AnonymousForm.Drop, null);
-        var names = map.Values("fields", NameOf, "fields with texts from messages or addresses, labels.NAME", 1, FieldsMax);
+        if (entry.Map(Kind) is not { } map) return () => new AnonymiseStep(FieldSet.None, FieldSet.None, AnonymousForm.Drop, null);
+        var names = map.Values("fields", NameOf, AllowedNames, 1, FieldsMax);
+        var others = map.Values("except", NameOf, AllowedNames, 0, FieldsMax);
+        if (others.Intersect(names).Any()) map.Error("except", "has a field that is also in fields");
         var form = map.EnumOrNull<AnonymousForm>("how");
         var pseudonyms = form == AnonymousForm.Pseudonym ? ReadKey(map) : null;
         if (form is AnonymousForm.Drop or AnonymousForm.Mask) map.Refuse("key_file", "is only for how: pseudonym");
         map.Know(one => one.Text("key_file"));
         map.End();
-        List<EventField> fields = [.. names.Select(name => name.Field).OfType<EventField>()];
-        List<byte[]> labels = [.. names.Select(name => name.Label).OfType<string>().Select(Encoding.UTF8.GetBytes)];
-        return () => new AnonymiseStep(fields, labels, form ?? AnonymousForm.Drop, pseudonyms);
+        return () => new AnonymiseStep(SetOf(names), SetOf(others), form ?? AnonymousForm.Drop, pseudonyms);
     }
 
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
     {
         _replacements.Clear();
-        foreach (var field in fields)
+        foreach (var field in named.Fields)
         {
-            if (view.TryGetAddress(field, out var address)) Add(address);
-            else Add(view.Text(field));
+            if (view.TryGetAddress(field, out var address)) Add(address, IsFromLine(field));
+            else Add(view.Text(field), IsFromLine(field));
         }
 
-        foreach (var label in labels)
+        foreach (var label in named.Labels)
         {
             var attributes = view.Attributes;
-            if (attributes.Find(label) && !attributes.IsNumber) Add(attributes.Value);
+            if (attributes.Find(label) && !attributes.IsNumber) Add(attributes.Value, isFromLine: false);
         }
 
         if (_replacements.IsEmpty) return StepResult.Passed;
         draft.Replace(_replacements);
+        draft.Flags |= EventFlags.Anonymised;
         return StepResult.Changed;
     }
+
+    /// <summary>An input can know these fields, and labels, without the line. So it means nothing if the line does not have them.</summary>
+    private static bool IsFromLine(EventField field) => field is not (
+        EventField.Host or EventField.App or EventField.ProcId or EventField.MsgId or EventField.PeerAddress or EventField.PeerSubject
+        or EventField.ContainerId or EventField.ContainerName or EventField.ContainerImage);
+
+    private static FieldSet SetOf(IReadOnlyList<(EventField? Field, string? Label)> names) => new(
+        [.. names.Select(name => name.Field).OfType<EventField>()],
+        [.. names.Select(name => name.Label).OfType<string>().Select(Encoding.UTF8.GetBytes)]);
 
     private static Pseudonyms? ReadKey(YamlMap map)
     {
@@ -84,22 +94,22 @@ internal sealed class AnonymiseStep(
         return (int)field < 64 && !isWhole && FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Address ? (field, null) : null;
     }
 
-    private void Add(IpAddress address) => _replacements.Add(address, form switch
+    private void Add(IpAddress address, bool isFromLine) => _replacements.Add(address, form switch
     {
         AnonymousForm.Mask => new(address.Value & (address.IsIPv4 ? UInt128.MaxValue << 8 : UInt128.MaxValue << 80)),
         AnonymousForm.Pseudonym => pseudonyms!.Of(address),
         _ => null,
-    });
+    }, isFromLine);
 
-    private void Add(ReadOnlySpan<byte> text)
+    private void Add(ReadOnlySpan<byte> text, bool isFromLine)
     {
         if (text.IsEmpty || text is [(byte)'-']) return; // Many formats write a hyphen for "none".
-        if (IpAddress.TryParse(text, out var address)) Add(address); // So it gets the same pseudonym as in a field for addresses.
+        if (IpAddress.TryParse(text, out var address)) Add(address, isFromLine); // So it gets the same pseudonym as in an address field.
         else _replacements.Add(text, form switch
         {
             AnonymousForm.Mask => "***"u8,
             AnonymousForm.Pseudonym => pseudonyms!.Of(text),
             _ => "-"u8,
-        });
+        }, isFromLine);
     }
 }

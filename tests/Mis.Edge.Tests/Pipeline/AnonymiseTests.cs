@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Get.Parsers;
 using Massif.Mis.Edge.Pipeline;
 
 namespace Massif.Mis.Edge.Tests.Pipeline;
@@ -10,6 +11,8 @@ namespace Massif.Mis.Edge.Tests.Pipeline;
 public sealed class AnonymiseTests : IDisposable
 {
     private const string Line = "<38>Nov 14 22:13:20 web-1 sshd[7]: Failed password for alice from 192.0.2.77 port 5000 ssh2";
+
+    private const string Mark = "labels.anonymised_in";
 
     private readonly string _directory = Directory.CreateTempSubdirectory("massif-test-").FullName;
 
@@ -27,6 +30,72 @@ public sealed class AnonymiseTests : IDisposable
         Assert.Equal(5000, changed.GetProperty("source.port").GetInt32());
         Assert.Equal(1, pipeline.Counter("massif_pipeline_changed_events_total{step=\"1\",kind=\"anonymise\"}"));
         Assert.Equal(StepResult.Passed, pipeline.TakeResult("<78>Nov 14 22:13:20 web-1 cron[9]: job done").Result); // Has neither.
+    }
+
+    [Theory]
+    [InlineData("drop")]
+    [InlineData("mask")]
+    [InlineData("pseudonym")]
+    public void A_user_name_does_not_change_the_address_of_the_attacker(string how)
+    {
+        Pseudonyms.CreateKey(KeyFile);
+        var pipeline = Step($"fields: [user.name], how: {how}" + (how == "pseudonym" ? $", key_file: {KeyFile}" : ""));
+        var changed = pipeline.Take(Line.Replace("alice", "invalid user 192.0.2.77", StringComparison.Ordinal))!.Value;
+        Assert.Equal(("192.0.2.77", "event.original"), (Of(changed, "source.ip"), Of(changed, Mark)));
+        Assert.NotEqual("192.0.2.77", Of(changed, "user.name"));
+        Assert.False(pipeline.Take(Line)!.Value.TryGetProperty(Mark, out _));
+    }
+
+    [Theory]
+    [InlineData("jndi", "q=${jndi:ldap://x/a}")]
+    [InlineData("../../etc/passwd", "f=../../etc/passwd")]
+    public void A_value_that_erases_text_of_another_field_leaves_a_mark_unless_the_field_is_excepted(string user, string query)
+    {
+        var line = $"""<14>Nov 14 22:13:20 web-1 nginx: 192.0.2.7 - {user} [14/Nov/2023:22:13:20 +0000] "GET /?{query} HTTP/1.1" 200 5""";
+        line += " \"-\" \"curl\"";
+        var marked = Step("fields: [user.name], how: drop").Take(line)!.Value;
+        Assert.DoesNotContain(user, marked.ToString(), StringComparison.Ordinal);
+        Assert.Contains("url.query", Of(marked, Mark).Split(' '));
+
+        var kept = Step("fields: [user.name], how: drop, except: [url.query]").Take(line)!.Value;
+        Assert.Equal(("-", query), (Of(kept, "user.name"), Of(kept, "url.query")));
+        Assert.DoesNotContain(user, Of(kept, "event.original"), StringComparison.Ordinal);
+        Assert.DoesNotContain("url.query", Of(kept, Mark).Split(' '));
+    }
+
+    [Fact]
+    public void A_later_step_keeps_the_mark()
+    {
+        var pipeline = new TestPipeline(
+            "pipeline:\n  - anonymise: {fields: [user.name], how: drop}\n  - anonymise: {fields: [source.ip], how: mask}");
+        var changed = pipeline.Take(Line.Replace("alice", "sshd", StringComparison.Ordinal))!.Value;
+        Assert.Equal("event.original process.name", Of(changed, Mark));
+    }
+
+    [Theory]
+    [InlineData("EXECVE", "argc=3 a0=\"mysql\" a1=\"-pSecret\" a2=5365637265742032")]
+    [InlineData("PROCTITLE", "proctitle=6D7973716C002D70536563726574")]
+    public void A_line_is_withheld_if_a_value_was_put_together_from_it(string type, string record)
+    {
+        var line = $"type={type} msg=audit(1700000000.123:459): {record}";
+        var changed = Step("fields: [process.command_line], how: mask").Take(line)!.Value;
+        foreach (var secret in new[] { "mysql", "Secret", "536563726574" })
+            Assert.DoesNotContain(secret, changed.ToString(), StringComparison.Ordinal);
+        Assert.Equal(("(withheld)", "(withheld)"), (Of(changed, "event.original"), Of(changed, "message")));
+        Assert.Equal(("***", type), (Of(changed, "process.command_line"), Of(changed, "labels.audit_type")));
+        Assert.Contains("event.original", Of(changed, Mark).Split(' '));
+        Assert.Contains("anonymised", changed.GetProperty("tags").EnumerateArray().Select(tag => tag.GetString()));
+    }
+
+    [Fact]
+    public void A_line_stays_if_the_input_has_given_the_value()
+    {
+        var pipeline = new TestPipeline("pipeline:\n  - anonymise: {fields: [host.name, labels.file], how: mask}")
+        {
+            Known = new() { Host = "web-1"u8.ToArray(), Labels = [MessageLabel.Of("file", "/home/alice/app.log")] },
+        };
+        var changed = pipeline.Take("job done")!.Value;
+        Assert.Equal(("job done", "***", "***"), (Of(changed, "event.original"), Of(changed, "host.name"), Of(changed, "labels.file")));
     }
 
     [Fact]
@@ -120,6 +189,7 @@ public sealed class AnonymiseTests : IDisposable
               - anonymise: {fields: [labels.who], how: pseudonym}
               - anonymise: {fields: [labels.who], how: mask, key_file: {{KeyFile}}}
               - anonymise: {fields: [], how: hide}
+              - anonymise: {fields: [user.name], how: drop, except: [user.name]}
             """,
             errors);
         Assert.Equal(
@@ -132,6 +202,7 @@ public sealed class AnonymiseTests : IDisposable
                 "5: pipeline[3].anonymise.key_file: is only for how: pseudonym",
                 "6: pipeline[4].anonymise.fields: has 0 items",
                 "6: pipeline[4].anonymise.how: is \"hide\"",
+                "7: pipeline[5].anonymise.except: has a field that is also in fields",
             ],
             errors.Items.Select(error => $"{error.Line}: {error.Key}: {error.Message}"));
         Assert.DoesNotContain(errors.Items, error => error.ToString().Contains(secret, StringComparison.Ordinal));
@@ -152,6 +223,8 @@ public sealed class AnonymiseTests : IDisposable
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
+
+    private static TestPipeline Step(string settings) => new($"pipeline:\n  - anonymise: {{{settings}}}");
 
     private static string Of(JsonElement one, string name) => one.GetProperty(name).GetString()!;
 

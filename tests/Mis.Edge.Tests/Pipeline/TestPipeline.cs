@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Get.Audit;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Pipeline;
@@ -18,6 +19,7 @@ internal sealed class TestPipeline
     private readonly EventPipeline _pipeline;
     private readonly EventDraft _draft = new();
     private readonly BatchBuilder _batch = new();
+    private readonly AuditRecords _audit = new();
 
     public TestPipeline(string yaml)
     {
@@ -31,6 +33,9 @@ internal sealed class TestPipeline
 
     /// <summary>Gets or sets the time since the start in seconds.</summary>
     public double Seconds { get; set; }
+
+    /// <summary>Gets what the input knows of each line.</summary>
+    public MessageFacts? Known { get; init; }
 
     public Instant? NextRelease => _pipeline.NextRelease;
 
@@ -52,6 +57,8 @@ internal sealed class TestPipeline
             Trusted = new(time, null, TimeQuality.Unsync, ClockStep: false),
             ReceivedWallNanoseconds = time,
             Replay = replay,
+            Audit = _audit,
+            Known = Known,
         };
         ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(line), context, _draft);
         return _pipeline.Take(_draft, new(Now, isAwaited));
