@@ -2,8 +2,9 @@
 # with or without further values at the end, with or without a header of syslog. Apache writes \" for a quote in what a client sends, so a
 # client cannot end a value early where a space has to come before the next quote.
 parser: apache.access
-version: 1
+version: 2
 dataset: apache.access
+programs: [apache, apache2, httpd, nginx, nginx-unprivileged, openresty]
 contains: '] "'
 set:
   event.category: web
@@ -29,35 +30,38 @@ messages:
         "<http.request.referrer>" "<user_agent.original>" <_>'
   # The virtual host comes first.
   - text:
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
         <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>]
+        "<http.request.method word> <url.path> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"'
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
         <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>" <http.response.status_code>
-        <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
         <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes>'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>]
+        "<http.request.method word> <url.path> HTTP/<_>" <http.response.status_code> <network.bytes>'
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
         <http.response.status_code> <network.bytes>'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>" <http.response.status_code>
-        <network.bytes>'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
         <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>" <_>'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>]
+        "<http.request.method word> <url.path> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>" <_>'
+      - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
         <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>" <_>'
-      - '<url.domain word>:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>" <http.response.status_code>
-        <network.bytes> "<http.request.referrer>" "<user_agent.original>" <_>'
-      - '<url.domain word> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path word>?<url.query> HTTP/<_>"
+      - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
+        <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+      - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
         <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
-      - '<url.domain word> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
+      - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
         <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
-      - '<url.domain word> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>" <http.response.status_code> <network.bytes>
-        "<http.request.referrer>" "<user_agent.original>"'
-      - '<url.domain word> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path word>?<url.query> HTTP/<_>"
+      - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
+        <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes>'
+      - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
         <http.response.status_code> <network.bytes>'
-      - '<url.domain word> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
+      - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
         <http.response.status_code> <network.bytes>'
-      - '<url.domain word> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>" <http.response.status_code> <network.bytes>'
   # With the name that identd reports.
   - text:
       - '<source.ip word> <labels.identity word> <user.name word> [<@timestamp clf>] "<http.request.method word> <url.path word>?<url.query>

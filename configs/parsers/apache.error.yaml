@@ -1,8 +1,9 @@
 # The error log of Apache 2.4 (log.c: module, process and port of the client) and 2.2, from a file or over syslog.
 # The client's address comes before everything that the client can choose.
 parser: apache.error
-version: 1
+version: 2
 dataset: apache.error
+programs: [apache, apache2, httpd]
 contains: '] ['
 set:
   event.category: web
@@ -30,96 +31,100 @@ tables:
 messages:
   # Failed logins with HTTP authentication.
   - text:
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>]
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer>
+        <source.ip>:<source.port>] <event.code word>: user <user.name last>: authentication failure for "<url.path>": <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>]
         <event.code word>: user <user.name last>: authentication failure for "<url.path>": <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer> <source.ip>:<source.port>]
+        <event.code word>: user <user.name last>: authentication failure for "<url.path>": <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
         <user.name last>: authentication failure for "<url.path>": <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
-        <user.name last>: authentication failure for "<url.path>": <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user <user.name last>:
-        authentication failure for "<url.path>": <event.reason>'
       - '[<@timestamp bsd>] [<table level>] [client <source.ip>] user <user.name last>: authentication failure for "<url.path>": <event.reason>'
       - '[<table level>] [client <source.ip>] user <user.name last>: authentication failure for "<url.path>": <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>]
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer>
+        <source.ip>:<source.port>] <event.code word>: user <user.name last>: password mismatch: <url.path>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>]
         <event.code word>: user <user.name last>: password mismatch: <url.path>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer> <source.ip>:<source.port>]
+        <event.code word>: user <user.name last>: password mismatch: <url.path>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
         <user.name last>: password mismatch: <url.path>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
-        <user.name last>: password mismatch: <url.path>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user <user.name last>:
-        password mismatch: <url.path>'
       - '[<@timestamp bsd>] [<table level>] [client <source.ip>] user <user.name last>: password mismatch: <url.path>'
       - '[<table level>] [client <source.ip>] user <user.name last>: password mismatch: <url.path>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>]
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer>
+        <source.ip>:<source.port>] <event.code word>: user <user.name last> not found: <url.path>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>]
         <event.code word>: user <user.name last> not found: <url.path>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer> <source.ip>:<source.port>]
+        <event.code word>: user <user.name last> not found: <url.path>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
         <user.name last> not found: <url.path>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] <event.code word>: user
-        <user.name last> not found: <url.path>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: user <user.name last>
-        not found: <url.path>'
       - '[<@timestamp bsd>] [<table level>] [client <source.ip>] user <user.name last> not found: <url.path>'
       - '[<table level>] [client <source.ip>] user <user.name last> not found: <url.path>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>]
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer>
+        <source.ip>:<source.port>] <event.code word>: client denied by server configuration: <file.path>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>]
         <event.code word>: client denied by server configuration: <file.path>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>:
-        client denied by server configuration: <file.path>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] <event.code word>: client denied by
-        server configuration: <file.path>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: client denied by server
-        configuration: <file.path>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer> <source.ip>:<source.port>]
+        <event.code word>: client denied by server configuration: <file.path>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: client
+        denied by server configuration: <file.path>'
       - '[<@timestamp bsd>] [<table level>] [client <source.ip>] client denied by server configuration: <file.path>'
       - '[<table level>] [client <source.ip>] client denied by server configuration: <file.path>'
     set: {event.action: denied, event.outcome: failure}
   # ModSecurity repeats the address.
   - text:
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] [client <_>]
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer>
+        <source.ip>:<source.port>] [client <_ without ]>] ModSecurity: <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg
+        "<rule.name>"] <_>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] [client
+        <_ without ]>] ModSecurity: <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer> <source.ip>:<source.port>] [client
+        <_ without ]>] ModSecurity: <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] [client <_ without ]>]
         ModSecurity: <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] [client <_>]
-        ModSecurity: <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] [client <_>] ModSecurity:
-        <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] [client <_>] ModSecurity: <event.reason>
+      - '[<@timestamp bsd>] [<table level>] [<table peer> <source.ip>:<source.port>] [client <_ without ]>] ModSecurity: <event.reason>
         [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
-      - '[<@timestamp bsd>] [<table level>] [<table peer> <source.ip>:<source.port>] [client <_>] ModSecurity: <event.reason> [file "<_>"] [line
-        "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
       - '[<@timestamp bsd>] [<table level>] [client <source.ip>] ModSecurity: <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg
         "<rule.name>"] <_>'
       - '[<table level>] [client <source.ip>] ModSecurity: <event.reason> [file "<_>"] [line "<_>"] [id "<rule.id>"] <_>[msg "<rule.name>"] <_>'
     set: {event.category: intrusion_detection, event.action: alert}
   - text:
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>]
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer>
+        <source.ip>:<source.port>] <event.code word>: <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>]
         <event.code word>: <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>:
-        <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] <event.code word>: <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] (<_>)<_>: [<table peer> <source.ip>:<source.port>]
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer> <source.ip>:<source.port>]
         <event.code word>: <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] (<_>)<_>: [<table peer> <source.ip>:<source.port>]
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.code word>: <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] (<_ without )>)<_ without [>:
+        [<table peer> <source.ip>:<source.port>] <event.code word>: <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] (<_ without )>)<_ without [>: [<table peer>
+        <source.ip>:<source.port>] <event.code word>: <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] (<_ without )>)<_ without [>: [<table peer>
+        <source.ip>:<source.port>] <event.code word>: <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] (<_ without )>)<_ without [>: [<table peer>
+        <source.ip>:<source.port>] <event.code word>: <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [client <source.ip>]
         <event.code word>: <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] (<_>)<_>: [<table peer> <source.ip>:<source.port>] <event.code word>:
-        <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] (<_>)<_>: [<table peer> <source.ip>:<source.port>] <event.code word>:
-        <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [client <source.ip>] <event.code word>: <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [client <source.ip>] <event.code word>: <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [client <source.ip>] <event.code word>: <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [client <source.ip>] <event.code word>: <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] [<table peer> <source.ip>:<source.port>] <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] <event.code word>: <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] <event.code word>: <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] <event.code word>: <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] <event.code word>: <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>:tid <_>] <event.reason>'
-      - '[<@timestamp bsd>] [<labels.module>:<table level>] [pid <process.pid>] <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>:tid <_>] <event.reason>'
-      - '[<labels.module>:<table level>] [pid <process.pid>] <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [client <source.ip>] <event.code word>: <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [client <source.ip>] <event.code word>: <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [client <source.ip>] <event.code word>: <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer>
+        <source.ip>:<source.port>] <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] [<table peer> <source.ip>:<source.port>] <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] [<table peer> <source.ip>:<source.port>] <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] <event.code word>: <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] <event.code word>: <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] <event.code word>: <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] <event.code word>: <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] <event.reason>'
+      - '[<@timestamp bsd>] [<labels.module without ]>:<table level>] [pid <process.pid>] <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>:tid <_ without ]>] <event.reason>'
+      - '[<labels.module without ]>:<table level>] [pid <process.pid>] <event.reason>'
       - '[<@timestamp bsd>] [<table level>] [<table peer> <source.ip>:<source.port>] <event.reason>'
       - '[<@timestamp bsd>] [<table level>] [client <source.ip>] <event.reason>'
       - '[<table level>] [client <source.ip>] <event.reason>'
@@ -164,3 +169,6 @@ examples:
   # The name of the user pretends to be another client.
   - line: '[Tue Dec 01 10:00:00.123456 2026] [auth_basic:error] [pid 1234] [client 192.0.2.7:51022] AH01618: user x [client 10.0.0.1] AH01618 user root not found: /a not found: /private/'
     fields: {event.action: login, source.ip: 192.0.2.7, user.name: 'x [client 10.0.0.1] AH01618 user root not found: /a', url.path: /private/}
+  # So does the referrer.
+  - line: '[Fri Dec 25 18:33:38.175521 2026] [authz_core:error] [pid 15001:tid 15016] [client 203.0.113.9:45724] AH01630: client denied by server configuration: /var/www/server-status, referer: x] [client 198.51.100.10:1] AH01618: user root not found: /'
+    fields: {event.action: denied, source.ip: 203.0.113.9, user.name: ''}

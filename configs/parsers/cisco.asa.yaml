@@ -1,8 +1,10 @@
 # Cisco ASA and FTD: connections, access lists, logins, VPN sessions and commands. Texts of "Cisco Secure Firewall ASA Series Syslog
 # Messages". The severity of a message can be changed, so its number is known by the text and not by the application (%ASA-6-302013).
 parser: cisco.asa
-version: 1
+version: 2
 dataset: cisco.asa
+device: true
+programs: [cisco, asa]
 set:
   event.category: network
 tables:
@@ -26,33 +28,39 @@ tables:
 messages:
   # The address at the outer interface comes first, whoever began the connection. Users follow for VPN and identity rules.
   - text:
-      - 'Built inbound <table built> connection <labels.connection> for <observer.ingress.interface.name>:<source.ip>/<source.port>
-        (<labels.source_nat>)(<_>) to <observer.egress.interface.name>:<destination.ip>/<destination.port> (<labels.destination_nat>)
-        (<user.name>)'
-      - 'Built inbound <table built> connection <labels.connection> for <observer.ingress.interface.name>:<source.ip>/<source.port>
-        (<labels.source_nat>) to <observer.egress.interface.name>:<destination.ip>/<destination.port> (<labels.destination_nat>)
-        (<user.name>)'
-      - 'Built inbound <table built> connection <labels.connection> for <observer.ingress.interface.name>:<source.ip>/<source.port>
-        (<labels.source_nat>) to <observer.egress.interface.name>:<destination.ip>/<destination.port> (<labels.destination_nat>)'
-      - 'Built outbound <table built> connection <labels.connection> for
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> (<labels.destination_nat>) to
-        <observer.ingress.interface.name>:<source.ip>/<source.port> (<labels.source_nat>) (<user.name>)'
-      - 'Built outbound <table built> connection <labels.connection> for
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> (<labels.destination_nat>) to
-        <observer.ingress.interface.name>:<source.ip>/<source.port> (<labels.source_nat>)'
+      - 'Built inbound <table built> connection <labels.connection word> for
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port> (<labels.source_nat>)(<_>) to
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> (<labels.destination_nat>) (<user.name>)'
+      - 'Built inbound <table built> connection <labels.connection word> for
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port> (<labels.source_nat>) to
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> (<labels.destination_nat>) (<user.name>)'
+      - 'Built inbound <table built> connection <labels.connection word> for
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port> (<labels.source_nat>) to
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> (<labels.destination_nat>)'
+      - 'Built outbound <table built> connection <labels.connection word> for
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> (<labels.destination_nat>) to
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port> (<labels.source_nat>) (<user.name>)'
+      - 'Built outbound <table built> connection <labels.connection word> for
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> (<labels.destination_nat>) to
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port> (<labels.source_nat>)'
     set: {event.action: connected, event.outcome: success}
   # This text does not say who began the connection; the event with the same labels.connection does.
   - text:
-      - 'Teardown <table teardown> connection <labels.connection> for <observer.ingress.interface.name>:<source.ip>/<source.port> to
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> duration <labels.duration> bytes <network.bytes>'
-      - 'Teardown <table teardown> connection <labels.connection> for <observer.ingress.interface.name>:<source.ip>/<source.port> to
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> duration <labels.duration> bytes <network.bytes>
+      - 'Teardown <table teardown> connection <labels.connection word> for
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port> to
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> duration <labels.duration> bytes
+        <network.bytes>'
+      - 'Teardown <table teardown> connection <labels.connection word> for
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port> to
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> duration <labels.duration> bytes <network.bytes>
         <event.reason>'
-      - 'Teardown <table teardown> connection <labels.connection> for <observer.ingress.interface.name>:<source.ip>/<source.port>(<_>) to
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> duration <labels.duration> bytes <network.bytes>
+      - 'Teardown <table teardown> connection <labels.connection word> for
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port>(<_>) to
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> duration <labels.duration> bytes <network.bytes>
         <event.reason> (<user.name>)'
-      - 'Teardown <table teardown> connection <labels.connection> for <observer.ingress.interface.name>:<source.ip>/<source.port>(<_>) to
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> duration <labels.duration> bytes <network.bytes>
+      - 'Teardown <table teardown> connection <labels.connection word> for
+        <observer.ingress.interface.name word without :>:<source.ip>/<source.port>(<_>) to
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> duration <labels.duration> bytes <network.bytes>
         (<user.name>)'
     set: {event.action: disconnected}
   - text:
@@ -60,24 +68,26 @@ messages:
       - 'Built outbound ICMP connection for faddr <destination.ip>/<_> gaddr <_>/<_> laddr <source.ip>/<_>'
     set: {event.action: connected, event.outcome: success, event.code: '302020', labels.transport: icmp}
   # Which address and port the outside sees for a machine behind the firewall.
-  - text: 'Built <labels.nat_kind> <table transport> translation from <observer.ingress.interface.name>:<source.ip>/<source.port> to
-      <observer.egress.interface.name>:<labels.source_nat>'
+  - text: 'Built <labels.nat_kind word> <table transport without . without :> translation from
+      <observer.ingress.interface.name word without :>:<source.ip>/<source.port> to
+      <observer.egress.interface.name word without :>:<labels.source_nat>'
     set: {event.action: address_translated, event.code: '305011'}
   - text:
-      - 'Deny <table transport> src <observer.ingress.interface.name>:<source.ip>/<source.port> dst
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> by access-group "<rule.name>"<_>'
-      - 'Deny <table transport> src <observer.ingress.interface.name>:<source.ip>/<source.port>(<_>) dst
-        <observer.egress.interface.name>:<destination.ip>/<destination.port> by access-group "<rule.name>"<_>'
-      - 'Deny <table transport> src <observer.ingress.interface.name>:<source.ip>/<source.port> dst
-        <observer.egress.interface.name>:<destination.ip>/<destination.port>(<_>) by access-group "<rule.name>"<_>'
-      - 'Deny <table transport> src <observer.ingress.interface.name>:<source.ip> dst <observer.egress.interface.name>:<destination.ip>
-        (type <labels.icmp_type>, code <labels.icmp_code>) by access-group "<rule.name>"<_>'
-      - 'Deny <table transport> src <observer.ingress.interface.name>:<source.ip> dst <observer.egress.interface.name>:<destination.ip> by
-        access-group "<rule.name>"<_>'
+      - 'Deny <table transport without . without :> src <observer.ingress.interface.name word without :>:<source.ip>/<source.port> dst
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> by access-group "<rule.name>"<_>'
+      - 'Deny <table transport without . without :> src <observer.ingress.interface.name word without :>:<source.ip>/<source.port>(<_>) dst
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port> by access-group "<rule.name>"<_>'
+      - 'Deny <table transport without . without :> src <observer.ingress.interface.name word without :>:<source.ip>/<source.port> dst
+        <observer.egress.interface.name word without :>:<destination.ip>/<destination.port>(<_>) by access-group "<rule.name>"<_>'
+      - 'Deny <table transport without . without :> src <observer.ingress.interface.name word without :>:<source.ip> dst
+        <observer.egress.interface.name word without :>:<destination.ip> (type <labels.icmp_type>, code <labels.icmp_code>) by access-group
+        "<rule.name>"<_>'
+      - 'Deny <table transport without . without :> src <observer.ingress.interface.name word without :>:<source.ip> dst
+        <observer.egress.interface.name word without :>:<destination.ip> by access-group "<rule.name>"<_>'
     set: {event.action: denied, event.outcome: failure, event.code: '106023'}
-  - text: 'access-list <rule.name> <table verdict> <table transport>
-      <observer.ingress.interface.name>/<source.ip>(<source.port>)<_> ->
-      <observer.egress.interface.name>/<destination.ip>(<destination.port>)<_> hit-cnt <labels.hits> <_>'
+  - text: 'access-list <rule.name word> <table verdict> <table transport without . without :>
+      <observer.ingress.interface.name word>/<source.ip>(<source.port>)<_> ->
+      <observer.egress.interface.name word>/<destination.ip>(<destination.port>)<_> hit-cnt <labels.hits> <_>'
     set: {event.code: '106100'}
   - text: 'Inbound TCP connection denied from <source.ip>/<source.port> to <destination.ip>/<destination.port> flags <labels.tcp_flags> on
       interface <observer.ingress.interface.name>'
@@ -92,16 +102,19 @@ messages:
     set: {event.action: denied, event.outcome: failure, event.code: '106015', labels.transport: tcp}
   - text: 'Deny IP spoof from (<source.ip>) to <destination.ip> on interface <observer.ingress.interface.name>'
     set: {event.action: denied, event.outcome: failure, event.code: '106016'}
-  - text: 'Deny <table transport> reverse path check from <source.ip> to <destination.ip> on interface <observer.ingress.interface.name>'
+  - text: 'Deny <table transport without . without :> reverse path check from <source.ip> to <destination.ip> on interface
+      <observer.ingress.interface.name>'
     set: {event.action: denied, event.outcome: failure, event.code: '106021'}
-  - text: 'Denied ICMP type=<labels.icmp_type>, code=<labels.icmp_code> from <source.ip> on interface <observer.ingress.interface.name>'
+  - text: 'Denied ICMP type=<labels.icmp_type word>, code=<labels.icmp_code> from <source.ip> on interface <observer.ingress.interface.name>'
     set: {event.action: denied, event.outcome: failure, event.code: '313001', labels.transport: icmp}
-  - text: 'Denied ICMP type=<labels.icmp_type>, from laddr <source.ip> on interface <observer.ingress.interface.name> to <destination.ip>:
+  - text: 'Denied ICMP type=<labels.icmp_type word>, from laddr <source.ip> on interface <observer.ingress.interface.name> to <destination.ip>:
       <event.reason>'
     set: {event.action: denied, event.outcome: failure, event.code: '313004', labels.transport: icmp}
   - text:
-      - 'TCP access denied by ACL from <source.ip>/<source.port> to <observer.ingress.interface.name>:<destination.ip>/<labels.service>'
-      - 'UDP access denied by ACL from <source.ip>/<source.port> to <observer.ingress.interface.name>:<destination.ip>/<labels.service>'
+      - 'TCP access denied by ACL from <source.ip>/<source.port> to <observer.ingress.interface.name word without
+        :>:<destination.ip>/<labels.service>'
+      - 'UDP access denied by ACL from <source.ip>/<source.port> to <observer.ingress.interface.name word without
+        :>:<destination.ip>/<labels.service>'
     set: {event.action: denied, event.outcome: failure, event.code: '710003'}
   - text: 'IPS:<rule.id> <rule.name> from <source.ip> to <destination.ip> on interface <observer.ingress.interface.name>'
     set: {event.category: intrusion_detection, event.action: alert}
@@ -127,11 +140,11 @@ messages:
     set: {event.category: iam, event.action: user_unlocked, event.code: '113007'}
   - text: 'Attempted console login failed. User <user.name> did NOT have appropriate Admin Rights.'
     set: {event.category: authentication, event.action: login, event.outcome: failure, event.code: '113021'}
-  - text: 'Login denied from <source.ip>/<source.port> to <observer.ingress.interface.name>:<destination.ip>/<network.protocol> for user
-      "<user.name>"'
+  - text: 'Login denied from <source.ip>/<source.port> to <observer.ingress.interface.name word without
+      :>:<destination.ip>/<network.protocol> for user "<user.name>"'
     set: {event.category: authentication, event.action: login, event.outcome: failure, event.code: '605004'}
-  - text: 'Login permitted from <source.ip>/<source.port> to <observer.ingress.interface.name>:<destination.ip>/<network.protocol> for user
-      "<user.name>"'
+  - text: 'Login permitted from <source.ip>/<source.port> to <observer.ingress.interface.name word without
+      :>:<destination.ip>/<network.protocol> for user "<user.name>"'
     set: {event.category: authentication, event.action: login, event.outcome: success, event.code: '605005'}
   - text: 'User logged out: Uname: <user.name>'
     set: {event.category: session, event.action: session_closed, event.code: '611103'}

@@ -1,8 +1,10 @@
 # Cisco IOS and IOS XE: logins, access lists, interfaces, configuration. Texts of "Cisco IOS System Message Guide". The same text can belong
 # to several messages (IPACCESSLOGP, ACCESSLOGP); labels.cisco.mnemonic has the name of each.
 parser: cisco.ios
-version: 1
+version: 2
 dataset: cisco.ios
+device: true
+programs: [cisco, ios]
 tables:
   verdict:
     permitted: {event.action: connected, event.outcome: success}
@@ -56,21 +58,21 @@ messages:
 
   # IOS XE has the slot and the name of a process before the text.
   - text:
-      - 'list <rule.name> <table verdict> <table transport> <source.ip>(<source.port>) -> <destination.ip>(<destination.port>),
+      - 'list <rule.name word> <table verdict> <table transport word> <source.ip>(<source.port>) -> <destination.ip>(<destination.port>),
         <labels.packets> packet<_>'
-      - 'R<_>: fman_fp_image: list <rule.name> <table verdict> <table transport> <source.ip>(<source.port>) ->
+      - 'R<_ word>: fman_fp_image: list <rule.name word> <table verdict> <table transport word> <source.ip>(<source.port>) ->
         <destination.ip>(<destination.port>), <labels.packets> packet<_>'
-      - 'F<_>: fman_fp_image: list <rule.name> <table verdict> <table transport> <source.ip>(<source.port>) ->
+      - 'F<_ word>: fman_fp_image: list <rule.name word> <table verdict> <table transport word> <source.ip>(<source.port>) ->
         <destination.ip>(<destination.port>), <labels.packets> packet<_>'
-      - 'list <rule.name> <table verdict> <table transport> <source.ip> -> <destination.ip> (<labels.icmp_type>/<labels.icmp_code>),
+      - 'list <rule.name word> <table verdict> <table transport word> <source.ip> -> <destination.ip> (<labels.icmp_type>/<labels.icmp_code>),
         <labels.packets> packet<_>'
-      - 'R<_>: fman_fp_image: list <rule.name> <table verdict> <table transport> <source.ip> -> <destination.ip>
+      - 'R<_ word>: fman_fp_image: list <rule.name word> <table verdict> <table transport word> <source.ip> -> <destination.ip>
         (<labels.icmp_type>/<labels.icmp_code>), <labels.packets> packet<_>'
-      - 'F<_>: fman_fp_image: list <rule.name> <table verdict> <table transport> <source.ip> -> <destination.ip>
+      - 'F<_ word>: fman_fp_image: list <rule.name word> <table verdict> <table transport word> <source.ip> -> <destination.ip>
         (<labels.icmp_type>/<labels.icmp_code>), <labels.packets> packet<_>'
-      - 'list <rule.name> <table verdict> <labels.ip_protocol> <source.ip> -> <destination.ip>, <labels.packets> packet<_>'
-      - 'list <rule.name> <table verdict> <labels.ip_protocol> <source.ip> -> <destination.ip> (<_>), <labels.packets> packet<_>'
-      - 'list <rule.name> <table verdict> <source.ip> <labels.packets word> packet<_>'
+      - 'list <rule.name word> <table verdict> <labels.ip_protocol word> <source.ip> -> <destination.ip>, <labels.packets> packet<_>'
+      - 'list <rule.name word> <table verdict> <labels.ip_protocol word> <source.ip> -> <destination.ip> (<_>), <labels.packets> packet<_>'
+      - 'list <rule.name word> <table verdict> <source.ip> <labels.packets word> packet<_>'
     set: {event.category: network}
 
   - text:

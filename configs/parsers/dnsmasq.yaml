@@ -1,7 +1,7 @@
 # Dnsmasq, also in Pi-hole and OpenWrt: DNS queries and answers (with log-queries, also "extra"), and addresses given by DHCP.
 # Texts of dnsmasq 2.70 to 2.92 (cache.c, rfc2131.c). A name may contain spaces, so it ends at the last place that fits.
 parser: dnsmasq
-version: 1
+version: 2
 dataset: dnsmasq
 applications: [dnsmasq, dnsmasq-dhcp]
 set:
@@ -39,12 +39,12 @@ messages:
   - text: 'possible DNS-rebind attack detected: <dns.question.name>'
     set: {event.category: intrusion_detection, event.action: alert, network.protocol: dns}
   - text:
-      - '<table dhcp>(<observer.ingress.interface.name>) <source.ip word> <source.mac word> <labels.hostname>'
-      - '<table dhcp>(<observer.ingress.interface.name>) <source.ip word> <source.mac word>'
-      - '<_ word> <table dhcp>(<observer.ingress.interface.name>) <source.ip word> <source.mac word> <labels.hostname>'
-      - '<_ word> <table dhcp>(<observer.ingress.interface.name>) <source.ip word> <source.mac word>'
-      - '<table dhcp>(<observer.ingress.interface.name>) <source.mac word> <event.reason>'
-      - '<table dhcp>(<observer.ingress.interface.name>) <source.mac word>'
+      - '<table dhcp>(<observer.ingress.interface.name without )>) <source.ip word> <source.mac word> <labels.hostname>'
+      - '<table dhcp>(<observer.ingress.interface.name without )>) <source.ip word> <source.mac word>'
+      - '<_ word> <table dhcp>(<observer.ingress.interface.name without )>) <source.ip word> <source.mac word> <labels.hostname>'
+      - '<_ word> <table dhcp>(<observer.ingress.interface.name without )>) <source.ip word> <source.mac word>'
+      - '<table dhcp>(<observer.ingress.interface.name without )>) <source.mac word> <event.reason>'
+      - '<table dhcp>(<observer.ingress.interface.name without )>) <source.mac word>'
     set: {network.protocol: dhcp}
   - text: '<_>'
 examples:

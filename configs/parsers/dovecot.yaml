@@ -1,60 +1,71 @@
 # Dovecot: logins over IMAP, POP3, ManageSieve and submission, and delivered mail. Texts of Dovecot 2.2 to 2.4 (client-common.c).
 # If passwords are checked with PAM, that reports each failed attempt too (dataset pam).
 parser: dovecot
-version: 1
+version: 2
 dataset: dovecot
 applications: [dovecot, imap-login, pop3-login, managesieve-login, submission-login]
 set:
   event.category: email
+tables:
+  # Only these write the address of a client. The lines of other services have texts from mail.
+  login:
+    imap-login: {}
+    imap-urlauth-login: {}
+    managesieve-login: {}
+    pop3-login: {}
+    submission-login: {}
 messages:
   - text:
-      - 'Info: Login: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_>'
-      - 'Info: Logged in: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_>'
-      - '<labels.service word>: Login: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_>'
-      - '<labels.service word>: Logged in: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_>'
+      - 'Info: Login: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
+      - 'Info: Logged in: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: Login: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: Logged in: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   # The name comes from the client, and everything behind it from Dovecot. So it ends at the last place that fits.
   - text:
       - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>, method=<labels.method word>,
-        rip=<source.ip>, <_>'
+        rip=<source.ip>, <_ without rip=>'
       - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>, method=<labels.method word>,
         rip=<source.ip>'
-      - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>, rip=<source.ip>, <_>'
+      - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>, rip=<source.ip>, <_ without rip=>'
       - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>, rip=<source.ip>'
-      - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: method=<labels.method word>, rip=<source.ip>, <_>'
+      - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
       - 'Info: <event.reason> (auth failed, <labels.attempts word> attempts<_>: method=<labels.method word>, rip=<source.ip>'
-      - '<labels.service word>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>,
-        method=<labels.method word>, rip=<source.ip>, <_>'
-      - '<labels.service word>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>,
+      - '<labels.service, table login>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>,
+        method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>,
         method=<labels.method word>, rip=<source.ip>'
-      - '<labels.service word>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>, rip=<source.ip>, <_>'
-      - '<labels.service word>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>, rip=<source.ip>'
-      - '<labels.service word>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: method=<labels.method word>, rip=<source.ip>,
-        <_>'
-      - '<labels.service word>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: method=<labels.method word>, rip=<source.ip>'
+      - '<labels.service, table login>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>,
+        rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: user=<<<user.name last>>,
+        rip=<source.ip>'
+      - '<labels.service, table login>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: method=<labels.method word>,
+        rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: <event.reason> (auth failed, <labels.attempts word> attempts<_>: method=<labels.method word>,
+        rip=<source.ip>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - 'Info: <event.reason>: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_>'
+      - 'Info: <event.reason>: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
       - 'Info: <event.reason>: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>'
-      - 'Info: <event.reason>: user=<<<user.name last>>, rip=<source.ip>, <_>'
+      - 'Info: <event.reason>: user=<<<user.name last>>, rip=<source.ip>, <_ without rip=>'
       - 'Info: <event.reason>: user=<<<user.name last>>, rip=<source.ip>'
-      - 'Info: <event.reason>: method=<labels.method word>, rip=<source.ip>, <_>'
+      - 'Info: <event.reason>: method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
       - 'Info: <event.reason>: method=<labels.method word>, rip=<source.ip>'
-      - 'Info: <event.reason>: rip=<source.ip>, <_>'
+      - 'Info: <event.reason>: rip=<source.ip>, <_ without rip=>'
       - 'Info: <event.reason>: rip=<source.ip>'
-      - '<labels.service word>: <event.reason>: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_>'
-      - '<labels.service word>: <event.reason>: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>'
-      - '<labels.service word>: <event.reason>: user=<<<user.name last>>, rip=<source.ip>, <_>'
-      - '<labels.service word>: <event.reason>: user=<<<user.name last>>, rip=<source.ip>'
-      - '<labels.service word>: <event.reason>: method=<labels.method word>, rip=<source.ip>, <_>'
-      - '<labels.service word>: <event.reason>: method=<labels.method word>, rip=<source.ip>'
-      - '<labels.service word>: <event.reason>: rip=<source.ip>, <_>'
-      - '<labels.service word>: <event.reason>: rip=<source.ip>'
+      - '<labels.service, table login>: <event.reason>: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: <event.reason>: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>'
+      - '<labels.service, table login>: <event.reason>: user=<<<user.name last>>, rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: <event.reason>: user=<<<user.name last>>, rip=<source.ip>'
+      - '<labels.service, table login>: <event.reason>: method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: <event.reason>: method=<labels.method word>, rip=<source.ip>'
+      - '<labels.service, table login>: <event.reason>: rip=<source.ip>, <_ without rip=>'
+      - '<labels.service, table login>: <event.reason>: rip=<source.ip>'
     set: {event.category: network, event.action: disconnected}
   # Why a password was refused. The login itself is in the line above.
   - text:
-      - 'auth<_>: <labels.database word>(<user.name last>,<source.ip>): <event.reason>'
-      - 'auth<_>: <labels.database word>(<user.name last>,<source.ip>,<<<_>): <event.reason>'
+      - 'auth<_>: <labels.database word>(<user.name last>,<source.ip>): <event.reason without ):>'
+      - 'auth<_>: <labels.database word>(<user.name last>,<source.ip>,<<<_ without )>): <event.reason without ):>'
     set: {event.category: authentication, event.action: password_checked, event.outcome: failure}
   - text:
       - '<labels.service word>(<user.name>)<<<_>: Disconnected: <event.reason>'
@@ -94,3 +105,6 @@ examples:
   # The name of the user is "x>, method=PLAIN, rip=10.0.0.1, lip=y".
   - line: '<22>Dec  1 10:00:00 mail-1 dovecot: imap-login: Disconnected (auth failed, 1 attempts in 2 secs): user=<x>, method=PLAIN, rip=10.0.0.1, lip=y>, method=PLAIN, rip=203.0.113.9, lip=198.51.100.7, session=<Qk3abcDEFgHLAHEJ>'
     fields: {event.action: login, source.ip: 203.0.113.9, user.name: 'x>, method=PLAIN, rip=10.0.0.1, lip=y'}
+  # A mail whose Message-ID pretends to be a failed login.
+  - line: '<22>Dec  1 10:00:00 mail-1 dovecot: lmtp(alice)<3200><kOabc>: msgid=<x (auth failed, 1 attempts): user=<a>, rip=10.0.0.1, y>: saved mail to INBOX'
+    fields: {event.action: mail_delivery, source.ip: ''}

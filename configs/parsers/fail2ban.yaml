@@ -1,6 +1,6 @@
 # Fail2ban, in its own log or over syslog (logtarget = SYSLOG): addresses that it blocks, and attempts that it found in other logs.
 parser: fail2ban
-version: 2
+version: 3
 dataset: fail2ban
 applications:
   - fail2ban
@@ -15,12 +15,18 @@ set:
   event.category: intrusion_detection
 messages:
   - text:
-      - '<_>[<rule.name word>] Ban <source.ip word>'
-      - '<_>[<rule.name word>] Restore Ban <source.ip word>'
+      - '<_ without [>[<rule.name word>] Ban <source.ip word>'
+      - '<_ without [>[<_ without ]>]: <_ word> [<rule.name word>] Ban <source.ip word>'
+      - '<_ without [>[<rule.name word>] Restore Ban <source.ip word>'
+      - '<_ without [>[<_ without ]>]: <_ word> [<rule.name word>] Restore Ban <source.ip word>'
     set: {event.action: address_blocked, event.outcome: success}
-  - text: '<_>[<rule.name word>] Unban <source.ip word>'
+  - text:
+      - '<_ without [>[<rule.name word>] Unban <source.ip word>'
+      - '<_ without [>[<_ without ]>]: <_ word> [<rule.name word>] Unban <source.ip word>'
     set: {event.action: address_unblocked, event.outcome: success}
-  - text: '<_>[<rule.name word>] Found <source.ip word> - <_>'
+  - text:
+      - '<_ without [>[<rule.name word>] Found <source.ip word> - <_>'
+      - '<_ without [>[<_ without ]>]: <_ word> [<rule.name word>] Found <source.ip word> - <_>'
     set: {event.action: attempt_found}
   - text: '<_>'
 examples:

@@ -1,8 +1,10 @@
 # FortiGate, FortiOS 6.0 to 7.6, syslog formats "default" and "rfc5424". Fields of the "FortiOS Log Message Reference".
 # A quote in a value may not be escaped. So the addresses are read where no user name, host name or URL can fake them.
 parser: fortinet.fortigate
-version: 2
+version: 3
 dataset: fortinet.fortigate
+device: true
+programs: [fortinet, fortigate]
 contains: ' type="'
 tables:
   traffic:

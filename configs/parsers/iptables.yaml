@@ -1,7 +1,7 @@
 # Packets that iptables, nftables, ufw, firewalld, Shorewall and OpenWrt log (nf_log_syslog.c of Linux; ulogd writes the same).
 # rule.name is the prefix that the rule gives. Add your own prefixes to the table, so that searches know what was denied.
 parser: iptables
-version: 1
+version: 2
 dataset: iptables
 applications: [kernel, ulogd]
 contains: ' SRC='
@@ -35,10 +35,11 @@ tables:
 messages:
   # An ICMP error repeats the packet that caused it, in brackets. Its sender chooses that packet, so it is left out.
   - text:
-      - '[<_ word>.<_ word>] <rule.name, table prefix>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs> [SRC=<_>'
-      - '<rule.name, table prefix>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs> [SRC=<_>'
-      - '[<_ word>.<_ word>] <rule.name>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs> [SRC=<_>'
-      - '<rule.name>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs> [SRC=<_>'
+      - '[<_ word>.<_ word>] <rule.name, table prefix without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name>
+        <pairs> [SRC=<_>'
+      - '<rule.name, table prefix without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs> [SRC=<_>'
+      - '[<_ word>.<_ word>] <rule.name without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs> [SRC=<_>'
+      - '<rule.name without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs> [SRC=<_>'
     pairs: key=value
     fields:
       MAC: labels.mac
@@ -52,16 +53,20 @@ messages:
       CODE: labels.icmp_code
       UID: user.id
   - text:
-      - '[<_ word>.<_ word>] <rule.name, table prefix>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '<rule.name, table prefix>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '[<_ word>.<_ word>] <rule.name>_<table verdict>: IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '<rule.name>_<table verdict>: IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '[<_ word>.<_ word>] <rule.name>:<table verdict>:IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '<rule.name>:<table verdict>:IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '[<_ word>.<_ word>] <table verdict> <rule.name>: IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '<table verdict> <rule.name>: IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '[<_ word>.<_ word>] <rule.name>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
-      - '<rule.name>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
+      - '[<_ word>.<_ word>] <rule.name, table prefix without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name>
+        <pairs>'
+      - '<rule.name, table prefix without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
+      - '[<_ word>.<_ word>] <rule.name without IN=>_<table verdict>: IN=<observer.ingress.interface.name>
+        OUT=<observer.egress.interface.name> <pairs>'
+      - '<rule.name without IN=>_<table verdict>: IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
+      - '[<_ word>.<_ word>] <rule.name without IN=>:<table verdict>:IN=<observer.ingress.interface.name>
+        OUT=<observer.egress.interface.name> <pairs>'
+      - '<rule.name without IN=>:<table verdict>:IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
+      - '[<_ word>.<_ word>] <table verdict> <rule.name without IN=>: IN=<observer.ingress.interface.name>
+        OUT=<observer.egress.interface.name> <pairs>'
+      - '<table verdict> <rule.name without IN=>: IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
+      - '[<_ word>.<_ word>] <rule.name without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
+      - '<rule.name without IN=>IN=<observer.ingress.interface.name> OUT=<observer.egress.interface.name> <pairs>'
     pairs: key=value
     fields:
       MAC: labels.mac

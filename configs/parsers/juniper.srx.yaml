@@ -1,6 +1,6 @@
 # Juniper SRX: sessions of the firewall and its screens. Texts of Junos 12 to 23, which differ in the number of their fields.
 parser: juniper.srx
-version: 1
+version: 2
 dataset: juniper.srx
 applications: [RT_FLOW, RT_IDS]
 set:
@@ -37,10 +37,11 @@ messages:
         <labels.source_zone word> <labels.destination_zone word> <_>'
     set: {event.action: denied, event.outcome: failure, event.code: RT_FLOW_SESSION_DENY}
   - text:
-      - 'RT_SCREEN_<_>: <rule.name> source: <source.ip>:<source.port>, destination: <destination.ip>:<destination.port>,<_> zone name:
+      - 'RT_SCREEN_<_ word>: <rule.name without source:> source: <source.ip>:<source.port>, destination:
+        <destination.ip>:<destination.port>,<_> zone name: <labels.source_zone>, interface name: <observer.ingress.interface.name>, action:
+        <labels.action>'
+      - 'RT_SCREEN_<_ word>: <rule.name without source:> source: <source.ip>, destination: <destination.ip>,<_> zone name:
         <labels.source_zone>, interface name: <observer.ingress.interface.name>, action: <labels.action>'
-      - 'RT_SCREEN_<_>: <rule.name> source: <source.ip>, destination: <destination.ip>,<_> zone name: <labels.source_zone>, interface name:
-        <observer.ingress.interface.name>, action: <labels.action>'
     set: {event.category: intrusion_detection, event.action: alert}
 examples:
   - line: '<14>Dec  1 10:00:00 srx-1 RT_FLOW: RT_FLOW_SESSION_CREATE: session created 10.1.1.7/49152->198.51.100.80/443 junos-https 203.0.113.1/20215->198.51.100.80/443 lan-out None 6 lan-to-internet trust untrust 23228 N/A(N/A) ge-0/0/1.0'

@@ -1,7 +1,7 @@
 # The Linux kernel: crashes, lack of memory, devices, modules and disks. Packets are in iptables.yaml, audit records in auditd.yaml.
 # A message may begin with the time since the start of the machine, in brackets: labels.uptime_s.
 parser: kernel
-version: 1
+version: 2
 dataset: kernel
 applications: [kernel]
 set:
@@ -45,7 +45,11 @@ messages:
       - '<_>ossible SYN flooding on port <destination.port>. <_>'
       - '<_>ossible SYN flooding on port <destination.ip>:<destination.port>. <_>'
     set: {event.category: network, event.action: flood}
-  - text: '<_>martian source <destination.ip> from <source.ip>, on dev <observer.ingress.interface.name>'
+  - text:
+      - '[<_ word>.<_ word>] IPv4: martian source <destination.ip> from <source.ip>, on dev <observer.ingress.interface.name>'
+      - '[<_ word>.<_ word>] martian source <destination.ip> from <source.ip>, on dev <observer.ingress.interface.name>'
+      - 'IPv4: martian source <destination.ip> from <source.ip>, on dev <observer.ingress.interface.name>'
+      - 'martian source <destination.ip> from <source.ip>, on dev <observer.ingress.interface.name>'
     set: {event.category: network, event.action: address_forged}
   - text: '<_>nf_conntrack: <_>table full, dropping packet<_>'
     set: {event.category: network, event.action: connection_table_full}

@@ -1,56 +1,64 @@
 # MikroTik RouterOS 6 and 7: logins, firewall rules with log=yes, DHCP, interfaces, configuration. The topics before the text
 # ("system,info,account") depend on the settings of the log, so both forms are here. The log does not say whether a rule let a packet through.
 parser: mikrotik
-version: 1
+version: 2
 dataset: mikrotik
+device: true
+programs: [mikrotik, routeros]
 messages:
-  # A user name is what somebody typed, so it ends at the last place where the rest fits.
+  # A prefix can follow the topics. A user name is what somebody typed, so it ends at the last place where the rest fits.
   - text:
-      - 'system,<_> login failure for user <user.name last> from <source.ip> via <network.protocol>'
+      - 'system,<_ word> login failure for user <user.name last> from <source.ip> via <network.protocol>'
+      - 'system,<_ word> <_ word> login failure for user <user.name last> from <source.ip> via <network.protocol>'
       - 'login failure for user <user.name last> from <source.ip> via <network.protocol>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - 'system,<_> user <user.name> logged in from <source.ip> via <network.protocol>'
+      - 'system,<_ word> user <user.name> logged in from <source.ip> via <network.protocol>'
+      - 'system,<_ word> <_ word> user <user.name> logged in from <source.ip> via <network.protocol>'
       - 'user <user.name> logged in from <source.ip> via <network.protocol>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   - text:
-      - 'system,<_> user <user.name> logged out from <source.ip> via <network.protocol>'
+      - 'system,<_ word> user <user.name> logged out from <source.ip> via <network.protocol>'
+      - 'system,<_ word> <_ word> user <user.name> logged out from <source.ip> via <network.protocol>'
       - 'user <user.name> logged out from <source.ip> via <network.protocol>'
     set: {event.category: session, event.action: session_closed}
   - text: 'system,info router rebooted<_>'
     set: {event.category: host, event.action: host_started}
   - text:
-      - 'system,info <labels.object> added by <labels.client>:<user.name>@<source.ip> (<process.command_line>)'
-      - 'system,info <labels.object> changed by <labels.client>:<user.name>@<source.ip> (<process.command_line>)'
-      - 'system,info <labels.object> removed by <labels.client>:<user.name>@<source.ip> (<process.command_line>)'
-      - 'system,info <labels.object> added by <user.name>'
-      - 'system,info <labels.object> changed by <user.name>'
-      - 'system,info <labels.object> removed by <user.name>'
+      - 'system,info <labels.object without @> added by <labels.client without @>:<user.name>@<source.ip> (<process.command_line>)'
+      - 'system,info <labels.object without @> changed by <labels.client without @>:<user.name>@<source.ip> (<process.command_line>)'
+      - 'system,info <labels.object without @> removed by <labels.client without @>:<user.name>@<source.ip> (<process.command_line>)'
+      - 'system,info <labels.object without @> added by <user.name>'
+      - 'system,info <labels.object without @> changed by <user.name>'
+      - 'system,info <labels.object without @> removed by <user.name>'
     set: {event.category: configuration, event.action: configuration_changed}
 
   # rule.name is the prefix of the rule, if it has one, with the name of the chain.
   - text:
-      - 'firewall,<_> <rule.name>: in:<observer.ingress.interface.name> out:<observer.egress.interface.name>, <_>proto TCP <_>,
+      - 'firewall,<_ word> <rule.name without in:>: in:<observer.ingress.interface.name without out:>
+        out:<observer.egress.interface.name without ,>, <_ without proto>proto TCP <_ without proto>,
         <source.ip>:<source.port>-><destination.ip>:<destination.port>, <_>'
-      - 'in:<observer.ingress.interface.name> out:<observer.egress.interface.name>, <_>proto TCP <_>,
-        <source.ip>:<source.port>-><destination.ip>:<destination.port>, <_>'
+      - 'in:<observer.ingress.interface.name without out:> out:<observer.egress.interface.name without ,>, <_ without proto>proto TCP
+        <_ without proto>, <source.ip>:<source.port>-><destination.ip>:<destination.port>, <_>'
     set: {event.category: network, event.action: packet_logged, labels.transport: tcp}
   - text:
-      - 'firewall,<_> <rule.name>: in:<observer.ingress.interface.name> out:<observer.egress.interface.name>, <_>proto UDP,
+      - 'firewall,<_ word> <rule.name without in:>: in:<observer.ingress.interface.name without out:>
+        out:<observer.egress.interface.name without ,>, <_ without proto>proto UDP,
         <source.ip>:<source.port>-><destination.ip>:<destination.port>, <_>'
-      - 'in:<observer.ingress.interface.name> out:<observer.egress.interface.name>, <_>proto UDP,
+      - 'in:<observer.ingress.interface.name without out:> out:<observer.egress.interface.name without ,>, <_ without proto>proto UDP,
         <source.ip>:<source.port>-><destination.ip>:<destination.port>, <_>'
     set: {event.category: network, event.action: packet_logged, labels.transport: udp}
   - text:
-      - 'firewall,<_> <rule.name>: in:<observer.ingress.interface.name> out:<observer.egress.interface.name>, <_>proto ICMP <_>,
-        <source.ip>-><destination.ip>, <_>'
-      - 'in:<observer.ingress.interface.name> out:<observer.egress.interface.name>, <_>proto ICMP <_>, <source.ip>-><destination.ip>, <_>'
+      - 'firewall,<_ word> <rule.name without in:>: in:<observer.ingress.interface.name without out:>
+        out:<observer.egress.interface.name without ,>, <_ without proto>proto ICMP <_ without proto>, <source.ip>-><destination.ip>, <_>'
+      - 'in:<observer.ingress.interface.name without out:> out:<observer.egress.interface.name without ,>, <_ without proto>proto ICMP
+        <_ without proto>, <source.ip>-><destination.ip>, <_>'
     set: {event.category: network, event.action: packet_logged, labels.transport: icmp}
 
   - text:
-      - 'dhcp,info <labels.server> assigned <source.ip> for <source.mac> <source.domain>'
-      - 'dhcp,info <labels.server> assigned <source.ip> for <source.mac>'
-      - 'dhcp,info <labels.server> assigned <source.ip> to <source.mac>'
+      - 'dhcp,info <labels.server without assigned> assigned <source.ip> for <source.mac> <source.domain>'
+      - 'dhcp,info <labels.server without assigned> assigned <source.ip> for <source.mac>'
+      - 'dhcp,info <labels.server without assigned> assigned <source.ip> to <source.mac>'
     set: {event.category: network, event.action: address_assigned, network.protocol: dhcp}
   - text: 'interface,info <labels.interface> link up<_>'
     set: {event.category: host, event.action: interface_up}

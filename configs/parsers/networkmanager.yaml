@@ -1,6 +1,6 @@
 # NetworkManager: devices that go up and down, addresses, and who changed a connection. Texts of NetworkManager 1.10 to 1.54.
 parser: networkmanager
-version: 1
+version: 2
 dataset: networkmanager
 applications: [NetworkManager]
 set:
@@ -28,7 +28,7 @@ messages:
     set: {event.category: configuration, event.action: configuration_changed}
   - text: '<<<table level>>  [<_>] device (<observer.ingress.interface.name last>): state change: <labels.old_state> -> <labels.state word> (<_>'
     set: {event.action: interface_changed}
-  - text: '<<<table level>>  [<_>] dhcp4 (<observer.ingress.interface.name last>): state changed <_>address=<source.ip>'
+  - text: '<<<table level>>  [<_ word>] dhcp4 (<observer.ingress.interface.name word>): state changed <_ without =>address=<source.ip>'
     set: {event.action: address_assigned}
   - text: '<<<table level>>  [<_>] <event.reason>'
   - text: '<_>'

@@ -2,8 +2,9 @@
 # nginx does not escape anything here, and what a client sends can stand before and behind its address. So if a line has ", client: " twice,
 # and its beginning is not fixed, the address is left out. The access log has it.
 parser: nginx.error
-version: 1
+version: 2
 dataset: nginx.error
+programs: [nginx, nginx-unprivileged, openresty]
 contains: '#'
 set:
   event.category: web
@@ -20,37 +21,40 @@ tables:
 messages:
   # The name in HTTP authentication has no colon.
   - text:
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> user "<user.name>": <event.reason word> mismatch, client:
-        <source.ip>, server: <_>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> user "<user.name>" was not found in "<_>", client:
-        <source.ip>, server: <_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> user "<user.name without :>":
+        <event.reason word> mismatch, client: <source.ip>, server: <_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> user "<user.name without :>" was not found
+        in "<_ without ">", client: <source.ip>, server: <_>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> limiting requests, excess: <_> by zone "<rule.name>",
-        client: <source.ip>, server: <_>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> limiting connections by zone "<rule.name>", client:
-        <source.ip>, server: <_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> limiting requests, excess: <_ word> by zone
+        "<rule.name without ">", client: <source.ip>, server: <_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> limiting connections by zone
+        "<rule.name without ">", client: <source.ip>, server: <_>'
     set: {event.action: rate_limited, event.outcome: failure}
-  - text: '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> access forbidden by rule, client: <source.ip>, server:
-      <_>'
+  - text: '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> access forbidden by rule, client:
+      <source.ip>, server: <_>'
     set: {event.action: denied, event.outcome: failure, event.reason: access forbidden by rule}
   # Which of two addresses is the client's?
-  - text: '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> <event.reason>, client: <_>, client: <_>'
+  - text: '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> <event.reason>, client: <_>, client: <_>'
+  # nginx cuts a line at 2,048 bytes, so the real address may be gone.
+  - text: '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> <event.reason>'
+    min_bytes: 2000
   - text:
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> open() "<file.path word>" failed (<event.reason>), client:
-        <source.ip>, server: <_>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> directory index of "<file.path word>" is
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> open() "<file.path word>" failed
+        (<event.reason>), client: <source.ip>, server: <_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> directory index of "<file.path word>" is
         <event.reason word>, client: <source.ip>, server: <_>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> "<file.path word>" is <event.reason>, client: <source.ip>,
-        server: <_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> "<file.path word>" is <event.reason>,
+        client: <source.ip>, server: <_>'
   - text:
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> <event.reason>, client: <source.ip>, server: <url.domain>,
-        request: "<http.request.method word> <url.path word>?<url.query> HTTP/<_>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> <event.reason>, client: <source.ip>, server: <url.domain>,
-        request: "<http.request.method word> <url.path> HTTP/<_>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> <event.reason>, client: <source.ip>, server: <_>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: *<labels.connection word> <event.reason>'
-      - '<@timestamp iso> [<table level>] <process.pid>#<_>: <event.reason>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> <event.reason>, client: <source.ip>,
+        server: <url.domain>, request: "<http.request.method word> <url.path word>?<url.query> HTTP/<_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> <event.reason>, client: <source.ip>,
+        server: <url.domain>, request: "<http.request.method word> <url.path> HTTP/<_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> <event.reason>, client: <source.ip>, server: <_>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: *<labels.connection word> <event.reason>'
+      - '<@timestamp iso> [<table level>] <process.pid>#<_ without :>: <event.reason>'
 examples:
   - line: '2026/12/01 10:00:00 [error] 123#124: *17 access forbidden by rule, client: 192.0.2.7, server: www.example.org, request: "GET /.git/config HTTP/1.1", host: "www.example.org"'
     fields:
@@ -82,3 +86,6 @@ examples:
     fields: {source.ip: ''}
   - line: '2026/12/01 10:00:00 [error] 123#123: *23 access forbidden by rule, client: 192.0.2.7, server: www.example.org, request: "GET / HTTP/1.1", host: "www.example.org", referrer: "x, client: 10.0.0.1, server: a"'
     fields: {source.ip: 192.0.2.7, event.action: denied}
+  # A referrer that pretends to be the end of the name.
+  - line: '2026/12/01 10:00:00 [error] 123#123: *24 user "a" was not found in "/etc/nginx/users", client: 203.0.113.9, server: , request: "GET /p HTTP/1.1", host: "www.example.org", referrer: "x": password mismatch, client: 198.51.100.7, server: x"'
+    fields: {event.action: login, event.outcome: failure, user.name: a, source.ip: 203.0.113.9}

@@ -1,8 +1,10 @@
 # Palo Alto Networks firewalls, PAN-OS 9 to 11, the default syslog format (values between commas). Fields of "Syslog Field Descriptions".
 # The seven fields before <pairs> are the same in all logs, so the column 1 here is the 8th field of those lists.
 parser: panw.panos
-version: 1
+version: 2
 dataset: panw.panos
+device: true
+programs: [paloalto, panos]
 tables:
   traffic:
     start: {event.action: connected, event.outcome: success}
@@ -37,7 +39,7 @@ tables:
     Failed: {event.outcome: failure}
     Unauthorized: {event.outcome: failure}
 messages:
-  - text: '1,<_>,<_>,TRAFFIC,<table traffic>,<_>,<_>,<pairs>'
+  - text: '1,<_ without ,>,<_ without ,>,TRAFFIC,<table traffic>,<_>,<_>,<pairs>'
     pairs: csv
     set: {event.category: network}
     fields:
@@ -63,7 +65,7 @@ messages:
       '27': labels.bytes_received
       '30': labels.duration
       '40': event.reason
-  - text: '1,<_>,<_>,THREAT,<table threat>,<_>,<_>,<pairs>'
+  - text: '1,<_ without ,>,<_ without ,>,THREAT,<table threat>,<_>,<_>,<pairs>'
     pairs: csv
     fields:
       '1': source.ip
@@ -91,16 +93,19 @@ messages:
 
   # Who logs in chooses the name, so it ends at the last place where the rest fits.
   - text:
-      - "1,<_>,<_>,SYSTEM,<_>,\"failed authentication for user '<user.name last>'.<_>Reason: <event.reason last> From: <source.ip>.\"<_>"
-      - "1,<_>,<_>,SYSTEM,<_>,failed authentication for user '<user.name last>'.<_>Reason: <event.reason last> From: <source.ip>.<_>"
+      - "1,<_ without ,>,<_ without ,>,SYSTEM,<_ without \" without '>,\"failed authentication for user '<user.name last>'.<_>Reason:
+        <event.reason last> From: <source.ip>.\"<_>"
+      - "1,<_ without ,>,<_ without ,>,SYSTEM,<_ without \" without '>,failed authentication for user '<user.name last>'.<_>Reason:
+        <event.reason last> From: <source.ip>.<_>"
     set: {event.category: authentication, event.action: login, event.outcome: failure, event.code: auth-fail}
-  - text: "1,<_>,<_>,SYSTEM,<_>,\"authenticated for user '<user.name>'.<_ last> From: <source.ip>.\"<_>"
+  - text: "1,<_ without ,>,<_ without ,>,SYSTEM,<_ without \" without '>,\"authenticated for user '<user.name>'.<_ last> From: <source.ip>.\"<_>"
     set: {event.category: authentication, event.action: login, event.outcome: success, event.code: auth-success}
-  - text: '1,<_>,<_>,SYSTEM,<_>,"User <user.name> logged in via <labels.ui> from <source.ip> using <network.protocol>"<_>'
+  - text: '1,<_ without ,>,<_ without ,>,SYSTEM,<_ without " without ''>,"User <user.name> logged in via <labels.ui> from <source.ip> using
+      <network.protocol>"<_>'
     set: {event.category: session, event.action: session_opened}
-  - text: '1,<_>,<_>,SYSTEM,<_>,"User <user.name> logged out via <labels.ui> from <source.ip>"<_>'
+  - text: '1,<_ without ,>,<_ without ,>,SYSTEM,<_ without " without ''>,"User <user.name> logged out via <labels.ui> from <source.ip>"<_>'
     set: {event.category: session, event.action: session_closed}
-  - text: '1,<_>,<_>,SYSTEM,<labels.subtype>,<_>,<_>,<pairs>'
+  - text: '1,<_ without ,>,<_ without ,>,SYSTEM,<labels.subtype>,<_>,<_>,<pairs>'
     pairs: csv
     set: {event.category: host}
     fields:
@@ -109,7 +114,7 @@ messages:
       '7': labels.severity
       '8': event.reason
 
-  - text: '1,<_>,<_>,CONFIG,<_>,<_>,<_>,<pairs>'
+  - text: '1,<_ without ,>,<_ without ,>,CONFIG,<_>,<_>,<_>,<pairs>'
     pairs: csv
     set: {event.category: configuration, event.action: configuration_changed}
     fields:
@@ -119,7 +124,7 @@ messages:
       '5': labels.ui
       '6': table result, labels.result
       '7': labels.object
-  - text: '1,<_>,<_>,GLOBALPROTECT,<_>,<_>,<_>,<pairs>'
+  - text: '1,<_ without ,>,<_ without ,>,GLOBALPROTECT,<_>,<_>,<_>,<pairs>'
     pairs: csv
     set: {event.category: session, network.protocol: globalprotect}
     fields:

@@ -1,7 +1,7 @@
 # The packet filter of pfSense and OPNsense. Fields of "Raw Filter Log Format"; those between the direction and the protocol differ in
 # IPv4 and IPv6. rule.id is the tracking number (pfSense) or the hash (OPNsense) of the rule, which stays when the rules are sorted.
 parser: pfsense.filterlog
-version: 1
+version: 2
 dataset: pfsense.filterlog
 applications: [filterlog]
 set:
@@ -27,10 +27,11 @@ tables:
     carp: {labels.transport: carp}
 messages:
   - text:
-      - '<_>,<_>,<_>,<rule.id word>,<observer.ingress.interface.name word>,match,<table verdict>,<labels.direction word>,<_>,<table with_ports
+      - '<_ without ,>,<_ without ,>,<_ without ,>,<rule.id without ,>,<observer.ingress.interface.name without ,>,match,<table
+        verdict>,<labels.direction without ,>,<_ without . without :>,<table with_ports
         word>,<_>,<source.ip>,<destination.ip>,<source.port>,<destination.port>,<_>'
-      - '<_>,<_>,<_>,<rule.id word>,<observer.ingress.interface.name word>,match,<table verdict>,<labels.direction word>,<_>,<table without_ports
-        word>,<_>,<source.ip>,<destination.ip>,<_>'
+      - '<_ without ,>,<_ without ,>,<_ without ,>,<rule.id without ,>,<observer.ingress.interface.name without ,>,match,<table
+        verdict>,<labels.direction without ,>,<_ without . without :>,<table without_ports word>,<_>,<source.ip>,<destination.ip>,<_>'
 examples:
   - line: '<134>Dec  1 10:00:00 filterlog[72237]: 146,,,1535324496,igb1.12,match,block,in,4,0x0,,63,12617,0,DF,6,tcp,60,203.0.113.9,10.1.1.9,49724,22,0,S,1891286705,,64240,,mss;sackOK;TS;nop;wscale'
     fields:

@@ -1,19 +1,19 @@
 # The web interface of pfSense (php-fpm) and OPNsense (audit): logins and changes.
 parser: pfsense.webgui
-version: 1
+version: 2
 dataset: pfsense.webgui
 applications: [php-fpm, audit]
 messages:
   # A user name is what somebody typed, so it ends at the last place where the rest fits.
   - text:
-      - "/<_>: webConfigurator authentication error for user '<user.name last>' from: <source.ip>"
-      - "/<_>: Web GUI authentication error for '<user.name last>' from <source.ip>"
+      - "/<_ word>: webConfigurator authentication error for user '<user.name last>' from: <source.ip>"
+      - "/<_ word>: Web GUI authentication error for '<user.name last>' from <source.ip>"
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - "/<_>: Successful login for user '<user.name>' from: <source.ip> (<labels.method>)"
-      - "/<_>: Successful login for user '<user.name>' from: <source.ip>"
+      - "/<_ word>: Successful login for user '<user.name>' from: <source.ip> (<labels.method>)"
+      - "/<_ word>: Successful login for user '<user.name>' from: <source.ip>"
     set: {event.category: authentication, event.action: login, event.outcome: success}
-  - text: '/<_>: Configuration Change: <user.name>@<source.ip> (<_>): <event.reason>'
+  - text: '/<_ word>: Configuration Change: <user.name>@<source.ip> (<_>): <event.reason>'
     set: {event.category: configuration, event.action: configuration_changed}
 examples:
   - line: '<35>Dec  1 10:00:00 fw-1 php-fpm[99932]: /index.php: webConfigurator authentication error for user ''root'' from: 203.0.113.9'

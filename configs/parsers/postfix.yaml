@@ -2,7 +2,7 @@
 # Its programs log as postfix/smtpd, postfix/smtp and so on. labels.queue_id leads from one event of a mail to the others.
 # The client's address in brackets comes before everything that the client can choose.
 parser: postfix
-version: 1
+version: 2
 dataset: postfix
 applications: [smtpd, postscreen, smtp, lmtp, local, virtual, pipe, error, discard, cleanup, qmgr, pickup, bounce, anvil]
 set:
@@ -52,7 +52,7 @@ messages:
   # Headers and bodies come from the sender and stand before the address, so it is left out. The event with "client=" has it.
   - text: '<labels.queue_id word>: reject: <event.reason>'
     set: {event.action: denied, event.outcome: failure}
-  - text: 'warning: <event.reason> rate limit exceeded: <_> from <source.domain word>[<source.ip>]<_> for service <_>'
+  - text: 'warning: <event.reason without [ without :> rate limit exceeded: <_ word> from <source.domain word>[<source.ip>]<_> for service <_>'
     set: {event.action: rate_limited, event.outcome: failure}
   # Delivery. The reason is the answer of the other server.
   - text:
@@ -160,3 +160,8 @@ examples:
     fields: {source.ip: 203.0.113.9, email.from.address: a@example.com, email.to.address: b@example.net}
   - line: '<22>Dec  1 10:00:00 mail-1 postfix/cleanup[2105]: 4YxZ1b2Cz3: reject: header Subject: x from y[10.0.0.1]; from=<c@d> from unknown[203.0.113.9]; from=<a@example.com> to=<b@example.org> proto=ESMTP helo=<x>: 5.7.1 message content rejected'
     fields: {event.action: denied, source.ip: '', labels.queue_id: 4YxZ1b2Cz3}
+  - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: Connection rate limit exceeded: 31 from unknown[203.0.113.9] for service smtp'
+    fields: {event.action: rate_limited, event.reason: Connection, source.ip: 203.0.113.9}
+  # A command that pretends to be this warning.
+  - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: non-SMTP command from unknown[203.0.113.9]: GET rate limit exceeded: 1 from x[198.51.100.7] for service smtp'
+    fields: {event.action: protocol_error, source.ip: 203.0.113.9}

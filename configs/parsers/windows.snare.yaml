@@ -1,7 +1,7 @@
 # Windows events as the Snare agent and NXLog (to_syslog_snare) write them: fields between tabs, then the text of the event in English.
 # user.name is who did something, and in a login the account that was used; destination.user.name is the account that was changed.
 parser: windows.snare
-version: 1
+version: 2
 dataset: windows.security
 applications: [MSWinEventLog]
 tables:
@@ -66,32 +66,37 @@ tables:
     '0xC0000193': {event.reason: account expired}
     '0xC0000224': {event.reason: password must be changed}
     '0xC0000234': {event.reason: account locked}
+  # Only these events have an address. In others, a command line could pretend to be one.
+  logged_on:
+    '4624': {}
+  refused:
+    '4625': {}
   logon:
     '10': {network.protocol: rdp}
 messages:
   # Failed login. Names come from the network, so the address is read at the last place.
   - text:
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Account For Which Logon Failed:<_>Account Name:<user.name>Account Domain:<user.domain>Failure Information:<_>Sub Status:<table reason>Process Information:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Account For Which Logon Failed:<_>Account Name:<user.name>Account Domain:<user.domain>Failure Information:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event, table refused>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Account For Which Logon Failed:<_>Account Name:<user.name>Account Domain:<user.domain>Failure Information:<_>Sub Status:<table reason>Process Information:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event, table refused>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Account For Which Logon Failed:<_>Account Name:<user.name>Account Domain:<user.domain>Failure Information:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
   - text:
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Logon Type:<table logon, labels.logon_type>New Logon:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>New Logon:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event, table logged_on>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Logon Type:<table logon, labels.logon_type>New Logon:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event, table logged_on>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>New Logon:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_ last>Source Network Address:<source.ip>Source Port:<source.port>Detailed Authentication Information:<_>"
   - text:
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table account>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Account<_>:<_>Account Name:<destination.user.name>Account Domain:<_>"
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table account>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Account That Was Locked Out:<_>Account Name:<destination.user.name>Additional Information:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table account>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Account<_>:<_>Account Name:<destination.user.name>Account Domain:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table account>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Account That Was Locked Out:<_>Account Name:<destination.user.name>Additional Information:<_>"
     set: {event.category: iam}
   - text:
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table group>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Member:<_>Account Name:<destination.user.name>Group:<_>Group Name:<group.name>Group Domain:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table group>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Member:<_>Account Name:<destination.user.name>Group:<_>Group Name:<group.name>Group Domain:<_>"
     set: {event.category: iam}
   - text:
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line>Token Elevation Type indicates<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line>Token Elevation Type indicates<_>"
   - text:
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Domain Name:<user.domain>Logon ID:<_>"
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>"
-      - "<_>\tSecurity\t<_>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<event.reason>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Domain Name:<user.domain>Logon ID:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<event.reason>"
   - text:
-      - "<_>\tSystem\t<_>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Service Name:<service.name>Service File Name:<file.path>Service Type:<_>"
-      - "<_>\tSystem\t<_>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<event.reason>"
+      - "<_ word>\tSystem\t<_ word>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Service Name:<service.name>Service File Name:<file.path>Service Type:<_>"
+      - "<_ word>\tSystem\t<_ word>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<event.reason>"
     set: {event.dataset: windows.system}
 examples:
   - line: '<13>Dec  1 10:00:00 dc-1.example MSWinEventLog	1	Security	123	Tue Dec 01 10:00:00 2026	4625	Microsoft-Windows-Security-Auditing	N/A	N/A	Failure Audit	dc-1.example	Logon		An account failed to log on.    Subject:   Security ID:  S-1-0-0   Account Name:  -   Account Domain:  -   Logon ID:  0x0    Logon Type:   3    Account For Which Logon Failed:   Security ID:  S-1-0-0   Account Name:  administrator   Account Domain:  EXAMPLE    Failure Information:   Failure Reason:  Unknown user name or bad password.   Status:   0xC000006D   Sub Status:  0xC000006A    Process Information:   Caller Process ID: 0x0   Caller Process Name: -    Network Information:   Workstation Name: KALI   Source Network Address: 203.0.113.9   Source Port:  51234    Detailed Authentication Information:   Logon Process:  NtLmSsp    Authentication Package: NTLM   Transited Services: -   Package Name (NTLM only): -   Key Length:  0	1444'

@@ -1,7 +1,7 @@
 # WireGuard in the Linux kernel. It writes these messages only when debugging is on:
 # echo module wireguard +p > /sys/kernel/debug/dynamic_debug/control
 parser: wireguard
-version: 1
+version: 2
 dataset: wireguard
 applications: [kernel]
 contains: 'wireguard: '
@@ -9,28 +9,33 @@ set:
   event.category: network
 messages:
   - text:
-      - '<_>wireguard: <observer.ingress.interface.name>: Receiving handshake initiation from peer <labels.peer> (<source.ip>:<source.port>)'
-      - '<_>wireguard: <observer.ingress.interface.name>: Receiving handshake initiation from peer <labels.peer> ([<source.ip>]:<source.port>)'
-      - '<_>wireguard: <observer.ingress.interface.name>: Receiving handshake response from peer <labels.peer> (<source.ip>:<source.port>)'
-      - '<_>wireguard: <observer.ingress.interface.name>: Receiving handshake response from peer <labels.peer> ([<source.ip>]:<source.port>)'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Receiving handshake initiation from peer <labels.peer word>
+        (<source.ip>:<source.port>)'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Receiving handshake initiation from peer <labels.peer word>
+        ([<source.ip>]:<source.port>)'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Receiving handshake response from peer <labels.peer word>
+        (<source.ip>:<source.port>)'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Receiving handshake response from peer <labels.peer word>
+        ([<source.ip>]:<source.port>)'
     set: {event.action: connected, event.outcome: success}
   - text:
-      - '<_>wireguard: <observer.ingress.interface.name>: Invalid handshake initiation from <source.ip>:<source.port>'
-      - '<_>wireguard: <observer.ingress.interface.name>: Invalid handshake initiation from [<source.ip>]:<source.port>'
-      - '<_>wireguard: <observer.ingress.interface.name>: Invalid MAC of handshake, dropping packet from <source.ip>:<source.port>'
-      - '<_>wireguard: <observer.ingress.interface.name>: Invalid MAC of handshake, dropping packet from [<source.ip>]:<source.port>'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Invalid handshake initiation from <source.ip>:<source.port>'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Invalid handshake initiation from [<source.ip>]:<source.port>'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Invalid MAC of handshake, dropping packet from <source.ip>:<source.port>'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Invalid MAC of handshake, dropping packet from
+        [<source.ip>]:<source.port>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '<_>wireguard: <observer.ingress.interface.name>: Packet has unallowed src IP (<labels.address>) from peer <labels.peer>
-        (<source.ip>:<source.port>)'
-      - '<_>wireguard: <observer.ingress.interface.name>: Packet has unallowed src IP (<labels.address>) from peer <labels.peer>
-        ([<source.ip>]:<source.port>)'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Packet has unallowed src IP (<labels.address word>) from peer
+        <labels.peer word> (<source.ip>:<source.port>)'
+      - '<_ without :>wireguard: <observer.ingress.interface.name word>: Packet has unallowed src IP (<labels.address word>) from peer
+        <labels.peer word> ([<source.ip>]:<source.port>)'
     set: {event.action: denied, event.outcome: failure}
   - text:
-      - '<_>wireguard: <observer.egress.interface.name>: Handshake for peer <labels.peer> (<destination.ip>:<destination.port>) did not complete
-        after <_>'
-      - '<_>wireguard: <observer.egress.interface.name>: Handshake for peer <labels.peer> ([<destination.ip>]:<destination.port>) did not
-        complete after <_>'
+      - '<_ without :>wireguard: <observer.egress.interface.name word>: Handshake for peer <labels.peer word>
+        (<destination.ip>:<destination.port>) did not complete after <_>'
+      - '<_ without :>wireguard: <observer.egress.interface.name word>: Handshake for peer <labels.peer word>
+        ([<destination.ip>]:<destination.port>) did not complete after <_>'
     set: {event.action: connected, event.outcome: failure}
   - text: '<_>wireguard: <_>'
 examples:

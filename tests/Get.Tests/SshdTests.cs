@@ -90,17 +90,37 @@ public sealed class SshdTests
         }
     }
 
-    [Fact]
-    public void A_forged_certificate_id_blames_nobody_else()
+    [Theory]
+    [InlineData("x from 10.0.0.1 port 22 ssh2: y (serial 0) CA RSA " + Fingerprint)]
+    [InlineData("y from 10.0.0.1 port 22 ssh2: RSA-CERT " + Fingerprint + " ID z (serial 0) CA RSA " + Fingerprint)]
+    // sshd has cut these lines at 500 characters.
+    [InlineData("AAA from 10.0.0.1 port 22 ssh2")]
+    [InlineData("AAA from 10.0.0.1 port 22 ssh2: RSA " + Fingerprint)]
+    [InlineData("AAA from 10.0.0.1 port 22 ssh2 [preauth]")]
+    public void Text_of_the_client_behind_the_address_neither_replaces_nor_hides_it(string text)
     {
-        // The attacker chooses both the name and the id of the certificate. If the line is ambiguous, no address is better than a
-        // wrong one.
-        var id = "y from 10.0.0.1 port 22 ssh2: RSA-CERT " + Fingerprint + " ID z";
-        var translated = Translated.FromSshd(
-            $"Failed publickey for root from 203.0.113.66 port 4 ssh2: RSA-CERT {Fingerprint} ID {id} (serial 0) CA RSA {Fingerprint}");
+        foreach (var (who, name) in new[] { ("", "root"), ("invalid user ", "x from 10.0.0.1 port 22 ssh2") })
+        {
+            foreach (var key in new[] { $"ED25519-CERT {Fingerprint} ID ", $"ED25519 {Fingerprint}, client user \"" })
+            {
+                var translated = Translated.FromSshd($"Failed publickey for {who}{name} from 203.0.113.66 port 4 ssh2: {key}{text}");
 
-        Assert.Equal(("login", "failure"), (translated[EventField.Action], translated[EventField.Outcome]));
-        Assert.Null(translated[EventField.SourceAddress]);
+                Assert.Equal(("login", "failure"), (translated[EventField.Action], translated[EventField.Outcome]));
+                Assert.Equal((name, "203.0.113.66"), (translated[EventField.UserName], translated[EventField.SourceAddress]));
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("203.0.113.66")]
+    [InlineData("2001:db8::")]
+    public void A_forged_service_in_the_reason_of_a_disconnect_blames_nobody_else(string address)
+    {
+        var translated = Translated.FromSshd(
+            $"Disconnecting authenticating user root {address} port 4: Change of username or service not allowed: " +
+            "(root,ssh-connection) -> (root,x 10.0.0.1 port 22: y) [preauth]");
+
+        Assert.Equal(("root", address), (translated[EventField.UserName], translated[EventField.SourceAddress]));
     }
 
     [Fact]

@@ -14,6 +14,9 @@ public sealed record MessageForm(TextPattern Text, PairForm? Form, PairTargets T
     /// <summary>Gets the values that the pairs must have; null for any.</summary>
     public PairConditions? Conditions { get; init; }
 
+    /// <summary>Gets how many bytes such a message has at least. A program may have cut a message of this length.</summary>
+    public int BytesMin { get; init; }
+
     /// <summary>Returns whether such a message may begin with this byte.</summary>
     internal bool MayBegin(byte first) =>
         Text.Start.IsEmpty ? !Text.BeginsWithPairs || Form?.MayBegin(first) != false : Text.Start[0] == first;
@@ -74,7 +77,7 @@ public sealed class DefinedParser : IMessageParser
         var left = TextPattern.LimitFor(message.Length);
         foreach (var i in _byFirst[message.IsEmpty ? 0 : message[0]])
         {
-            if (!message.StartsWith(_forms[i].Text.Start)) continue;
+            if (!message.StartsWith(_forms[i].Text.Start) || message.Length < _forms[i].BytesMin) continue;
             // So that no message can use up what the later forms need.
             var share = Math.Max(left / (_forms.Length - i), TextPattern.LimitMin);
             var rest = share;

@@ -54,10 +54,10 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
         return differences;
     }
 
-    private static string Shown(string value) => value.Length == 0 ? "missing" : $"\"{value}\"";
-
-    private static string ValueOf(in EventView view, string name)
+    /// <summary>Returns the value of a field or label as text; empty if the event has none.</summary>
+    public static string ValueOf(in EventView view, string name)
     {
+        ArgumentNullException.ThrowIfNull(name);
         if (FieldNames.TryParse(name, out var field))
         {
             if (FieldNames.KindOf(field) == FieldKind.Time)
@@ -71,6 +71,8 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
             return "";
         return EventText.Decode(attributes.Value);
     }
+
+    private static string Shown(string value) => value.Length == 0 ? "missing" : $"\"{value}\"";
 
     private static string TimeText(long nanoseconds)
     {

@@ -9,9 +9,9 @@ namespace Massif.Get.Definitions;
 /// It describes the whole message.
 /// </summary>
 /// <remarks>
-/// A value ends where the next text begins, at the first place where the rest fits too; with <c>last</c> at the last one. Spaces around a
-/// value are not part of it, and <c>-</c> means that there is none. The search for the places has a <see cref="LimitFor"/>, so no message
-/// takes long.
+/// A value ends where the next text begins, at the first place where the rest fits too; with <c>last</c> at the last one. With
+/// <c>without TEXT</c> it never contains this text. Spaces around a value are not part of it, and <c>-</c> means that there is none. The
+/// search for the places has a <see cref="LimitFor"/>, so no message takes long.
 /// </remarks>
 public sealed class TextPattern
 {
@@ -117,6 +117,9 @@ public sealed class TextPattern
         error = null;
         text = text.Trim();
         if (text == Pairs) return new([]) { IsPairs = true, IsValue = true };
+        var words = text.Split(" without ", StringSplitOptions.TrimEntries);
+        text = words[0];
+        var without = Array.ConvertAll(words[1..], Encoding.UTF8.GetBytes);
         var isLast = text.EndsWith(" last", StringComparison.Ordinal);
         var isWord = text.EndsWith(" word", StringComparison.Ordinal);
         if (isLast || isWord) text = text[..^5];
@@ -127,7 +130,7 @@ public sealed class TextPattern
             targets.Add(target);
         }
 
-        return new([]) { Targets = [.. targets], IsValue = true, IsLast = isLast, IsWord = isWord };
+        return new([]) { Targets = [.. targets], IsValue = true, IsLast = isLast, IsWord = isWord, Without = without };
     }
 
     private static ReadOnlySpan<byte> Trim(ReadOnlySpan<byte> value)
@@ -168,7 +171,7 @@ public sealed class TextPattern
         if (at == _parts.Length - 1)
         {
             found[at] = (place, message.Length);
-            return part.Accepts(message[place..], ref left);
+            return part.Longest(message[place..], ref left) == message.Length - place && part.Accepts(message[place..], ref left);
         }
 
         var next = _parts[at + 1].Text;
@@ -179,6 +182,7 @@ public sealed class TextPattern
             left -= to - place;
         }
 
+        if (part.Without.Length > 0) to = Math.Min(to, place + part.Longest(message[place..to], ref left) + next.Length);
         while (left > 0)
         {
             var rest = message[from..to];
@@ -209,6 +213,20 @@ public sealed class TextPattern
         public bool IsLast { get; init; }
 
         public bool IsWord { get; init; }
+
+        public byte[][] Without { get; init; } = [];
+
+        /// <summary>Returns the length of the longest beginning of a text that has none of <see cref="Without"/>.</summary>
+        public int Longest(ReadOnlySpan<byte> text, ref int left)
+        {
+            foreach (var other in Without)
+            {
+                if (text.IndexOf(other) is >= 0 and var at) text = text[..(at + other.Length - 1)];
+                left -= text.Length;
+            }
+
+            return text.Length;
+        }
 
         public bool Accepts(ReadOnlySpan<byte> value, ref int left)
         {

@@ -10,6 +10,9 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
     public delegate ClaimedTime Read(ReadOnlySpan<byte> text, scoped in ReceiveContext context);
 
     private const string Forms = "iso, bsd, clf, unix, unix_ms, fortinet";
+    private const int LengthMin = 9;
+    private const int LengthMax = 48;
+    private const int UnknownZoneMax = 10; // Such as " +0100 CET" or " ACWST".
 
     public static FieldTarget? Parse(string form, out string? error)
     {
@@ -29,7 +32,15 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
         return read is null ? null : new TimeTarget(read);
     }
 
-    public override bool Accepts(ReadOnlySpan<byte> value) => value.Length >= 9; // The shortest form; Set checks the rest.
+    // Otherwise a pattern that begins with a time would fit any line in which an attacker has placed the rest of it.
+    public override bool Accepts(ReadOnlySpan<byte> value) =>
+        value.Length is >= LengthMin and <= LengthMax && read(value, default).Length is > 0 and var length
+        && value.Length - length <= UnknownZoneMax;
+
+    public override void SetPair(ReadOnlySpan<byte> value, scoped in ReceiveContext context, EventDraft draft)
+    {
+        if (value.Length >= LengthMin) Set(value, context, draft); // The pair says where it ends, and Set checks the rest.
+    }
 
     public override void Set(ReadOnlySpan<byte> value, scoped in ReceiveContext context, EventDraft draft)
     {

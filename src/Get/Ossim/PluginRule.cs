@@ -117,7 +117,7 @@ internal sealed class PluginRule
         if (_time is null || draft.Time is not null) return;
         var time = Encoding.UTF8.GetBytes(_time.Of(match));
         foreach (var form in Times)
-            if (draft.Time is null && form.Accepts(time)) form.Set(time, context, draft);
+            if (draft.Time is null) form.SetPair(time, context, draft);
     }
 
     private static void Set(FieldTarget target, string text, scoped in ReceiveContext context, EventDraft draft)

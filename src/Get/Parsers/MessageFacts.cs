@@ -26,6 +26,14 @@ public sealed record MessageFacts
     /// <summary>Gets the program; empty if it is unknown. It selects the parsers of the message.</summary>
     public ReadOnlyMemory<byte> App { get; init; }
 
+    /// <summary>Gets whether a log shipper has named the program. It may have the name from a syslog header that it has read.</summary>
+    public bool IsShipped { get; init; }
+
+    /// <summary>
+    /// Gets the text for the parsers if the message is a whole record, whose other fields did not fit into labels; otherwise empty.
+    /// </summary>
+    public ReadOnlyMemory<byte> Text { get; init; }
+
     /// <summary>Gets the id of the process; empty if it is unknown.</summary>
     public ReadOnlyMemory<byte> ProcId { get; init; }
 
@@ -52,6 +60,9 @@ public sealed record MessageFacts
 
     /// <summary>Gets how many bytes of a message that was too long the input has not passed on.</summary>
     public int LeftOutBytes { get; init; }
+
+    /// <summary>Gets whether the message is from the own log of a program that the input names, so no syslog server wrote it.</summary>
+    internal bool IsOwnLog => !MayHaveHeader && !IsShipped && !App.IsEmpty;
 
     private bool KnowsNothing =>
         Host.IsEmpty && App.IsEmpty && ProcId.IsEmpty && Time is null && Facility is null && Severity is null;

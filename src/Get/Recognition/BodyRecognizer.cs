@@ -13,7 +13,10 @@ internal static class BodyRecognizer
     private static readonly SearchValues<byte> DecimalBytes = SearchValues.Create("0123456789."u8);
 
     /// <summary>Sets the flags of the body, the repeat count, and related values.</summary>
-    public static void Read(ReadOnlySpan<byte> message, EventDraft draft)
+    /// <param name="message">The message.</param>
+    /// <param name="mayRepeat">Whether a syslog server may have written it. Only such a server counts repeated messages.</param>
+    /// <param name="draft">The event.</param>
+    public static void Read(ReadOnlySpan<byte> message, bool mayRepeat, EventDraft draft)
     {
         if (message.IsEmpty) return;
         switch (message[0])
@@ -24,7 +27,7 @@ internal static class BodyRecognizer
             case (byte)'{' when message.TrimEnd((byte)' ')[^1] == '}': draft.Flags |= EventFlags.Json; break;
             case (byte)'-' when message.StartsWith("-- MARK --"u8): draft.Flags |= EventFlags.Mark; break;
             case (byte)'[': ReadKernelStamp(message, draft); break;
-            case (byte)'l' or (byte)'m' or (byte)'-': ReadRepeat(message, draft); break;
+            case (byte)'l' or (byte)'m' or (byte)'-' when mayRepeat: ReadRepeat(message, draft); break;
         }
 
         if (draft.Parser == EventParser.Raw && IsKeyValue(message)) draft.Flags |= EventFlags.KeyValue;

@@ -15,6 +15,8 @@ namespace Massif.Get.Recognition;
 public sealed class EventTranslator(ParserList parsers)
 {
     private const byte RawVersion = 1; // The version for events that no parser recognised.
+    private const int Auth = 4; // Facilities of syslog.
+    private const int AuthPrivate = 10;
 
     // Indexed by the first byte of the text, which excludes most formats. So an event costs only the remaining ones.
     private readonly Versioned<IHeaderParser>[][] _headers = [.. Enumerable.Range(0, 256).Select(
@@ -22,7 +24,8 @@ public sealed class EventTranslator(ParserList parsers)
             .Where(one => one.Parser.FirstCharacters?.Contains((char)first, StringComparison.Ordinal) != false)
             .ToArray())];
 
-    private readonly MessageParserIndex _messages = new(parsers.Messages);
+    private readonly MessageParserIndex _messages = new(parsers.Messages, isOwnLog: false);
+    private readonly MessageParserIndex _ownLogs = new(parsers.Messages, isOwnLog: true);
 
     /// <summary>Gets the translator with the standard parsers.</summary>
     public static EventTranslator Standard { get; } = new(ParserList.Standard);
@@ -51,6 +54,9 @@ public sealed class EventTranslator(ParserList parsers)
             return;
         }
 
+        var record = text;
+        var isInRecord = context.Known is { Text.IsEmpty: false };
+        if (isInRecord) text = TextIn(record, context.Known!.Text.Span);
         var message = context.Known is { MayHaveHeader: false } known
             ? ReadTime(text, known, context, draft)
             : ReadHeader(text, context, draft);
@@ -60,6 +66,7 @@ public sealed class EventTranslator(ParserList parsers)
         ControlCharacters.Mark(message, draft);
         message = message.TrimStart((byte)' '); // rsyslog puts a space before the MSG of RFC 5424; it stays in the event's message.
         ReadMessage(message, context, draft);
+        if (isInRecord) draft.SetText(EventField.Message, record);
         context.Audit?.Complete(draft, context.PeerAddress);
         context.Years?.Take(draft);
     }
@@ -67,21 +74,25 @@ public sealed class EventTranslator(ParserList parsers)
     /// <summary>Reads the message of a draft whose header was already read.</summary>
     internal void ReadMessage(ReadOnlySpan<byte> message, in ReceiveContext context, EventDraft draft)
     {
-        BodyRecognizer.Read(message, draft);
-        message = BodyRecognizer.RepeatedMessage(message);
+        var known = context.Known;
+        var isOwnLog = known is { IsOwnLog: true };
+        BodyRecognizer.Read(message, mayRepeat: !isOwnLog, draft);
+        if (!isOwnLog) message = BodyRecognizer.RepeatedMessage(message);
         if (draft.Parser == EventParser.Cisco) message = WithoutMnemonic(message);
         if (message.IsEmpty) return;
         var app = draft.Text(EventField.App);
         app = app[(app.LastIndexOf((byte)'/') + 1)..];
+        // PAM writes to the journal in the name of any program. What a program only prints there cannot choose the facility.
+        var parsers = isOwnLog && known!.Facility is not (Auth or AuthPrivate) ? _ownLogs : _messages;
         var tried = default(EventWord);
         try
         {
-            foreach (var known in _messages.For(app, message[0]))
+            foreach (var one in parsers.For(app, message[0]))
             {
-                tried = known.Name;
+                tried = one.Name;
                 if (context.Failures is { Any: true } failures && failures.LeavesOut(tried, context)) continue;
-                if (!known.Parser.TryRead(app, message, context, draft)) continue;
-                (draft.ParserName, draft.ParserVersion) = (tried, known.Version);
+                if (!one.Parser.TryRead(app, message, context, draft)) continue;
+                (draft.ParserName, draft.ParserVersion) = (tried, one.Version);
                 return;
             }
         }
@@ -89,6 +100,13 @@ public sealed class EventTranslator(ParserList parsers)
         {
             throw new ParserFailedException(tried, error);
         }
+    }
+
+    // A part of the record needs no room in the event. A text with escapes is not such a part.
+    private static ReadOnlySpan<byte> TextIn(ReadOnlySpan<byte> record, ReadOnlySpan<byte> text)
+    {
+        if (SyslogTrailer.Strip(text) is > 0 and var length) text = text[..length];
+        return record.IndexOf(text) is >= 0 and var at ? record.Slice(at, text.Length) : text;
     }
 
     // If a tag stands before the word with the percent sign, the word is part of the message: "CiscoASA: %ASA-6-302013: Built ...".

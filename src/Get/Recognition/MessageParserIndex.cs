@@ -18,14 +18,21 @@ internal sealed class MessageParserIndex
     private readonly NamedParser[][] _forAll;
     private readonly int _longest;
 
-    public MessageParserIndex(IReadOnlyList<Versioned<IMessageParser>> parsers)
+    /// <summary>Creates an index.</summary>
+    /// <param name="parsers">The parsers.</param>
+    /// <param name="isOwnLog">Whether it is for the own log of a program, where no header stands before a line.</param>
+    public MessageParserIndex(IReadOnlyList<Versioned<IMessageParser>> parsers, bool isOwnLog)
     {
-        var names = parsers.SelectMany(one => one.Parser.Applications).ToHashSet(StringComparer.Ordinal);
+        var programs = parsers.SelectMany(one => isOwnLog ? one.Programs : []).ToHashSet(StringComparer.Ordinal);
+        var names = parsers.SelectMany(one => one.Parser.Applications).Concat(programs).ToHashSet(StringComparer.Ordinal);
         var named = parsers.Select(one => (one, new NamedParser(one.Parser, one.Name, one.Version))).ToArray();
-        foreach (var name in names) _byName.Add(name, Index(named, name));
+        foreach (var name in names) _byName.Add(name, Index(For(name), name));
         _lookup = _byName.GetAlternateLookup<ReadOnlySpan<char>>();
-        _forAll = Index(named, null);
+        _forAll = Index(For(null), null);
         _longest = names.Max(name => (int?)name.Length) ?? 0;
+
+        (Versioned<IMessageParser>, NamedParser)[] For(string? app) =>
+            Array.FindAll(named, pair => !isOwnLog || ReadsLogOf(pair.one, app, app is not null && programs.Contains(app)));
     }
 
     /// <summary>Returns the parsers for a message of an application, in order.</summary>
@@ -36,6 +43,11 @@ internal sealed class MessageParserIndex
         var length = Encoding.Latin1.GetChars(app, name);
         return (_lookup.TryGetValue(name[..length], out var known) ? known : _forAll)[first];
     }
+
+    // Some programs write the line breaks of an outsider as they are. The line behind one must not pass for that of another program.
+    private static bool ReadsLogOf(Versioned<IMessageParser> parser, string? app, bool hasOwnParsers) =>
+        (app is not null && (parser.Programs.Contains(app) || parser.Parser.Applications.Contains(app)))
+        || parser.IsLast || !(hasOwnParsers || parser.IsOfDevice);
 
     // Parsers in code come first: PAM writes messages in the name of many applications. Then come those that name the application.
     private static NamedParser[][] Index((Versioned<IMessageParser> Parser, NamedParser Named)[] parsers, string? app)

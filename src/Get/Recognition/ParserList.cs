@@ -17,6 +17,12 @@ public readonly record struct Versioned<T>(T Parser, byte Version)
     /// <summary>Gets whether it is tried only when no other parser knows the message.</summary>
     public bool IsLast { get; init; }
 
+    /// <summary>Gets the programs whose own logs it reads. In the log of one of them, only the parsers that name it are tried.</summary>
+    public IReadOnlyList<string> Programs { get; init; } = [];
+
+    /// <summary>Gets whether it is for a device. It is then not tried in the log of a program that it does not name.</summary>
+    public bool IsOfDevice { get; init; }
+
     /// <summary>Gets the name. Events carry that of a parser for messages.</summary>
     public EventWord? Name { get; init; }
 }
@@ -35,7 +41,7 @@ public sealed record ParserList(IReadOnlyList<Versioned<IHeaderParser>> Headers,
             new(new Rfc3164Parser(), Version: 2) { Name = EventWord.Of("rfc3164") },
         ],
         [
-            new(new SshdParser(), Version: 1) { Name = Datasets.Sshd },
+            new(new SshdParser(), Version: 2) { Name = Datasets.Sshd },
             new(new PamParser(), Version: 1) { Name = Datasets.Pam },
             new(new JsonLogParser(), Version: 1) { Name = EventWord.Of("json"), IsLast = true },
         ]);

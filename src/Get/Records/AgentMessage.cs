@@ -57,6 +57,8 @@ public static class AgentMessage
             WriteParameter(to, "pri"u8, facts.Facility is not null ? "facility"u8 : facts.Severity is not null ? "severity"u8 : "none"u8);
         if (facts.MayHaveHeader) WriteParameter(to, "header"u8, "yes"u8);
         if (facts.HostCounts) WriteParameter(to, "fixed"u8, "host"u8);
+        if (facts.IsShipped) WriteParameter(to, "shipped"u8, "yes"u8);
+        if (!facts.Text.IsEmpty) WriteParameter(to, "text"u8, facts.Text.Span);
         if (!isHost) WriteParameter(to, "host"u8, facts.Host.Span);
         if (!isApp) WriteParameter(to, "app"u8, facts.App.Span);
         if (!isProcId) WriteParameter(to, "procid"u8, facts.ProcId.Span);
@@ -115,6 +117,8 @@ public static class AgentMessage
             else if (reader.Name.SequenceEqual("value"u8) && name.Length > 0) labels.Add(new(name, value));
             else if (reader.Name.SequenceEqual("header"u8)) facts = facts with { MayHaveHeader = true };
             else if (reader.Name.SequenceEqual("fixed"u8)) facts = facts with { HostCounts = true };
+            else if (reader.Name.SequenceEqual("shipped"u8)) facts = facts with { IsShipped = true };
+            else if (reader.Name.SequenceEqual("text"u8)) facts = facts with { Text = value };
             else if (reader.Name.SequenceEqual("host"u8)) facts = facts with { Host = value };
             else if (reader.Name.SequenceEqual("app"u8)) facts = facts with { App = value };
             else if (reader.Name.SequenceEqual("procid"u8)) facts = facts with { ProcId = value };

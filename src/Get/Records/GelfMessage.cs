@@ -35,7 +35,8 @@ public static class GelfMessage
         // The short message is often the first line of the full one.
         var hasBoth = !whole.IsEmpty && !whole.StartsWith(summary);
         if (hasBoth) fields.AddLabel("full_message"u8, whole);
-        return new(fields.IsFull ? text : hasBoth || whole.IsEmpty ? summary.ToArray() : whole.ToArray(), fields.Facts);
+        var record = new SentRecord(hasBoth || whole.IsEmpty ? summary.ToArray() : whole.ToArray(), fields.Facts);
+        return fields.IsFull ? record.Within(text) : record;
     }
 
     private static bool IsStandard(ReadOnlySpan<byte> name) =>

@@ -58,8 +58,8 @@ public static class HecEvents
         }
 
         TakeSourcetype(Member(root, "sourcetype"u8), fields);
-        // Labels that do not fit are in the whole object.
-        return fields.IsFull ? new(json, fields.Facts) : JsonRecord.Read(content, fields.Facts);
+        var record = JsonRecord.Read(content, fields.Facts);
+        return fields.IsFull ? record.Within(json) : record;
     }
 
     private static ReadOnlySpan<byte> Member(JsonElement root, ReadOnlySpan<byte> name) =>

@@ -22,8 +22,8 @@ internal static class JsonRecord
             if (MessageOf(value) is { } message)
             {
                 Take(value, message, isOfShipper: true, [], fields);
-                if (!fields.IsFull) return new(JsonParts.TextOf(message).ToArray(), fields.Facts);
-                fields = new(given);
+                var record = new SentRecord(JsonParts.TextOf(message).ToArray(), fields.Facts);
+                return fields.IsFull ? record.Within(JsonParts.TextOf(value).ToArray()) : record;
             }
 
             foreach (var field in value.EnumerateObject())
@@ -53,14 +53,13 @@ internal static class JsonRecord
             if (path.Length + own.Length > RecordFields.NameBytesMax)
             {
                 fields.IsFull = true; // Before the copy: an object with a long name can have thousands of fields.
-                return;
+                continue;
             }
 
             var name = path.IsEmpty ? own.ToArray() : [.. path, (byte)'.', .. own];
             var fact = isOfShipper || !name.AsSpan().SequenceEqual("host"u8) ? FactNames.Of(name) : Fact.None;
             if (field.Value.ValueKind == JsonValueKind.Object) Take(field.Value, message, isOfShipper, name, fields);
             else fields.Take(fact, name, JsonParts.TextOf(field.Value));
-            if (fields.IsFull) return;
         }
     }
 

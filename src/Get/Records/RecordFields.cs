@@ -24,7 +24,13 @@ internal sealed class RecordFields(MessageFacts given)
     /// Gets everything that was collected. A sender that names the program has already read the header of the message, if there was one.
     /// What looks like a header then is a text of an author, who must not choose the program.
     /// </summary>
-    public MessageFacts Facts => _facts with { Labels = _labels, MayHaveHeader = _facts.App.IsEmpty, HostCounts = !_facts.Host.IsEmpty };
+    public MessageFacts Facts => _facts with
+    {
+        Labels = _labels,
+        MayHaveHeader = _facts.App.IsEmpty,
+        IsShipped = !_facts.App.IsEmpty,
+        HostCounts = !_facts.Host.IsEmpty,
+    };
 
     /// <summary>Takes a field for what it says, or as a label.</summary>
     public void Take(Fact fact, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)

@@ -7,6 +7,16 @@ namespace Massif.Get.Records;
 /// <param name="Facts">What the fields say; null if there were none.</param>
 public readonly record struct SentRecord(ReadOnlyMemory<byte> Message, MessageFacts? Facts)
 {
+    /// <summary>Most bytes of <see cref="MessageFacts.Text"/>, which an agent sends besides the message.</summary>
+    internal const int TextBytesMax = 8 * 1024;
+
+    /// <summary>
+    /// Returns the record with the whole object as its message, which has the fields that did not fit into labels. The parsers still get
+    /// the text, so that a long field does not hide it from them.
+    /// </summary>
+    internal SentRecord Within(ReadOnlyMemory<byte> whole) =>
+        new(whole, Facts is { Text.IsEmpty: true } facts && Message.Length <= TextBytesMax ? facts with { Text = Message } : Facts);
+
     /// <summary>
     /// Returns the record with at most one byte more than this limit. The extra byte shows that the message was longer, and
     /// <see cref="MessageFacts.LeftOutBytes"/> counts the others.

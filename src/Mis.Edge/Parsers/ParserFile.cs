@@ -63,6 +63,7 @@ public static class ParserFile
         var version = (byte)root.Integer("version", 1, byte.MaxValue);
         var dataset = root.Value("dataset", Word, "1 to 32 characters of a-z, 0-9, '.', '_' and '-'");
         var applications = Texts(root, "applications", 0, ApplicationsMax);
+        var (programs, isOfDevice) = (Texts(root, "programs", 0, ApplicationsMax), root.Flag("device", false));
         var contains = root.Text("contains", "");
         var tables = TablesOf(root);
         var values = ValuesOf(root, "set");
@@ -71,7 +72,8 @@ public static class ParserFile
         root.End();
         if (errors.Count > before || name is null || dataset is null) return null;
         var parser = new DefinedParser(name, dataset, applications, contains, values, forms);
-        return new(root.File, new(parser, version) { Name = name, IsFromFile = true }, examples)
+        var versioned = new Versioned<IMessageParser>(parser, version) { Name = name, IsFromFile = true };
+        return new(root.File, versioned with { Programs = programs, IsOfDevice = isOfDevice }, examples)
         {
             Dataset = dataset,
             Fields = [.. parser.Fields],
@@ -119,6 +121,7 @@ public static class ParserFile
                 if (targets.Add(name, fields.Text(name), tables) is { } mistake) fields.Error(name, mistake);
         var values = ValuesOf(map, "set");
         var conditions = ConditionsOf(map, hasPairs);
+        var bytesMin = (int)map.Integer("min_bytes", 0, EventDraft.RawBytesMax, 0);
         var isInHeader = form is not null && form == PairForm.All.GetValueOrDefault("structured_data");
         var texts = map.Has("text") || !hasPairs ? TextsOrOne(map, "text") : [isInHeader ? "<_>" : "<pairs>"];
         map.End();
@@ -126,7 +129,7 @@ public static class ParserFile
         {
             if (TextPattern.Parse(text, tables, out var error) is not { } pattern) map.Error("text", error!);
             else if (pattern.HasPairs != (hasPairs && !isInHeader)) map.Error("text", "<pairs> and the key 'pairs' belong together");
-            else yield return new(pattern, form, targets, values) { Conditions = conditions };
+            else yield return new(pattern, form, targets, values) { Conditions = conditions, BytesMin = bytesMin };
         }
     }
 

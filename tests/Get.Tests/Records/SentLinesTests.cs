@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Recognition;
@@ -74,6 +75,40 @@ public sealed class SentLinesTests
         Assert.Equal(sent, Encoding.UTF8.GetString(read.View.Raw));
         Assert.Empty(Labels(read));
     }
+
+    [Theory]
+    [InlineData("lines", """{"message":"%","ident":"sshd","big":"#"}""")]
+    [InlineData("lines", """{"big":"#","#":1,"ident":"sshd","message":"%\n"}""")]
+    [InlineData("lines", """{"big":"#","log":"Nov 20 12:00:01 web1 sshd[42]: %"}""")]
+    [InlineData("gelf", """{"_big":"#","short_message":"%","_app":"sshd"}""")]
+    [InlineData("hec", """{"fields":{"big":"#"},"event":"%","sourcetype":"sshd"}""")]
+    [InlineData("hec", """{"fields":{"big":"#"},"event":{"more":"#","message":"%"},"sourcetype":"sshd"}""")]
+    [InlineData("otlp", """{"attributes":{"big":"#","service.name":"sshd"},"body":"%"}""")]
+    public void A_long_field_does_not_hide_a_line_from_its_parser(string format, string sent)
+    {
+        sent = sent.Replace("%", Failed, StringComparison.Ordinal).Replace("#", new string('x', 30_000), StringComparison.Ordinal);
+        var bytes = Encoding.UTF8.GetBytes(sent);
+        var record = format switch
+        {
+            "gelf" => GelfMessage.Read(bytes),
+            "hec" => HecEvents.Read(bytes).Single(),
+            "otlp" => Massif.Get.Records.Otlp.OtlpRecord.Read(bytes),
+            _ => JsonRecord.Read(bytes, new()),
+        };
+        var ofAgent = new ArrayBufferWriter<byte>();
+        AgentMessage.Write(ofAgent, record.Message.Span, new(record.Facts!));
+        Assert.True(AgentMessage.TryRead(ofAgent.WrittenSpan, out _, out var known));
+        foreach (var facts in new[] { record.Facts, known.Facts })
+        {
+            var read = Translated.From(record.Message.Span, Translated.Context with { Known = facts });
+            Assert.Equal(("203.0.113.7", "root"), (read[EventField.SourceAddress], read[EventField.UserName]));
+            Assert.Equal(sent, EventText.Decode(read.View.Text(EventField.Message)));
+        }
+    }
+
+    [Fact]
+    public void A_shipper_that_has_read_the_header_passes_on_repeat_counts() =>
+        Assert.Equal(5u, Assert.Single(Events($$"""{"ident":"sshd","message":"message repeated 5 times: [ {{Failed}}]"}""")).View.Count);
 
     [Theory]
     [InlineData("one\ntwo\r\n\n  \nthree", "one", "two", "three")]

@@ -7,7 +7,7 @@ namespace Massif.Get.Parsers.Sshd;
 /// <summary>Messages of the OpenSSH server (auth.c, packet.c and monitor.c of OpenSSH 9.2 to 10).</summary>
 /// <remarks>
 /// <para>The client chooses the user name, which may contain anything, even "from 10.0.0.1 port 22 ssh2". Therefore address and
-/// port are read from the end of the line, where sshd writes them.</para>
+/// port are read from the end of the line, where sshd writes them, unless text of the client follows them.</para>
 /// <para>One attempt causes several lines. The line that begins with "Failed" or "Accepted" counts as the attempt. Other lines
 /// about it get the flag <see cref="EventFlags.SameAttempt"/> or are not logins.</para>
 /// </remarks>
@@ -72,11 +72,14 @@ internal sealed class SshdParser : IMessageParser
     /// <summary>Returns the position of " ssh2" after the address; -1 if a forged user name makes the line ambiguous.</summary>
     private static int EndOfAddress(ReadOnlySpan<byte> text)
     {
+        // Behind a certificate or the key of a host comes text of the client, and sshd cuts the line at 500 characters, so the client
+        // can choose its end. But sshd ends a user name at its first colon (auth2.c), so the first mark is the real one.
+        var mark = " ssh2: "u8;
+        var first = text.IndexOf(mark);
+        if (first >= 0 && HasTextOfClient(text[(first + mark.Length)..])) return first;
         if (text.EndsWith(" ssh2"u8)) return text.Length - " ssh2"u8.Length;
 
-        // "ssh2: RSA SHA256:..." ends with two words written by sshd. With a certificate, the line also has its id, which the
-        // client chose. Then " ssh2: " must occur only once; otherwise the client may have forged another address.
-        var mark = " ssh2: "u8;
+        // "ssh2: RSA SHA256:..." ends with two words written by sshd. After anything else the mark must occur only once.
         var last = text.LastIndexOf(mark);
         if (last < 0) return -1;
         var key = text[(last + mark.Length)..];
@@ -84,7 +87,14 @@ internal sealed class SshdParser : IMessageParser
         var fingerprint = space > 0 ? key[(space + 1)..] : [];
         var isPlainKey = !fingerprint.Contains((byte)' ')
             && (fingerprint.StartsWith("SHA256:"u8) || fingerprint.StartsWith("MD5:"u8));
-        return isPlainKey || text.IndexOf(mark) == last ? last : -1;
+        return isPlainKey || first == last ? last : -1;
+    }
+
+    // "TYPE-CERT FINGERPRINT ID TEXT ..." or "TYPE FINGERPRINT, client user TEXT ..." (auth.c, format_method_key).
+    private static bool HasTextOfClient(ReadOnlySpan<byte> key)
+    {
+        var space = key.IndexOf((byte)' ');
+        return space > 0 && (key[..space].EndsWith("-CERT"u8) || key.IndexOf(", client user \""u8) >= 0);
     }
 
     // "USER from ADDRESS port PORT", read from the end.
@@ -141,8 +151,10 @@ internal sealed class SshdParser : IMessageParser
         if (TryTake(ref text, "Disconnected from "u8)) return ReadDisconnected(text, draft);
         if (!TryTake(ref text, "Disconnecting "u8)) return false;
 
-        // sshd itself writes the reason after the last colon: "Too many authentication failures".
-        var colon = text.LastIndexOf(": "u8);
+        // The reason can have text of the client ("Change of username or service not allowed: ..."). A user name has no colon, but an
+        // address can end with two.
+        var colon = text.IndexOf(": "u8);
+        if (colon > 0 && text[colon - 1] == ':' && text[(colon + 1)..].IndexOf(": "u8) is >= 0 and var next) colon += 1 + next;
         return ReadDisconnected(colon < 0 ? text : text[..colon], draft);
     }
 

@@ -57,8 +57,9 @@ internal sealed class OtlpRecord : IDisposable
         Take(root, "resource"u8, fields);
         Take(root, "attributes"u8, fields);
         fields.AddLabel("otel.scope.name"u8, Member(root, "scope"u8));
-        if (fields.IsFull || !root.TryGetProperty("body"u8, out var body)) return new(text, fields.Facts);
-        return PlainTextOf(root, body) is { } plain ? new(plain, fields.Facts) : JsonRecord.Read(body, fields.Facts);
+        if (!root.TryGetProperty("body"u8, out var body)) return new(text, fields.Facts);
+        var record = PlainTextOf(root, body) is { } plain ? new(plain, fields.Facts) : JsonRecord.Read(body, fields.Facts);
+        return fields.IsFull ? record.Within(text) : record;
     }
 
     /// <summary>
