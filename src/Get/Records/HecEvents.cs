@@ -55,9 +55,10 @@ public static class HecEvents
         }
 
         TakeSourcetype(Member(root, "sourcetype"u8), fields);
-        var hasEvent = root.TryGetProperty("event"u8, out var content) && content.ValueKind != JsonValueKind.Null;
-        // Labels that do not fit are in the whole object, and so is a text under another name.
-        return fields.IsFull || !hasEvent ? new(json, fields.Facts) : JsonRecord.Read(content, fields.Facts);
+        // Without this member the text may have another name, so the object stays whole.
+        if (!root.TryGetProperty("event"u8, out var content) || content.ValueKind == JsonValueKind.Null) return new(json, fields.Facts);
+        var record = JsonRecord.Read(content, fields.Facts);
+        return fields.IsFull ? record.Within(json) : record;
     }
 
     private static ReadOnlySpan<byte> Member(JsonElement root, ReadOnlySpan<byte> name) =>
