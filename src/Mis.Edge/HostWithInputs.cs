@@ -58,6 +58,8 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     {
         var now = clock.Read();
         host.EndTurn(now);
+        // The host discards the later bytes of a dropped connection, but still answers its questions with yes. So the connection is closed
+        // before the answers go out. Otherwise RELP would acknowledge messages that became no events.
         while (host.TryTakeDropped(out var connection)) _inputs?.Close(connection);
         while (host.TryTakeDurable(out var question)) _gate.Answer(question);
         _gate.Set(host.Accepts);
