@@ -7,7 +7,7 @@ using Massif.Mis.Edge.Inputs.Journal;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Journal;
 
-/// <summary>Journals that systemd-journal-remote writes, read with journalctl.</summary>
+/// <summary>Journals that systemd-journal-remote and systemd-journald write, read with journalctl.</summary>
 public sealed class JournalInputTests : IDisposable
 {
     private const string Writer = "/lib/systemd/systemd-journal-remote";
@@ -92,6 +92,29 @@ public sealed class JournalInputTests : IDisposable
         await WriteAsync("a", FirstBoot, "three");
         await using var input = Start(options);
         Assert.Equal(["three"], await _sink.WaitAsync(1));
+    }
+
+    [ToolFact(OwnJournald.Program, asRoot: true, also: "systemd-cat")]
+    public async Task What_systemd_cat_writes_arrives_also_while_the_input_is_stopped()
+    {
+        await using var journald = await OwnJournald.StartAsync(At("journal"));
+        var options = Options with { Identifiers = ["shop"] };
+        await journald.CatAsync("other", "not chosen");
+        await journald.CatAsync("shop", "one");
+        await using (Start(options))
+        {
+            await _sink.WaitAsync(1);
+            await journald.CatAsync("shop", "two");
+            await _sink.WaitAsync(2);
+        }
+
+        await journald.CatAsync("shop", "three");
+        await using var input = Start(options);
+        Assert.Equal(["one", "two", "three"], await _sink.WaitAsync(3));
+        var known = _sink.Messages[0].Known!;
+        Assert.Equal(("shop", 4), (Text(known.App), known.Severity));
+        Assert.Contains("uid=0", known.Labels.Select(label => $"{Text(label.Name)}={Text(label.Value)}"));
+        Assert.Equal(0, input.Input.Lost);
     }
 
     [ToolFact("journalctl")]
