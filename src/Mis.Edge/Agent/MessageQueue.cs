@@ -34,6 +34,7 @@ internal sealed class MessageQueue
     private readonly long _bytesMax;
     private readonly int _stopAtFreePercent;
     private readonly Queue<(long End, RecordAddress Address)> _read = []; // Blocks that were read and not wholly acknowledged.
+    private readonly List<(long First, long End)> _gaps = []; // Counted as lost, and not acknowledged yet. At most one per file.
     private ArrayBufferWriter<byte> _block = new();
     private RecordAddress _next; // Where reading goes on.
     private RecordAddress _written; // The end of what was appended.
@@ -116,6 +117,7 @@ internal sealed class MessageQueue
     {
         if (!HasMoved) return;
         HasMoved = false;
+        if (_block.WrittenCount > 0) WriteBlock(); // It can report a gap, which nobody finds again behind this place.
         Append(PlaceRecord, Place());
         _log.DropBefore(OldestNeeded.FileIndex);
     }
@@ -151,30 +153,55 @@ internal sealed class MessageQueue
             var result = _log.Read(at, out var kind, out var body);
             // Behind the last record of a file, and behind damage, reading goes on with the next file.
             _next = result == LogReadResult.Read ? SegmentLog.After(at, body.Length) : SegmentLog.FirstOf(at.FileIndex + 1);
+            if (_next.FileIndex > _log.NewestFile) BeginFile(); // Otherwise new messages would be passed over too.
             if (result != LogReadResult.Read || kind != BlockRecord) continue;
             var messages = Split(body, out var first);
             var skipped = (int)Math.Clamp(_expected - first, 0, messages.Count); // The edge has them.
             if (skipped == messages.Count) continue;
-            Lost += Math.Max(0, first - _expected);
+            LoseBefore(first);
             _expected = first + messages.Count;
             _read.Enqueue((_expected, at));
             return new(first + skipped, messages[skipped..]);
         }
 
+        LoseBefore(Durable); // The last messages can be missing too.
         return null;
     }
 
     /// <summary>The edge has acknowledged all messages before a number.</summary>
-    public void Acknowledge(long before)
+    /// <returns>How many more messages it has now.</returns>
+    public long Acknowledge(long before)
     {
-        if (before <= Acknowledged) return;
+        if (before <= Acknowledged) return 0;
         Invariant.Holds(before <= Next);
+        var arrived = OutsideGaps(Acknowledged, before);
+        _gaps.RemoveAll(gap => gap.End <= before);
         (Acknowledged, HasMoved) = (before, true);
         while (_read.TryPeek(out var oldest) && oldest.End <= before) _read.Dequeue();
+        return arrived;
     }
 
     /// <summary>Gets the address from which on messages are still needed.</summary>
     private RecordAddress OldestNeeded => _read.TryPeek(out var oldest) ? oldest.Address : _next;
+
+    /// <summary>Counts the messages up to a number as lost. Reading again finds the same gap, which counts once.</summary>
+    private void LoseBefore(long end)
+    {
+        var first = _expected;
+        if (end <= first) return;
+        Lost += OutsideGaps(first, end);
+        _expected = end;
+        foreach (var gap in _gaps.Where(gap => gap.First <= end && gap.End >= first).ToList())
+        {
+            (first, end) = (Math.Min(first, gap.First), Math.Max(end, gap.End));
+            _gaps.Remove(gap);
+        }
+
+        _gaps.Add((first, end));
+    }
+
+    private long OutsideGaps(long first, long end) =>
+        end - first - _gaps.Sum(gap => Math.Max(0, Math.Min(end, gap.End) - Math.Max(first, gap.First)));
 
     private void Restore(RecordAddress address, byte kind, ReadOnlySpan<byte> body)
     {

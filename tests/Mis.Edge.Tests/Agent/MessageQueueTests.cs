@@ -88,6 +88,39 @@ public sealed class MessageQueueTests
         }
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Damage_counts_once_and_later_messages_come(bool isRestarted)
+    {
+        var disk = new HostDisk();
+        var queue = new MessageQueue(disk, Limit, 5);
+        Add(2);
+        Add(3);
+        var (file, end) = (disk.Files.Single(), disk.LengthOf(disk.Files.Single()));
+        Add(4);
+        disk.Medium.Flip(file, (int)end - 1);
+        if (isRestarted) queue = new(disk = disk.Reopened(), Limit, 5);
+        for (var connection = 0; connection < 2; connection++)
+        {
+            queue.ReadAgain();
+            Check(queue.Read()!, 1);
+            Assert.Null(queue.Read());
+            Assert.Equal(7, queue.Lost);
+        }
+
+        Add(1);
+        Check(Assert.IsType<QueuedMessages>(queue.Read()), 10);
+        Assert.Equal((3, 7), (queue.Acknowledge(11), queue.Lost));
+
+        void Add(int messages)
+        {
+            for (var i = 0; i < messages; i++) queue.Add(Text(queue.Next, 0));
+            queue.EndTurn();
+            queue.OnSynced(disk.Answer()!.Value);
+        }
+    }
+
     private static void Check(QueuedMessages read, long expected)
     {
         Assert.Equal(expected, read.First);
