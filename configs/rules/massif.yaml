@@ -1,4 +1,4 @@
-# What edges report about themselves and about the senders of lines (docs/SOURCES.md).
+# What edges and agents report about themselves, and edges about the senders of lines (docs/SOURCES.md).
 rules:
   - id: source-silent
     version: 1
@@ -18,14 +18,14 @@ rules:
         alarms: []
 
   - id: events-lost
-    version: 1
+    version: 2
     title: An edge lost log lines
     description: >-
       Lines came faster than the edge could take them, or its disk is full. An attacker can hide in such a flood: massif status shows the edge,
       and its counters say which sender it was.
     severity: high
     attack: [T1562.006]
-    where: event.dataset == massif and event.action == loss
+    where: event.dataset == massif and event.action == loss and not exists labels.agent
     key: [host.name]
     examples:
       - lines:
@@ -33,6 +33,25 @@ rules:
         alarms: [edge1]
       - lines:
           - fields: {event.dataset: massif, event.action: started, host.name: edge1}
+          - fields: {event.dataset: massif, event.action: loss, host.name: edge1, labels.agent: edge1}
+        alarms: []
+
+  - id: agent-events-lost
+    version: 1
+    title: An agent lost log lines
+    description: >-
+      Lines came faster than the agent could take them, the journal deleted them before they were read, or the queue on its disk was
+      damaged. An attacker can hide in such a gap: the message of the event says which of these it was.
+    severity: high
+    attack: [T1562.006]
+    where: event.dataset == massif and event.action == loss and exists labels.agent
+    key: [host.name]
+    examples:
+      - lines:
+          - fields: {event.dataset: massif, event.action: loss, host.name: web-1, labels.agent: web-1, labels.lost: '900'}
+        alarms: [web-1]
+      - lines:
+          - fields: {event.dataset: massif, event.action: loss, host.name: edge1, labels.lost: '900'}
         alarms: []
 
   - id: clock-changed

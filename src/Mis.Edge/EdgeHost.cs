@@ -1,8 +1,6 @@
 using Massif.Events;
 using Massif.Get.Audit;
-using Massif.Get.Framing;
 using Massif.Get.Parsers;
-using Massif.Get.Records;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Pairs;
@@ -300,22 +298,10 @@ public sealed partial class EdgeHost : IInputHost
         var context = Complete(connection.Context, now);
         while (connection.Framing.TryRead(out var frame))
         {
-            Translate(frame, context);
+            if (frame.IsOfAgent && TryTakeOfAgent(connection.Input, frame, context, now)) continue;
+            _sources.Translate(frame.Bytes, context, _draft, frame.Flags);
             Pass(connection.Input, (frame.Flags & EventFlags.Truncated) != 0, context, now);
         }
-    }
-
-    /// <summary>Makes an event. That of an agent is the one which an input of this edge would have made.</summary>
-    private void Translate(in MessageFrame frame, in ReceiveContext context)
-    {
-        if (!frame.IsOfAgent || !AgentMessage.TryRead(frame.Bytes, out var sent, out var known))
-        {
-            _sources.Translate(frame.Bytes, context, _draft, frame.Flags);
-            return;
-        }
-
-        var agent = context with { Known = known.Facts, DefaultOffsetMinutes = (short)known.OffsetMinutes };
-        _sources.Translate(sent, agent, _draft, known.IsCut ? frame.Flags | EventFlags.Truncated : frame.Flags);
     }
 
     private void TakeMessage(in EdgeInput input, in ClockReading now)

@@ -84,7 +84,7 @@ public static class MetricHelp
         ["massif_payloads_refused_total"] = "Payloads from peers that were refused, by reason; they are requested again.",
         ["massif_pipeline_changed_events_total"] = "Events that a step of the pipeline changed or merged into another, by step and kind.",
         ["massif_pipeline_dropped_events_total"] = "Events that a step of the pipeline dropped, by step and reason.",
-        ["massif_probe_alerts_total"] = "Alerts of the security probes of an edge.",
+        ["massif_probe_alerts_total"] = "Alerts of the security probes of an edge or agent.",
         ["massif_probe_forgotten_keys_total"] = "Keys whose state a probe forgot, because its memory was full.",
         ["massif_probe_suppressed_alerts_total"] = "Alerts that a probe did not raise, because the same key had raised one shortly before.",
         ["massif_relay_dropped_frames_total"] = "Frames that the relay did not forward, by reason.",

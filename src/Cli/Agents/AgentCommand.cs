@@ -22,8 +22,8 @@ internal static partial class AgentCommand
             journal:
               - {name: journal}
             files:
-              - name: logs
-                paths: ["/var/log/*.log", "/srv/shop/**/app.log"]
+              - name: shop
+                paths: ["/srv/shop/**/app.log"]
         """;
 
     /// <summary>Makes the command.</summary>

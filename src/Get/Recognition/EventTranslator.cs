@@ -98,7 +98,8 @@ public sealed class EventTranslator(ParserList parsers)
         return end < 0 ? message : message[(end + 1)..].TrimStart((byte)' ');
     }
 
-    private static void SetSeen(EventDraft draft, in ReceiveContext context)
+    /// <summary>Sets what the receiver has seen itself: the time and the sender.</summary>
+    internal static void SetSeen(EventDraft draft, in ReceiveContext context)
     {
         var trusted = context.Trusted;
         (draft.TimeObserved, draft.Quality, draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);

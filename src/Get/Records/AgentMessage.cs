@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Buffers.Text;
 using System.Globalization;
-using System.Text;
 using System.Text.Unicode;
 using Massif.Events;
 using Massif.Get.Parsers;
@@ -13,7 +12,23 @@ namespace Massif.Get.Records;
 /// <param name="Facts">What its input knows.</param>
 /// <param name="OffsetMinutes">The time zone for times in the text that have none, in minutes east of UTC.</param>
 /// <param name="IsCut">Whether the text was longer.</param>
-public readonly record struct AgentFacts(MessageFacts Facts, int OffsetMinutes = 0, bool IsCut = false);
+public readonly record struct AgentFacts(MessageFacts Facts, int OffsetMinutes = 0, bool IsCut = false)
+{
+    /// <summary>Gets when the agent read a message without <see cref="MessageFacts.Time"/>, nanoseconds since 1970 UTC.</summary>
+    public long? ReadAt { get; init; }
+
+    /// <summary>Gets the values of a loss or an alert of the agent; null for the message of an input.</summary>
+    public IReadOnlyList<MessageLabel>? Report { get; init; }
+
+    /// <summary>Returns the context in which the text is translated.</summary>
+    /// <param name="receiver">What the receiver knows itself.</param>
+    public ReceiveContext ContextAt(in ReceiveContext receiver) => receiver with
+    {
+        Known = Facts,
+        DefaultOffsetMinutes = (short)OffsetMinutes,
+        ReceivedWallNanoseconds = ReadAt ?? receiver.ReceivedWallNanoseconds, // The time in the queue must not change an assumed year.
+    };
+}
 
 /// <summary>
 /// The form in which an agent sends a message: RFC 5424, with what a header cannot say in the element <c>agent@32473</c>. So any receiver
@@ -21,6 +36,7 @@ public readonly record struct AgentFacts(MessageFacts Facts, int OffsetMinutes =
 /// </summary>
 /// <remarks>
 /// An edge reads this form only from agents. Otherwise every program that can write to a log could choose the host of its messages.
+/// Parameters that are not known are passed over, so agents and edges of different versions work together.
 /// </remarks>
 public static class AgentMessage
 {
@@ -32,6 +48,8 @@ public static class AgentMessage
     private const int ProcIdBytesMax = 128;
     private const int NameBytesMax = 31; // The names of parameters have 32, with the underscore.
     private const int PriDefault = 13; // RFC 3164 section 4.3.3.
+    private const int Microsecond = 1000;
+    private const long WrittenUntilMax = 9_000_000_000_000_000_000; // The year 2255. Calculations with it cannot overflow.
 
     private static readonly SearchValues<byte> Escaped = SearchValues.Create("\"\\]"u8);
 
@@ -40,14 +58,14 @@ public static class AgentMessage
     /// <summary>Writes a message.</summary>
     /// <param name="to">Receives it.</param>
     /// <param name="text">The text, as the input read it.</param>
-    /// <param name="known">What is known of it. Without a time of its own, the time of reading should be there.</param>
+    /// <param name="known">What is known of it.</param>
     public static void Write(IBufferWriter<byte> to, ReadOnlySpan<byte> text, in AgentFacts known)
     {
         ArgumentNullException.ThrowIfNull(to);
         var facts = known.Facts;
         var pri = facts is { Facility: null, Severity: null } ? PriDefault : ((facts.Facility ?? 1) * 8) + (facts.Severity ?? 5);
         var header = to.GetSpan(64);
-        Utf8.TryWrite(header, CultureInfo.InvariantCulture, $"<{pri}>1 {Time(facts.Time)}", out var length);
+        Utf8.TryWrite(header, CultureInfo.InvariantCulture, $"<{pri}>1 {Time(facts.Time ?? known.ReadAt)}", out var length);
         to.Advance(length);
         var isHost = WriteField(to, facts.Host.Span, HostBytesMax);
         var isApp = WriteField(to, facts.App.Span, AppBytesMax);
@@ -60,10 +78,11 @@ public static class AgentMessage
         if (!isHost) WriteParameter(to, "host"u8, facts.Host.Span);
         if (!isApp) WriteParameter(to, "app"u8, facts.App.Span);
         if (!isProcId) WriteParameter(to, "procid"u8, facts.ProcId.Span);
-        if (known.OffsetMinutes != 0)
-            WriteParameter(to, "offset"u8, Encoding.ASCII.GetBytes(known.OffsetMinutes.ToString(CultureInfo.InvariantCulture)));
+        WriteTimes(to, known);
         if (known.IsCut) WriteParameter(to, "cut"u8, "yes"u8);
+        if (!facts.Origin.IsEmpty) WriteParameter(to, "origin"u8, facts.Origin.Span);
         WriteLabels(to, facts.Labels);
+        foreach (var (name, value) in known.Report ?? []) WriteParameter(to, "report"u8, [.. name.Span, (byte)'=', .. value.Span]);
         to.Write("] "u8);
         to.Write(text);
     }
@@ -106,6 +125,7 @@ public static class AgentMessage
     private static bool TryReadParameters(ref StructuredDataReader reader, AgentFacts read, out AgentFacts known)
     {
         var (facts, labels, name) = (read.Facts, new List<MessageLabel>(), Array.Empty<byte>());
+        var report = default(List<MessageLabel>);
         while (reader.NextParameter())
         {
             var value = new byte[reader.Value.Length];
@@ -121,9 +141,15 @@ public static class AgentMessage
             else if (reader.Name.SequenceEqual("cut"u8)) read = read with { IsCut = true };
             else if (reader.Name.SequenceEqual("offset"u8)) read = read with { OffsetMinutes = Offset(value) };
             else if (reader.Name.SequenceEqual("pri"u8)) facts = WithoutPri(facts, value);
+            else if (reader.Name.SequenceEqual("origin"u8)) facts = facts with { Origin = value };
+            else if (reader.Name.SequenceEqual("written"u8)) facts = facts with { WrittenUntil = Number(value, WrittenUntilMax) };
+            else if (reader.Name.SequenceEqual("ns"u8)) facts = facts with { Time = facts.Time + (Number(value, Microsecond - 1) ?? 0) };
+            else if (reader.Name.SequenceEqual("time"u8)) (read, facts) = (read with { ReadAt = facts.Time }, facts with { Time = null });
+            else if (reader.Name.SequenceEqual("report"u8) && value.AsSpan().IndexOf((byte)'=') is > 0 and var equals)
+                (report ??= []).Add(new(value.AsMemory(0, equals), value.AsMemory(equals + 1)));
         }
 
-        known = read with { Facts = facts with { Labels = labels } };
+        known = read with { Facts = facts with { Labels = labels }, Report = report };
         return !reader.IsBroken;
     }
 
@@ -137,12 +163,27 @@ public static class AgentMessage
     private static int Offset(ReadOnlySpan<byte> text) =>
         Utf8Parser.TryParse(text, out int minutes, out var length) && length == text.Length && Math.Abs(minutes) <= 14 * 60 ? minutes : 0;
 
+    private static long? Number(ReadOnlySpan<byte> text, long most) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= most ? number : null;
+
     private static byte[] Field(ReadOnlySpan<byte> field) => field.SequenceEqual("-"u8) ? [] : field.ToArray();
 
     // Six digits are the most that RFC 5424 allows.
     private static string Time(long? nanoseconds) => nanoseconds is { } time
-        ? DateTime.UnixEpoch.AddTicks(time / 100).ToString("yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", CultureInfo.InvariantCulture)
+        ? DateTime.UnixEpoch.AddTicks((time - BelowMicrosecond(time)) / 100)
+            .ToString("yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", CultureInfo.InvariantCulture)
         : "-";
+
+    private static long BelowMicrosecond(long nanoseconds) => ((nanoseconds % Microsecond) + Microsecond) % Microsecond;
+
+    private static void WriteTimes(IBufferWriter<byte> to, in AgentFacts known)
+    {
+        if (known.Facts.Time is { } time && BelowMicrosecond(time) is > 0 and var rest) WriteParameter(to, "ns"u8, rest);
+        // The header has the time of reading, which a time in the text replaces.
+        if (known is { Facts.Time: null, ReadAt: not null }) WriteParameter(to, "time"u8, "read"u8);
+        if (known.Facts.WrittenUntil is { } written) WriteParameter(to, "written"u8, written);
+        if (known.OffsetMinutes != 0) WriteParameter(to, "offset"u8, known.OffsetMinutes);
+    }
 
     /// <summary>Writes a field of the header. Returns false if it cannot have this value.</summary>
     private static bool WriteField(IBufferWriter<byte> to, ReadOnlySpan<byte> value, int most)
@@ -172,6 +213,13 @@ public static class AgentMessage
             WriteParameter(to, "name"u8, name);
             WriteParameter(to, "value"u8, value);
         }
+    }
+
+    private static void WriteParameter(IBufferWriter<byte> to, ReadOnlySpan<byte> name, long value)
+    {
+        Span<byte> digits = stackalloc byte[20];
+        Utf8Formatter.TryFormat(value, digits, out var length);
+        WriteParameter(to, name, digits[..length]);
     }
 
     private static void WriteParameter(IBufferWriter<byte> to, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)

@@ -4,7 +4,9 @@ using System.Text;
 using Massif.Events;
 using Massif.Get.Framing;
 using Massif.Get.Parsers;
+using Massif.Get.Recognition;
 using Massif.Get.Records;
+using Massif.Mis.Edge.Parsers;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Storage;
@@ -13,23 +15,19 @@ using Massif.Telemetry;
 namespace Massif.Mis.Edge.Agent;
 
 /// <summary>The synchronous part of an agent: it keeps what its inputs read in the queue until the edge has acknowledged it.</summary>
-/// <remarks>It translates nothing: the edge does that, with what the inputs know of each message.</remarks>
+/// <remarks>The edge makes the events, with what the inputs know of each message. The agent translates them only for its probes.</remarks>
 internal sealed class AgentHost : IInputHost
 {
-    /// <summary>The program of messages that the agent writes itself.</summary>
-    public const string OwnApp = "massif-agent";
-
     private const int LookForRoomMilliseconds = 250;
     private const int SavePlaceMilliseconds = 250;
     private const int MessageBytesMax = 64 * 1024; // What an edge takes by default, with the facts before the text.
-    private const int Daemon = 3;
-    private const int Warning = 4;
 
     private static readonly byte[] Machine = Encoding.UTF8.GetBytes(Environment.MachineName);
 
     private readonly MessageQueue _queue;
     private readonly SenderConnections _connections;
     private readonly InputState[] _inputs;
+    private readonly AgentProbes? _probes; // Null if there are none.
     private readonly Queue<(long Message, long Question)> _questions = [];
     private readonly ArrayBufferWriter<byte> _message = new();
     private readonly Counters.Counter _bytes;
@@ -47,6 +45,7 @@ internal sealed class AgentHost : IInputHost
         _queue = new(disk, options.QueueLimitBytes, options.StopAtFreePercent);
         _connections = new(EdgeOptions.PartialFrameBytesDefault, counters, ReadMessages);
         _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, counters))];
+        if (options.Probes.Count > 0) _probes = new(options.Probes, options.Parsers ?? ParserSet.Standard, counters);
         _bytes = counters.Of("massif_agent_queue_bytes");
         _waiting = counters.Of("massif_agent_queue_messages");
         _acknowledged = counters.Of("massif_agent_acknowledged_messages_total");
@@ -61,7 +60,10 @@ internal sealed class AgentHost : IInputHost
     public long Waiting => _waiting.Value;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
-    public Instant? NextDeadline => Instant.Earlier(_lookForRoom, _savePlace);
+    public Instant? NextDeadline => Instant.Earlier(Instant.Earlier(_lookForRoom, _savePlace), _probes?.NextDeadline);
+
+    /// <summary>Gets the memory that the probes and their parsers can use, in bytes.</summary>
+    public long ProbeBytes => _probes?.MemoryBytes ?? 0;
 
     /// <summary>Processes one input.</summary>
     public void Step(in EdgeInput input, in ClockReading now)
@@ -91,14 +93,15 @@ internal sealed class AgentHost : IInputHost
     /// <summary>Ends a turn: everything that was added in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
-        _queue.EndTurn();
-        if (_queue.HasMoved) _savePlace ??= now.Now.PlusMilliseconds(SavePlaceMilliseconds);
-        if (_reader is { } reader && _queue.Read() is { } messages)
+        if (_probes?.NextDeadline <= now.Now)
         {
-            _reader = null;
-            reader.TrySetResult(messages);
+            _probes.Advance(now.Now);
+            AddAlerts(now);
         }
 
+        ReadQueue(now);
+        _queue.EndTurn();
+        if (_queue.HasMoved) _savePlace ??= now.Now.PlusMilliseconds(SavePlaceMilliseconds);
         Accepts = !_queue.IsFull;
         _lookForRoom = Accepts ? null : now.Now.PlusMilliseconds(LookForRoomMilliseconds);
         Count();
@@ -115,11 +118,7 @@ internal sealed class AgentHost : IInputHost
     public void Read(TaskCompletionSource<QueuedMessages> reader) => _reader = reader;
 
     /// <summary>The edge has acknowledged all messages before a number.</summary>
-    public void Acknowledge(long before)
-    {
-        _acknowledged.Add(Math.Max(0, before - _queue.Acknowledged));
-        _queue.Acknowledge(before);
-    }
+    public void Acknowledge(long before) => _acknowledged.Add(_queue.Acknowledge(before));
 
     /// <inheritdoc />
     public bool TryTakeDropped(out long connection) => _connections.TryTakeDropped(out connection);
@@ -137,6 +136,18 @@ internal sealed class AgentHost : IInputHost
     {
         _connections.CloseAll(now);
         _queue.Flush();
+    }
+
+    private void ReadQueue(in ClockReading now)
+    {
+        if (_reader is not { } reader) return;
+        var before = _queue.Lost;
+        var messages = _queue.Read();
+        if (_queue.Lost - before is > 0 and var lost)
+            ReportLoss($"the queue of the agent was damaged: {lost} messages are lost", lost, now);
+        if (messages is null) return;
+        _reader = null;
+        reader.TrySetResult(messages);
     }
 
     private void Open(in EdgeInput input)
@@ -171,12 +182,19 @@ internal sealed class AgentHost : IInputHost
     {
         var state = _inputs[input.InputNumber];
         state.Lost.Add(input.Count);
-        var facts = new MessageFacts { Host = Machine, App = Encoding.UTF8.GetBytes(OwnApp), Facility = Daemon, Severity = Warning };
-        var text = $"listener {state.Options.Name} lost {input.Count} messages before they could be read";
-        Write(Encoding.UTF8.GetBytes(text), new(facts with { Time = now.WallNanoseconds }), MessageBytesMax);
+        ReportLoss($"listener {state.Options.Name} lost {input.Count} messages before they could be read", input.Count, now);
     }
 
-    /// <summary>What another agent has sent has its facts already.</summary>
+    private void ReportLoss(string text, long lost, in ClockReading now) =>
+        Write(Encoding.UTF8.GetBytes(text), AgentReport.OfLoss(Machine, lost, now.WallNanoseconds), MessageBytesMax);
+
+    private void AddAlerts(in ClockReading now)
+    {
+        while (_probes?.NextAlert(now) is { } alert)
+            Write(alert.View.Text(EventField.Message), AgentReport.OfAlert(Machine, alert.View), MessageBytesMax);
+    }
+
+    /// <summary>What another agent has sent has its facts already. It is a matter for the probes of that agent.</summary>
     private void AddAsIs(InputState input, in MessageFrame frame)
     {
         input.Count(isCut: false);
@@ -186,9 +204,10 @@ internal sealed class AgentHost : IInputHost
     private void Add(InputState input, ReadOnlySpan<byte> text, MessageFacts facts, bool isCut, in ClockReading now)
     {
         input.Count(isCut);
-        var known = new AgentFacts(
-            facts with { Time = facts.Time ?? now.WallNanoseconds }, input.Options.Messages.DefaultTimezoneMinutes, isCut);
+        var known = new AgentFacts(facts, input.Options.Messages.DefaultTimezoneMinutes, isCut) { ReadAt = now.WallNanoseconds };
         Write(text, known, Math.Max(input.Options.Messages.BytesMax, MessageBytesMax));
+        _probes?.Take(text, known, now);
+        AddAlerts(now);
     }
 
     private void Write(ReadOnlySpan<byte> text, AgentFacts known, int most)
@@ -199,7 +218,7 @@ internal sealed class AgentHost : IInputHost
         {
             _message.ResetWrittenCount();
             AgentMessage.Write(_message, [], known with { IsCut = true });
-            _message.Write(text[..Math.Min(text.Length, most - _message.WrittenCount)]);
+            _message.Write(text[..Math.Clamp(most - _message.WrittenCount, 0, text.Length)]);
         }
 
         _queue.Add(_message.WrittenSpan);

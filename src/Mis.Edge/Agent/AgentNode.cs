@@ -134,6 +134,7 @@ public sealed partial class AgentNode : INode
         InputGate.AddTo(bound);
         bound.Add("incomplete messages", EdgeOptions.PartialFrameBytesDefault);
         bound.Add("messages that wait for the disk", 2 * MessageQueue.UnsyncedBytesMax);
+        if (_host.ProbeBytes > 0) bound.Add("states of the probes and their parsers", _host.ProbeBytes);
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
     }
 

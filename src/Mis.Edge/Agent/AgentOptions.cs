@@ -1,6 +1,9 @@
 using System.Net;
 using Massif.Domain;
+using Massif.Get.Recognition;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Probes;
 using Massif.Storage;
 
 namespace Massif.Mis.Edge.Agent;
@@ -36,6 +39,12 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>Gets the address of metrics and health; null for none.</summary>
     public IPEndPoint? HttpListen { get; init; }
 
+    /// <summary>Gets the security probes that watch the messages of the inputs.</summary>
+    public IReadOnlyList<ProbeOfFile> Probes { get; init; } = [];
+
+    /// <summary>Gets the parsers that read messages for the probes; null for those of the program.</summary>
+    public ParserSet? Parsers { get; init; }
+
     /// <summary>Reads and checks the file. The options are null exactly when there are errors.</summary>
     public static (AgentOptions? Options, IReadOnlyList<ConfigError> Errors) Load(string file)
     {
@@ -49,6 +58,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     {
         var home = Path.GetDirectoryName(Path.GetFullPath(map.File)) ?? "/";
         var sendTo = map.Value(SendToKey, HostPortIn, "HOST:PORT of a RELP listener, as in edge1.example:2514") ?? new("localhost", 1);
+        var parsers = map.Text("parsers", "") is { Length: > 0 } directory ? ReadParsers(map, Path.GetFullPath(directory, home)) : null;
         var options = new AgentOptions(sendTo, map.Map("inputs") is { } inputs ? ReadInputs(inputs) : [])
         {
             Tls = map.Map("tls", required: false) is { } tls ? AgentTls.Read(tls, sendTo.Host) : null,
@@ -58,6 +68,9 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             Durability = map.Enum<Durability>("durability", Durability.Power),
             LogLevel = map.Enum<LogThreshold>("log_level", LogThreshold.Information),
             HttpListen = map.Map("http", required: false) is { } http ? ReadHttp(http) : null,
+            Parsers = parsers,
+            // An agent without probes does not load any parser.
+            Probes = ProbeSet.Read(map, map.Has("probes") ? (parsers ?? ParserSet.Standard).Translator : EventTranslator.Standard),
         };
         map.End();
         return options;
@@ -72,6 +85,14 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
         if (inputs.FirstOrDefault(input => input.Messages.Mode != InputMode.Live) is { } replay)
             section.Error(section, $"{replay.Name} has mode: replay, which only an input of an edge can have");
         return inputs;
+    }
+
+    private static ParserSet? ReadParsers(YamlMap map, string directory)
+    {
+        var errors = new ConfigErrors();
+        var parsers = ParserSet.Load(directory, errors);
+        foreach (var error in errors.Items) map.Error("parsers", error.ToString());
+        return parsers;
     }
 
     private static IPEndPoint ReadHttp(YamlMap http)

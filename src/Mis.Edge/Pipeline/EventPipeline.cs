@@ -35,6 +35,9 @@ public sealed class EventPipeline
     /// <summary>Gets the memory that the states of the steps can use, in bytes.</summary>
     public long MemoryBytes => _stages.Sum(stage => stage.Step.MemoryBytes);
 
+    /// <summary>Gets whether a step can hide lines from some readers: it makes them anonymous, or gives them a channel.</summary>
+    public bool Hides => Array.Exists(_stages, stage => stage.Step is AnonymiseStep or ChannelStep);
+
     /// <summary>Gets when <see cref="TryRelease"/> has an event; null if no step keeps one.</summary>
     public Instant? NextRelease
     {
@@ -75,6 +78,16 @@ public sealed class EventPipeline
         {
             _seen.Set(draft);
             step.Take(draft, _seen.View, new(now, IsAwaited: false));
+        }
+    }
+
+    /// <summary>Gives an event that does not go through the pipeline the channel that its steps <c>channel</c> choose.</summary>
+    public void ChooseChannel(EventDraft draft, Instant now)
+    {
+        foreach (var (options, step, _) in _stages.Where(stage => stage.Step is ChannelStep))
+        {
+            _seen.Set(draft);
+            if (options.If?.Holds(_seen.View) != false) step.Take(draft, _seen.View, new(now, IsAwaited: false));
         }
     }
 

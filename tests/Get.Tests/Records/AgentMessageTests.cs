@@ -49,6 +49,56 @@ public sealed class AgentMessageTests
     }
 
     [Fact]
+    public void Every_fact_arrives()
+    {
+        var facts = new MessageFacts
+        {
+            MayHaveHeader = true,
+            Host = "web1"u8.ToArray(),
+            HostCounts = true,
+            PeerSubject = "CN=printer"u8.ToArray(),
+            App = "shop"u8.ToArray(),
+            ProcId = "42"u8.ToArray(),
+            Time = Translated.Received + 123_456_789,
+            WrittenUntil = Translated.Received - 987_654_321,
+            Facility = 4,
+            Severity = 2,
+            Origin = "/srv/a \"b\" [c].log"u8.ToArray(),
+            Labels = [MessageLabel.Of("unit", "shop.service")],
+            LeftOutBytes = 7,
+        };
+        Assert.True(AgentMessage.TryRead(Write("x"u8, new(facts) { ReadAt = ReadAt }), out _, out var known));
+
+        // The subject in an event is the one that the edge has checked. Bytes that were left out are counted at the agent.
+        string[] stay = [nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes)];
+        foreach (var property in typeof(MessageFacts).GetProperties())
+        {
+            var (none, sent) = (Shown(property.GetValue(new MessageFacts())), Shown(property.GetValue(facts)));
+            Assert.True(none != sent, $"This test needs a value for {property.Name}.");
+            var arrived = Shown(property.GetValue(known.Facts));
+            Assert.Equal((property.Name, stay.Contains(property.Name) ? none : sent), (property.Name, arrived));
+        }
+
+        static string Shown(object? value) => value switch
+        {
+            ReadOnlyMemory<byte> bytes => Encoding.UTF8.GetString(bytes.Span),
+            IEnumerable<MessageLabel> labels => string.Join(' ', labels.Select(label => $"{Shown(label.Name)}={Shown(label.Value)}")),
+            _ => $"{value}",
+        };
+    }
+
+    [Fact]
+    public void The_message_of_an_earlier_agent_is_read()
+    {
+        var sent = "<13>1 2026-11-20T12:29:59.999995Z web1 shop - - [agent@32473 pri=\"none\" _file=\"/srv/app.log\"] hello"u8;
+        Assert.True(AgentMessage.TryRead(sent, out var text, out var known));
+        var facts = File("shop", "/srv/app.log") with { MayHaveHeader = false };
+        Assert.Equal(
+            Json(Translated.From("hello"u8, Translated.Context with { Known = facts })),
+            Json(Translated.From(text, known.ContextAt(Translated.Context))));
+    }
+
+    [Fact]
     public void Any_receiver_of_syslog_can_read_it()
     {
         var sent = Write("hello"u8, new(File("shop", "/srv/app.log") with { Severity = 3 }, OffsetMinutes: -90, IsCut: true));

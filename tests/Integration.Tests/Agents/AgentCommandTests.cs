@@ -43,8 +43,8 @@ public sealed class AgentCommandTests : IDisposable
                 [
                     $"{file}:1: send_to: is \"edge1\" (allowed: HOST:PORT of a RELP listener, as in edge1.example:2514)",
                     $"{file}:2: http.listen: is \"0.0.0.0:80\"; health and metrics are not authenticated (allowed: a loopback address)",
-                    $"{file}:3: queue: unknown key (allowed: data, durability, http, inputs, log_level, queue_limit_mib, send_to, "
-                        + "stop_at_free_percent, tls)",
+                    $"{file}:3: queue: unknown key (allowed: data, durability, http, inputs, log_level, parsers, probes, "
+                        + "queue_limit_mib, send_to, stop_at_free_percent, tls)",
                     $"{file}:4: inputs: logs has mode: replay, which only an input of an edge can have",
                     "4 mistakes.",
                 ],

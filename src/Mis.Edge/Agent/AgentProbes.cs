@@ -1,0 +1,78 @@
+using Massif.Events;
+using Massif.Get.Audit;
+using Massif.Get.Parsers;
+using Massif.Get.Records;
+using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Probes;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Edge.Agent;
+
+/// <summary>The probes of an agent. They see the events that the edge will make of its messages.</summary>
+/// <param name="probes">The probes.</param>
+/// <param name="parsers">Read the messages for them.</param>
+/// <param name="counters">Gets the counters of probes and parsers.</param>
+internal sealed class AgentProbes(IReadOnlyList<ProbeOfFile> probes, ParserSet parsers, Counters counters)
+{
+    private readonly EdgeProbes _probes = new(probes, [], "agent", counters);
+    private readonly ParserFailures _failures = new();
+    private readonly AuditRecords _audit = new();
+    private readonly EventDraft _draft = new();
+    private readonly EncodedEvent _alert = new();
+
+    /// <summary>Gets the memory that the probes and their parsers can use, in bytes.</summary>
+    public long MemoryBytes => _probes.MemoryBytes + AuditRecords.MemoryBytes + parsers.PluginBytes;
+
+    /// <summary>Gets when <see cref="Advance"/> has something to do; null if there is nothing.</summary>
+    public Instant? NextDeadline => _probes.NextDeadline;
+
+    /// <summary>Processes one message of an input.</summary>
+    public void Take(ReadOnlySpan<byte> text, in AgentFacts known, in ClockReading now)
+    {
+        var context = known.ContextAt(new() { Trusted = TimeOf(now), Failures = _failures, Audit = _audit });
+        while (!TryTranslate(text, context, known.IsCut ? EventFlags.Truncated : EventFlags.None))
+        {
+            // The message is read again without the parser that has failed.
+        }
+
+        if (_failures.Any)
+        {
+            _failures.EndLine();
+            _failures.TakeReports(now.Now.Nanoseconds); // This gives a parser that was left out its next try.
+        }
+
+        _draft.Time ??= known.ReadAt;
+        _probes.Take(_draft, now.Now);
+    }
+
+    /// <summary>Ends the states whose time has passed.</summary>
+    public void Advance(Instant now) => _probes.Advance(now);
+
+    /// <summary>Returns the next alert, which is valid until the next call; null if there is none.</summary>
+    public EncodedEvent? NextAlert(in ClockReading now)
+    {
+        if (!_probes.TryRead(_draft, TimeOf(now))) return null;
+        _alert.Set(_draft);
+        return _alert;
+    }
+
+    // Only an edge has trusted time.
+    private static TrustedTime TimeOf(in ClockReading now) => new(now.WallNanoseconds, null, TimeQuality.Unsync, ClockStep: false);
+
+    private bool TryTranslate(ReadOnlySpan<byte> text, in ReceiveContext context, EventFlags flags)
+    {
+        try
+        {
+            parsers.Translator.Translate(text, context, _draft, flags);
+            return true;
+        }
+        catch (ParserFailedException failure)
+        {
+            _failures.Add(failure, context);
+            counters.Of($"massif_parser_failures_total{{parser=\"{failure.Parser}\"}}").Add();
+            return false;
+        }
+    }
+}

@@ -1,0 +1,140 @@
+using System.Buffers;
+using System.Net;
+using System.Text;
+using System.Text.Json;
+using Massif.Domain;
+using Massif.Domain.Tests;
+using Massif.Events;
+using Massif.Get.Framing.Relp;
+using Massif.Get.Parsers;
+using Massif.Integration.Tests;
+using Massif.Mis.Edge.Agent;
+using Massif.Reb.Kernel;
+using Massif.Reb.Overlay;
+using Massif.Reb.Source;
+using Massif.Reb.Tests.Kernel;
+using Massif.Reb.Wire;
+
+namespace Massif.Mis.Edge.Tests.Agent;
+
+/// <summary>The hosts of an agent and of its edge, with one clock. Messages go from one to the other only when the test says so.</summary>
+internal sealed class AgentAndEdge : IDisposable
+{
+    private const string Inputs = """
+
+        relp: [{name: agents, address: "127.0.0.1:2514"}]
+        """;
+
+    private readonly TestDomain _test = new();
+    private readonly PairwiseKeys _keys;
+    private readonly FakeLinks _links = new FakeLinks().With([TestDomain.Index("core1")]);
+    private readonly HostDisk _spool = new();
+    private ClockReading _now = new(new(1_000_000_000), 1_700_000_000_000_000_000, ClockQuality.Sync, 100); // 2023-11-14 22:13:20
+    private int _transaction = RelpCommand.OpenTransaction;
+
+    /// <param name="agent">Settings of the agent.</param>
+    /// <param name="edge">Settings of the edge.</param>
+    public AgentAndEdge(string agent = "", string edge = "")
+    {
+        using var directory = new TemporaryDirectory();
+        var (own, mistakes) = AgentOptions.Load(
+            directory.Write("agent.yaml", $"send_to: edge1:2514\ninputs: {{files: [{{name: logs, paths: [a]}}]}}\n{agent}"));
+        Assert.Empty(mistakes);
+        Agent = new(own!, Queue, new());
+
+        var (domain, self, errors) = (_test.Describe(), TestDomain.Index("edge1"), new ConfigErrors());
+        _keys = new(domain, self, _test.KeysOf("edge1").Agreement);
+        var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", edge + Inputs, errors)!);
+        Assert.Empty(errors.Items);
+        Edge = new(options, new SourceParts(domain, self, 0, _keys, _links, _spool, 1 << 30, 5, Guid.Empty, () => 4711, new()), _now);
+        Edge.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("core1"))), _now);
+        Edge.Step(new(EdgeInputKind.Opened, Connection: 1, Peer: new(IPAddress.Parse("192.0.2.1"), 4000), Subject: "CN=web-1"), _now);
+        var open = new ArrayBufferWriter<byte>();
+        RelpCommand.WriteOpen(open);
+        Edge.Step(new(EdgeInputKind.Chunk, Connection: 1, Bytes: open.WrittenMemory), _now);
+    }
+
+    public HostDisk Queue { get; } = new();
+
+    public EdgeHost Edge { get; }
+
+    public AgentHost Agent { get; }
+
+    /// <summary>An input of the agent reads a line.</summary>
+    public void Read(string line, MessageFacts? known = null) =>
+        Take(new(EdgeInputKind.Message, Bytes: Encoding.UTF8.GetBytes(line), Known: known));
+
+    /// <summary>The agent gets an input in a turn of its own.</summary>
+    public void Take(EdgeInput input)
+    {
+        Agent.Step(input, _now);
+        Pass(0);
+    }
+
+    /// <summary>Lets time pass, as the nodes do.</summary>
+    public void Pass(long milliseconds)
+    {
+        var nanoseconds = milliseconds * 1_000_000;
+        _now = _now with { Now = new(_now.Now.Nanoseconds + nanoseconds), WallNanoseconds = _now.WallNanoseconds + nanoseconds };
+        foreach (var (host, disk) in new (IInputHost, HostDisk)[] { (Agent, Queue), (Edge, _spool) })
+        {
+            if (host.NextDeadline <= _now.Now) host.OnDeadline(_now);
+            host.EndTurn(_now);
+            if (disk.Answer() is { } ticket) host.Step(new(EdgeInputKind.Bus, HostInput.OfSynced(ticket)), _now);
+        }
+    }
+
+    /// <summary>The edge gets a message in the session of the agent.</summary>
+    public void Send(ReadOnlySpan<byte> message)
+    {
+        var frame = new ArrayBufferWriter<byte>();
+        RelpCommand.WriteSyslog(frame, ++_transaction, message);
+        Edge.Step(new(EdgeInputKind.Chunk, Connection: 1, Bytes: frame.WrittenMemory), _now);
+    }
+
+    /// <summary>Sends the queue, and returns all events of the edge.</summary>
+    public List<JsonElement> Deliver()
+    {
+        while (Agent.Waiting > 0)
+        {
+            var next = new TaskCompletionSource<QueuedMessages>();
+            Agent.Read(next);
+            for (var turn = 0; turn < 3 && !next.Task.IsCompleted; turn++) Pass(0);
+            Assert.True(next.Task.IsCompleted, "The queue returns nothing.");
+            var (first, messages) = next.Task.Result;
+            foreach (var message in messages) Send(message.Span);
+            Agent.Acknowledge(first + messages.Count);
+            Pass(0);
+        }
+
+        Pass(5);
+        Pass(5);
+        return Events();
+    }
+
+    public void Dispose()
+    {
+        _keys.Dispose();
+        _test.Dispose();
+    }
+
+    private List<JsonElement> Events()
+    {
+        var (events, seen) = (new List<JsonElement>(), new HashSet<string>());
+        foreach (var (_, frame) in _links.Sent)
+        {
+            if (!Envelope.TryOpen(frame.Span, out var envelope) || !InitialMessage.TryRead(envelope.Body, out var initial)) continue;
+            if (!seen.Add($"{initial.Header.Instance}")) continue;
+            var unpacked = new BatchUnpacker().Unpack(initial.Payload, initial.Header.UnpackedLength);
+            Assert.True(BatchReader.TryOpen(unpacked, out var batch, out var reason), reason);
+            foreach (var view in batch)
+            {
+                using var json = new MemoryStream();
+                using (var writer = new Utf8JsonWriter(json)) EventJson.Write(writer, view, new("edge1", 1, 1, 0));
+                events.Add(JsonSerializer.Deserialize<JsonElement>(json.ToArray()));
+            }
+        }
+
+        return events;
+    }
+}
