@@ -40,7 +40,7 @@ rules:
         alarms: []
 
   - id: password-spraying
-    version: 2
+    version: 3
     title: One address tried to log in to many existing accounts
     description: >-
       Somebody tries a few common passwords at many accounts, so that none is locked. Look for a login from this address that succeeded, then
@@ -49,7 +49,7 @@ rules:
     attack: [T1110.003]
     where: >-
       event.category == authentication and event.action == login and event.outcome == failure
-      and not tags has same_attempt and not labels.invalid_user == 1
+      and not tags has same_attempt and not labels.invalid_user == 1 and not event.dataset == nginx.error
     key: [source.ip]
     distinct: user.name
     threshold: 25
@@ -86,6 +86,28 @@ rules:
           - repeat: 60
             every_seconds: 10
             line: '<38>Dec  1 10:00:00 web-1 sshd[810]: Failed password for invalid user user{n} from 203.0.113.9 port 40001 ssh2'
+        alarms: []
+
+  - id: guessing-at-nginx
+    version: 1
+    title: The error log of nginx has five or more failed logins from one address within a minute
+    description: >-
+      A program guesses passwords of HTTP authentication. But any visitor can forge such lines with line breaks in a URL. So look for answers
+      401 to this address in the access log before you block it.
+    severity: medium
+    attack: [T1110.001]
+    where: event.dataset == nginx.error and event.action == login and event.outcome == failure
+    key: [source.ip]
+    threshold: 5
+    window_seconds: 60
+    examples:
+      - lines:
+          - repeat: 5
+            line: '2026/12/01 10:00:00 [error] 5#5: *1 user "admin": password mismatch, client: 203.0.113.9, server: _, request: "GET / HTTP/1.1"'
+        alarms: [203.0.113.9]
+      - lines:
+          - repeat: 4
+            line: '2026/12/01 10:00:00 [error] 5#5: *1 user "admin": password mismatch, client: 203.0.113.9, server: _, request: "GET / HTTP/1.1"'
         alarms: []
 
   # Some logs have the name of the client in place of its address. Names cannot be blocked, so these three rules have no reaction.

@@ -2,7 +2,7 @@
 rules:
   - id: ssh-bruteforce
     # Increase it when the meaning changes, because it is part of an alarm's identity.
-    version: 1
+    version: 2
     title: Five or more failed logins from one address within a minute
     description: >-
       A program guesses passwords, as on every machine that the internet can reach. Look for a login from this address that succeeded; if there
@@ -10,9 +10,10 @@ rules:
     severity: high
     attack: [T1110.001]
     # same_attempt marks lines about an attempt that another line already reports (for example PAM in addition to sshd).
+    # Any visitor can forge lines in the error log of nginx, so they must not block anybody: guessing-at-nginx counts them.
     where: >-
       event.category == authentication and event.action == login and event.outcome == failure
-      and not tags has same_attempt
+      and not tags has same_attempt and not event.dataset == nginx.error
     key: [source.ip]
     threshold: 5
     window_seconds: 60
@@ -38,4 +39,8 @@ rules:
           - repeat: 4
             every_seconds: 10
             line: '<38>Dec  1 10:00:00 web-1 sshd[810]: pam_unix(sshd:auth): authentication failure; logname= uid=0 euid=0 tty=ssh ruser= rhost=192.0.2.7  user=alice'
+        alarms: []
+      - lines:
+          - repeat: 5
+            line: '2026/12/01 10:00:00 [error] 5#5: *1 user "admin": password mismatch, client: 203.0.113.9, server: _, request: "GET / HTTP/1.1"'
         alarms: []
