@@ -679,6 +679,7 @@ components:
               state: { $ref: "#/components/schemas/CommandState" }
               detail: { type: string }
               since: { type: string, format: date-time }
+              replaces: { type: string, description: "The id of the command that it replaces there, until the edge has answered." }
         steps:
           type: array
           items:

@@ -36,7 +36,7 @@ public sealed partial class EdgeHost
         input.Count(isCut);
         _events.Add();
         if (_draft.Dataset != Datasets.Massif) _pipeline?.ChooseChannel(_draft, now.Now); // A loss stays with those of the edge.
-        _pipeline?.Anonymise(_draft, now.Now);
+        _pipeline?.Anonymise(_draft);
         Add(now);
     }
 }

@@ -28,7 +28,7 @@ public sealed partial class EdgeHost
         while (_commands.TakeNews() is { } news)
         {
             var isQuestion = news is { Command.Kind: CommandKind.Query, Outcome: CommandOutcome.Active };
-            Report(isQuestion ? news with { Detail = Answer(news.Command.Target, now) } : news, now);
+            Report(isQuestion ? news with { Detail = Answer(news.Command.Target) } : news, now);
         }
 
         if (_commands.TakeTrouble() is not { } trouble) return;
@@ -38,20 +38,20 @@ public sealed partial class EdgeHost
         Add(now); // After the start, which the cores take for the end of all troubles.
     }
 
-    private string Answer(string question, in ClockReading now)
+    private string Answer(string question)
     {
         if (question == EdgeQuestion.Blocks) return _commands.DescribeBlocks();
         if (question == EdgeQuestion.Limits) return _commands.DescribeLimits();
-        var (sources, time) = (_sources.All.OrderByDescending(source => source.Events).ToList(), now);
-        return CommandAnswers.OfSources(sources.Select(source => NameOf(source, time)), sources.Count);
+        var sources = _sources.All.OrderByDescending(source => source.Events).ToList();
+        return CommandAnswers.OfSources(sources.Select(NameOf), sources.Count);
     }
 
     /// <summary>Returns who a source is, as anonymous as in its events.</summary>
-    private string NameOf(Source source, in ClockReading now)
+    private string NameOf(Source source)
     {
         _internal.Fill(_draft, EventActions.Command, SourceReport.NameOf(source), _trusted);
         SourceReport.AddName(_draft, source);
-        _pipeline?.Anonymise(_draft, now.Now);
+        _pipeline?.Anonymise(_draft);
         var events = source.Events == 1 ? "1 event" : string.Create(CultureInfo.InvariantCulture, $"{source.Events} events");
         return $"{EventText.Decode(_draft.Text(EventField.Message))}: {events}";
     }
@@ -112,7 +112,7 @@ public sealed partial class EdgeHost
         {
             _internal.Fill(_draft, report.Action, report.Message, trusted);
             report.AddTo(_draft);
-            _pipeline?.Anonymise(_draft, now.Now);
+            _pipeline?.Anonymise(_draft);
             _internalEvents.Add();
             Add(now);
         }

@@ -46,9 +46,12 @@ public sealed record CommandPlace(string Id, CommandStage State, string? Detail,
     /// <summary>The detail of a command whose time was over before the edge said anything: it may never have got there.</summary>
     public const string NeverConfirmed = "the edge never confirmed it";
 
+    /// <summary>Gets the id of the command that it replaces there, until the edge has answered; else null.</summary>
+    public string? Replaces { get; init; }
+
     /// <summary>Gets whether the command has ended, but the edge has not said yet that it has no effect any more.</summary>
     [JsonIgnore]
-    public bool IsNotLifted => State is CommandStage.Undone or CommandStage.Expired
+    public bool IsNotLifted => State is CommandStage.Undone or CommandStage.Expired or CommandStage.Refused
         && Detail?.StartsWith(CommandFollower.NotLifted, StringComparison.Ordinal) == true;
 }
 

@@ -71,9 +71,14 @@ public sealed partial class CommandBook
             return;
         }
 
-        if (earlier is not null)
-            EndAt(earlier, edge.Id, CommandStage.Undone, ReplacedBy(command));
+        if (earlier is not null) Replace(earlier, Find(command.Id)!, edge.Id);
         _edges.Set(edge.Index.Value, next);
+    }
+
+    private void Replace(CommandRecord earlier, CommandRecord command, string edge)
+    {
+        EndAt(earlier, edge, CommandStage.Undone, $"replaced by {command.Id}");
+        Put(command with { Edges = [.. command.Edges.Select(place => place.Id == edge ? place with { Replaces = earlier.Id } : place)] });
     }
 
     /// <summary>Returns the id of the command that denies a target at an edge at least until a time; null if none does.</summary>
@@ -81,8 +86,6 @@ public sealed partial class CommandBook
         _edges.Find(edge.Index.Value, target) is { Kind: CommandKind.Deny } known && known.Until >= NanosecondsOf(until)
             ? IdOf(known.Id)
             : null;
-
-    private static string ReplacedBy(CommandRecord command) => $"replaced by {command.Id}";
 
     private static string IdOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
 
@@ -127,6 +130,7 @@ public sealed partial class CommandBook
         {
             State = state,
             Since = _now,
+            Replaces = null,
             Detail = (place.State, state) switch
             {
                 (CommandStage.Active or CommandStage.Failed, CommandStage.Undone) => CommandFollower.NotLifted,
@@ -202,7 +206,7 @@ public sealed partial class CommandBook
                 break;
             case CommandOutcome.Refused:
                 EndAt(command, edge.Id, CommandStage.Refused, detail);
-                if (place.State == CommandStage.Sent) OrderReplacedAgain(edge, command);
+                if (place.Replaces is { } replaced && Find(replaced) is { } earlier) OrderAgain(edge, earlier);
                 break;
             case CommandOutcome.Expired: EndAt(command, edge.Id, CommandStage.Expired, detail); break;
             case CommandOutcome.Reverted: EndAt(command, edge.Id, CommandStage.Undone, detail); break;
@@ -213,15 +217,13 @@ public sealed partial class CommandBook
     /// An edge has refused a block that replaced another one. Whoever prolongs a block does not want to lift it, so the earlier one is
     /// ordered again for the rest of its time. It gets a new id, because what has ended never takes effect again (K5).
     /// </summary>
-    private void OrderReplacedAgain(DomainNode edge, CommandRecord refused)
+    private void OrderAgain(DomainNode edge, CommandRecord earlier)
     {
-        if (refused.Action != CommandDeed.Deny || _ends.Count >= OpenMax || AddressRange.Parse(refused.Target, out _) is not { } range)
-            return;
-        var earlier = _byChange.Values.Select(one => one.Command).FirstOrDefault(one => one.Target == refused.Target
-            && one.Action == CommandDeed.Deny && one.Edges.Any(place => place.Id == edge.Id && place.Detail == ReplacedBy(refused)));
-        if (earlier is null || earlier.Until <= _now || DenyRefusal(range) is not null) return;
+        if (earlier.Action != CommandDeed.Deny || earlier.Until <= _now || _ends.Count >= OpenMax) return;
+        if (AddressRange.Parse(earlier.Target, out _) is not { } range || DenyRefusal(range) is not null) return;
         var request = new CommandRequest(CommandDeed.Deny) { Edges = [edge.Id], Length = earlier.Until - _now, Reason = earlier.Reason };
         Add(request, earlier.Target, null, earlier.By, CommandStage.Sent, earlier.Alarm);
+        Noted?.Invoke(edge.Id, _time, [$"{range} denied at {edge.Id} again: it refused the block that replaced {earlier.Id}"]);
     }
 
     /// <summary>An edge names its addresses: blocks of them end everywhere.</summary>

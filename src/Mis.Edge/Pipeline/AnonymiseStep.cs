@@ -42,13 +42,19 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         return () => new AnonymiseStep(SetOf(names), SetOf(others), form ?? AnonymousForm.Drop, pseudonyms);
     }
 
-    public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
+    public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival) => Take(draft, view, isParsed: true);
+
+    /// <summary>Replaces the values in an event.</summary>
+    /// <param name="draft">The event.</param>
+    /// <param name="view">The same event, to read.</param>
+    /// <param name="isParsed">Whether a parser read its fields from its line. Those of a report come with it.</param>
+    public StepResult Take(EventDraft draft, in EventView view, bool isParsed)
     {
         _replacements.Clear();
         foreach (var field in named.Fields)
         {
-            if (view.TryGetAddress(field, out var address)) Add(address, IsFromLine(field));
-            else Add(view.Text(field), IsFromLine(field));
+            if (view.TryGetAddress(field, out var address)) Add(address, isParsed && IsFromLine(field));
+            else Add(view.Text(field), isParsed && IsFromLine(field));
         }
 
         foreach (var label in named.Labels)

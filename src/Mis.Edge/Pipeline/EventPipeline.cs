@@ -72,12 +72,12 @@ public sealed class EventPipeline
     /// <summary>
     /// Makes an event of the edge about a source as anonymous as those of the source. The conditions of the steps do not count for it.
     /// </summary>
-    public void Anonymise(EventDraft draft, Instant now)
+    public void Anonymise(EventDraft draft)
     {
         foreach (var step in _stages.Select(stage => stage.Step).OfType<AnonymiseStep>())
         {
             _seen.Set(draft);
-            step.Take(draft, _seen.View, new(now, IsAwaited: false));
+            step.Take(draft, _seen.View, isParsed: false);
         }
     }
 

@@ -46,7 +46,9 @@ public sealed partial class CommandFollower
         if (_progress.TryGetValue(command.Id, out var known))
         {
             known.Command = command;
-            if (command.IsConfirmed && known.Proof is null) known.ConfirmBy = null;
+            if (!command.IsConfirmed) return;
+            if (known.Proof is not { } proof) known.ConfirmBy = null;
+            else if (known.ConfirmBy is not null) known.ConfirmBy = proof.From.PlusMilliseconds(ConfirmMs);
             return;
         }
 
@@ -135,6 +137,7 @@ public sealed partial class CommandFollower
     {
         if (one.Told == trouble) return;
         one.Told = trouble;
+        one.WasInForce |= trouble.Length == 0;
         effects.Report(one.Command, trouble.Length == 0 ? CommandOutcome.Active : CommandOutcome.Failed, trouble);
     }
 
@@ -220,6 +223,12 @@ public sealed partial class CommandFollower
         public long List { get; set; }
 
         public string? Told { get; set; }
+
+        /// <summary>Gets or sets whether all enforcers have had all of it in force in this run.</summary>
+        public bool WasInForce { get; set; }
+
+        /// <summary>Gets or sets when the firewall that fetched it last has carried it out; null if none has fetched it.</summary>
+        public Instant? AppliedBy { get; set; }
 
         public Instant EndsBy { get; set; }
 

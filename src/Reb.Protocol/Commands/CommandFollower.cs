@@ -134,6 +134,7 @@ public sealed partial class CommandFollower
             if (one.Proof is not { } proof || question == proof.After || _lastAsk < proof.From) continue;
             one.Proof = null;
             if (!one.MustBeConfirmed) one.ConfirmBy = null;
+            if (_lastAsk < one.AppliedBy) AwaitProof(one, now, one.AppliedBy!.Value); // Another firewall has fetched it meanwhile.
         }
 
         Plan();
@@ -204,7 +205,8 @@ public sealed partial class CommandFollower
     {
         ArgumentNullException.ThrowIfNull(commands);
         foreach (var id in commands)
-            if (_progress.TryGetValue(id, out var one) && one.Told is not null) one.Told = "it blocks more than before";
+            if (_progress.TryGetValue(id, out var one) && one.Told is not null)
+                (one.Told, one.WasInForce) = ("it blocks more than before", false);
     }
 
     /// <summary>
@@ -216,10 +218,10 @@ public sealed partial class CommandFollower
         var from = now.PlusMilliseconds(ApplyMs);
         foreach (var id in commands)
         {
-            // A proof that is awaited is not put off, or a firewall that asks again and again would end the block.
-            if (IsStopped || _progress.GetValueOrDefault(id) is not { IsOpenBlock: true, Proof: null } one || !(now < one.NewUntil))
-                continue;
-            AwaitProof(one, now, from);
+            if (IsStopped || _progress.GetValueOrDefault(id) is not { IsOpenBlock: true } one || !(now < one.NewUntil)) continue;
+            one.AppliedBy = from;
+            // A proof that is awaited is not put off, or many firewalls one after another would end the block.
+            if (one.Proof is null) AwaitProof(one, now, from);
             _askAt = Instant.Earlier(_askAt, from)!.Value;
         }
 
@@ -266,7 +268,8 @@ public sealed partial class CommandFollower
             if (unfinished is not null && one.List > result.LateNumber) continue; // It still has time.
             var trouble = IsStopped ? Stopped : unfinished ?? failures.GetValueOrDefault(one.Command.Id) ?? "";
             if (one.Told == trouble) continue;
-            if (one is { Told.Length: > 0, IsOpenBlock: true } && !IsStopped)
+            // What has worked before has had its proof. An enforcer that fails once while the replicas are away must not end it.
+            if (one is { Told.Length: > 0, IsOpenBlock: true } && (!one.WasInForce || one.Proof is not null) && !IsStopped)
             {
                 AwaitProof(one, now, from: now);
                 OnReachable(now);

@@ -66,6 +66,8 @@ public sealed class AgentMessageTests
             Origin = "/srv/a \"b\" [c].log"u8.ToArray(),
             Labels = [MessageLabel.Of("unit", "shop.service")],
             LeftOutBytes = 7,
+            IsShipped = true,
+            Text = "a \"text\""u8.ToArray(),
         };
         Assert.True(AgentMessage.TryRead(Write("x"u8, new(facts) { ReadAt = ReadAt }), out _, out var known));
 

@@ -44,6 +44,17 @@ public sealed class NoLostBlockTests
     }
 
     [Fact]
+    public void A_block_that_stricter_limits_end_is_shown_while_it_cannot_be_lifted()
+    {
+        _rig.Deny("ann", Bad, 600, "edge1");
+        _rig.Report(0, Last.Id, "active");
+        _rig.Report(0, Last.Id, "refused", "never in its node.yaml");
+        Assert.False(IsShown);
+        _rig.Report(0, Last.Id, "withdrawn", "not lifted yet: router: no such device");
+        Assert.True(IsShown);
+    }
+
+    [Fact]
     public void An_edge_cannot_push_out_what_people_did()
     {
         React();
@@ -63,7 +74,7 @@ public sealed class NoLostBlockTests
         _rig.Report(0, _rig.Commands.Single(command => command.IsOpen).Id, "refused", "this edge blocks for at most 30 d");
         Assert.Equal(($"{Bad} deny", $"{Bad} deny"), (_rig.At(0), _rig.At(1)));
         Assert.Equal(("ann", first.Until, "edge1"), (Last.By, Last.Until, Assert.Single(Last.Edges).Id));
-        _rig.Report(0, Last.Id, "refused");
+        _rig.Report(0, Last.Id, "refused", $"replaced by {Last.Id}"); // What an edge writes orders nothing.
         Assert.Equal(("", 3), (_rig.At(0), _rig.Commands.Count));
     }
 

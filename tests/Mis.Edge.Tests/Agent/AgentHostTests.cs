@@ -107,6 +107,7 @@ public sealed class AgentHostTests
         Guess(both);
         var alert = Assert.Single(both.Deliver(), IsAlert);
         Assert.Equal("203.0.113.0", Of(alert, "source.ip"));
+        Assert.StartsWith("A login succeeded", Of(alert, "message"), StringComparison.Ordinal);
         foreach (var secret in new[] { "bob", "alice", "203.0.113.9" })
             Assert.DoesNotContain(secret, alert.GetRawText(), StringComparison.Ordinal);
     }

@@ -229,10 +229,45 @@ public sealed class CommandFollowerTests
         _rig.Pass(29.5); // The next question comes in half a second.
         _rig.Follower.OnFetched([1], _rig.Now);
         _rig.Pass(answeredAfter);
-        _rig.Follower.OnFetched([1], _rig.Now); // Another firewall does not put the proof off.
         _rig.Answer(0, 0, 0);
         _rig.Pass(40);
         Assert.Equal(stays ? [Bad] : Array.Empty<string>(), _rig.Blocked);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void K6_a_second_firewall_needs_a_proof_too_and_does_not_put_off_the_first(bool isAnswered)
+    {
+        _rig.Offer(State(1, Deny(1, Bad, isConfirmed: true)), 0, 1);
+        _rig.Sync();
+        for (var i = 0; i < 20; i++)
+        {
+            _rig.Follower.OnFetched([1], _rig.Now);
+            _rig.Pass(3);
+            _rig.Answer(0, 0, 0);
+        }
+
+        Assert.Equal([Bad], _rig.Blocked);
+        _rig.Pass(11);
+        if (isAnswered) _rig.Answer(0, 0, 0);
+        _rig.Pass(40);
+        Assert.Equal(isAnswered ? [Bad] : Array.Empty<string>(), _rig.Blocked);
+    }
+
+    [Fact]
+    public void An_enforcer_that_fails_once_while_the_cores_are_away_ends_no_block()
+    {
+        _rig.Offer(State(1, Deny(1, Bad, isConfirmed: true)), 0, 1);
+        _rig.Sync();
+        foreach (var failure in (string?[])["busy", null])
+        {
+            _rig.Failure = failure;
+            _rig.TellResult();
+            _rig.Pass(40);
+        }
+
+        Assert.Equal([Bad], _rig.Blocked);
     }
 
     [Fact]
