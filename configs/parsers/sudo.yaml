@@ -9,45 +9,15 @@ messages:
   # Sudo splits a long line. The user has written all of the rest.
   - text: '<user.name without :> : (command continued) <labels.continued>'
   # A reason has no "=". GROUP, TSID and ENV can stand before COMMAND.
-  - text:
-      - '<user.name without :> : <event.reason without => ; TTY=<labels.tty word> ;
-        PWD=<labels.directory without ; USER= without ; COMMAND=> ; USER=<destination.user.name without ;> ;
-        COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : <event.reason without => ; TTY=<labels.tty word> ;
-        PWD=<labels.directory without ; USER= without ; COMMAND=> ; USER=<destination.user.name without ;> ;
-        <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : <event.reason without => ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : <event.reason without => ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : <event.reason without => ; HOST=<_ word> ; TTY=<labels.tty word> ;
-        PWD=<labels.directory without ; USER= without ; COMMAND=> ; USER=<destination.user.name without ;> ;
-        COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : <event.reason without => ; HOST=<_ word> ; TTY=<labels.tty word> ;
-        PWD=<labels.directory without ; USER= without ; COMMAND=> ; USER=<destination.user.name without ;> ;
-        <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : <event.reason without => ; HOST=<_ word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : <event.reason without => ; HOST=<_ word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
+  - text: '<user.name without :> : <event.reason without => ;
+      <optional>HOST=<_ word> ; </optional><optional>TTY=<labels.tty word> ; </optional>PWD=<labels.directory without ; USER= without ; COMMAND=> ;
+      USER=<destination.user.name without ;> ;
+      <optional><_ without ; USER= without ; COMMAND=> ; </optional>COMMAND=<command without ; COMMAND=>'
     set: {event.action: command, event.outcome: failure}
-  - text:
-      - '<user.name without :> : TTY=<labels.tty word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : TTY=<labels.tty word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : PWD=<labels.directory without ; USER= without ; COMMAND=> ; USER=<destination.user.name without ;> ;
-        COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : PWD=<labels.directory without ; USER= without ; COMMAND=> ; USER=<destination.user.name without ;> ;
-        <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : HOST=<_ word> ; TTY=<labels.tty word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : HOST=<_ word> ; TTY=<labels.tty word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : HOST=<_ word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; COMMAND=<command without ; COMMAND=>'
-      - '<user.name without :> : HOST=<_ word> ; PWD=<labels.directory without ; USER= without ; COMMAND=> ;
-        USER=<destination.user.name without ;> ; <_ without ; USER= without ; COMMAND=> ; COMMAND=<command without ; COMMAND=>'
+  - text: '<user.name without :> :
+      <optional>HOST=<_ word> ; </optional><optional>TTY=<labels.tty word> ; </optional>PWD=<labels.directory without ; USER= without ; COMMAND=> ;
+      USER=<destination.user.name without ;> ;
+      <optional><_ without ; USER= without ; COMMAND=> ; </optional>COMMAND=<command without ; COMMAND=>'
     set: {event.action: command, event.outcome: success}
   # The user chooses the directory before USER and the arguments behind it, and sudo does not escape ";" in them. If a name occurs twice,
   # nobody can tell which is real. Then the account and the program are left out, and the command line has everything that may be part of it.

@@ -125,12 +125,25 @@ public static class ParserFile
         var isInHeader = form is not null && form == PairForm.All.GetValueOrDefault("structured_data");
         var texts = map.Has("text") || !hasPairs ? TextsOrOne(map, "text") : [isInHeader ? "<_>" : "<pairs>"];
         map.End();
-        foreach (var text in texts)
+        foreach (var pattern in texts.SelectMany(text => PatternsOf(map, text, tables)))
         {
-            if (TextPattern.Parse(text, tables, out var error) is not { } pattern) map.Error("text", error!);
-            else if (pattern.HasPairs != (hasPairs && !isInHeader)) map.Error("text", "<pairs> and the key 'pairs' belong together");
+            if (pattern.HasPairs != (hasPairs && !isInHeader)) map.Error("text", "<pairs> and the key 'pairs' belong together");
             else yield return new(pattern, form, targets, values) { Conditions = conditions, BytesMin = bytesMin };
         }
+    }
+
+    private static List<TextPattern> PatternsOf(YamlMap map, string text, Dictionary<string, ValueTable> tables)
+    {
+        var patterns = new List<TextPattern>();
+        var texts = OptionalParts.Expand(text, out var error);
+        foreach (var one in texts)
+        {
+            if (TextPattern.Parse(one, tables, out error) is not { } pattern) break; // The others would repeat the mistake.
+            patterns.Add(pattern);
+        }
+
+        if (error is not null) map.Error("text", error);
+        return patterns;
     }
 
     private static PairConditions? ConditionsOf(YamlMap map, bool hasPairs)
