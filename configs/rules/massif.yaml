@@ -21,8 +21,8 @@ rules:
     version: 2
     title: An edge lost log lines
     description: >-
-      Lines came faster than the edge could take them, or its disk is full. An attacker can hide in such a flood: massif status shows the edge,
-      and its counters say which sender it was.
+      Lines came faster than the edge could take them, its disk is full, or a log was deleted before it was read to its end. An attacker can
+      hide in such a gap: the message of the event says what was lost or may be lost, and massif status shows the edge.
     severity: high
     attack: [T1562.006]
     where: event.dataset == massif and event.action == loss and not exists labels.agent
@@ -40,7 +40,7 @@ rules:
     version: 1
     title: An agent lost log lines
     description: >-
-      Lines came faster than the agent could take them, the journal deleted them before they were read, or the queue on its disk was
+      Lines came faster than the agent could take them, a log was deleted before it was read to its end, or the queue on its disk was
       damaged. An attacker can hide in such a gap: the message of the event says which of these it was.
     severity: high
     attack: [T1562.006]

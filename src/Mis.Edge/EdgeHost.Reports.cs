@@ -21,6 +21,22 @@ public sealed partial class EdgeHost
         Add(now);
     }
 
+    private void OnLost(in EdgeInput input, in ClockReading now)
+    {
+        var state = _inputs[input.InputNumber];
+        state.Lost.Add(input.Count);
+        Report(EventActions.Loss, $"listener {state.Options.Name} lost {input.Count} messages before they could be read", now, input.Count);
+    }
+
+    private void ReportGap(in EdgeInput gap, in ClockReading now)
+    {
+        _internal.Fill(_draft, EventActions.Loss, _inputs[gap.InputNumber].TakeGap(gap), Read(now));
+        foreach (var label in gap.Known!.Labels) _draft.AddAttribute(label.Name.Span, label.Value.Span);
+        _pipeline?.Anonymise(_draft, now.Now);
+        _internalEvents.Add();
+        Add(now);
+    }
+
     private void ReportCommands(in ClockReading now)
     {
         if (_commands.TakeAddresses() is { } own) ReportAddresses(string.Join(' ', own), now);

@@ -152,6 +152,7 @@ public sealed partial class EdgeHost : IInputHost
             case EdgeInputKind.Closed: _connections.Close(input.Connection, now); break;
             case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
             case EdgeInputKind.Lost: OnLost(input, now); break;
+            case EdgeInputKind.Gap: ReportGap(input, now); break;
             case EdgeInputKind.Durable: Ask(input, now); break;
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
@@ -324,18 +325,16 @@ public sealed partial class EdgeHost : IInputHost
 
     private void Ask(in EdgeInput question, in ClockReading now)
     {
+        if (question.InputNumber != EdgeInput.NoInput) ReleaseFor(question, now);
+        _questions.Enqueue((_streams.Bulk.LastBatch, _streams.Urgent?.LastBatch ?? 0, question.Count));
+    }
+
+    private void ReleaseFor(in EdgeInput question, in ClockReading now)
+    {
         // What is acknowledged must not be only in memory. Before an input has asked, the pipeline does not know that a sender waits.
         var asker = question.Connection == 0 ? _inputs[question.InputNumber] : _connections.InputOf(question.Connection);
         Release(now, asker is { IsAwaited: true } ? KeptEvents.Awaited : KeptEvents.All);
         if (asker is not null) asker.IsAwaited = true;
-        _questions.Enqueue((_streams.Bulk.LastBatch, _streams.Urgent?.LastBatch ?? 0, question.Count));
-    }
-
-    private void OnLost(in EdgeInput input, in ClockReading now)
-    {
-        var state = _inputs[input.InputNumber];
-        state.Lost.Add(input.Count);
-        Report(EventActions.Loss, $"listener {state.Options.Name} lost {input.Count} messages before they could be read", now, input.Count);
     }
 
     private void Pass(InputState input, bool isCut, in ReceiveContext context, in ClockReading now)

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Kernel;
@@ -28,6 +29,9 @@ public enum EdgeInputKind : byte
 
     /// <summary>An input lost messages before this host saw them.</summary>
     Lost,
+
+    /// <summary>An input may have lost an unknown number of messages. The bytes say so, and the labels name the place.</summary>
+    Gap,
 
     /// <summary>
     /// An input asks whether everything that came before on this connection, or from this input, is durable. The answer is
@@ -60,4 +64,16 @@ public readonly record struct EdgeInput(
     string? Subject = null,
     MessageFacts? Known = null,
     long Count = 0,
-    Datagram[]? Datagrams = null);
+    Datagram[]? Datagrams = null)
+{
+    /// <summary>The <see cref="InputNumber"/> of a <see cref="EdgeInputKind.Durable"/> for which no sender waits.</summary>
+    public const int NoInput = -1;
+
+    /// <summary>Returns the input for a gap.</summary>
+    public static EdgeInput OfGap(int input, InputGap gap)
+    {
+        ArgumentNullException.ThrowIfNull(gap);
+        var known = new MessageFacts { Labels = gap.Place is { } place ? [place] : [] };
+        return new(EdgeInputKind.Gap, InputNumber: input, Bytes: Encoding.UTF8.GetBytes(gap.Text), Known: known);
+    }
+}

@@ -10,28 +10,30 @@ internal sealed partial class EdgeInputs : IDisposable
 {
     private static readonly TimeSpan PauseBetweenLooks = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseBetweenTurns = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan LongestEnd = TimeSpan.FromSeconds(5);
 
-    private readonly InputGate _gate;
     private readonly ILogger _logger;
     private readonly (string Name, IInput Input)[] _inputs;
     private readonly Func<int, IInput> _make;
-    private readonly long[] _reported;
+    private readonly InputLosses[] _losses;
     private readonly CancellationTokenSource _end = new();
     private readonly Func<bool> _holdsTurn;
     private readonly HashSet<string> _once;
+    private bool _isRestored;
     private int _turns; // How many inputs run now that must run once.
 
     private EdgeInputs(IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, ILogger logger)
     {
-        (_gate, _logger, _holdsTurn) = (gate, logger, holdsTurn);
+        (_logger, _holdsTurn) = (logger, holdsTurn);
+        _losses = [.. options.Select((one, i) => new InputLosses(i, one.Name, gate, directory, logger))];
         _once = [.. options.Where(one => one.IsOnce).Select(one => one.Name)];
         _make = i => options[i].Create(new(i, gate, TimeProvider.System)
         {
             Logger = logger,
+            Gaps = _losses[i].Gaps,
             StateDirectory = Path.Combine(directory, options[i].Name),
         });
         _inputs = [.. options.Select((one, i) => (one.Name, _make(i)))];
-        _reported = new long[_inputs.Length];
     }
 
     /// <summary>Opens all inputs, or none.</summary>
@@ -131,7 +133,6 @@ internal sealed partial class EdgeInputs : IDisposable
                 using var turn = CancellationTokenSource.CreateLinkedTokenSource(cancel);
                 using var input = _make(number);
                 _inputs[number].Input = input;
-                _reported[number] = 0;
                 Interlocked.Increment(ref _turns);
                 try
                 {
@@ -163,12 +164,14 @@ internal sealed partial class EdgeInputs : IDisposable
     /// <summary>Reports losses as events (guarantee G3), and logs refused senders.</summary>
     private async Task ReportAsync(CancellationToken cancel)
     {
+        if (!_isRestored) Array.ForEach(_losses, losses => losses.Restore());
+        _isRestored = true;
         using var timer = new PeriodicTimer(PauseBetweenLooks);
         try
         {
             while (await timer.WaitForNextTickAsync(cancel))
             {
-                ReportLosses();
+                for (var i = 0; i < _inputs.Length; i++) _losses[i].Report(_inputs[i].Input);
                 foreach (var (name, input) in _inputs)
                     foreach (var refused in input.Refused)
                         if (refused.Take(Environment.TickCount64) is { } senders) LogRefused(_logger, name, refused.Who, senders);
@@ -176,16 +179,9 @@ internal sealed partial class EdgeInputs : IDisposable
         }
         finally
         {
-            ReportLosses(); // Losses since the last report.
-        }
-    }
-
-    private void ReportLosses()
-    {
-        for (var i = 0; i < _inputs.Length; i++)
-        {
-            var lost = _inputs[i].Input.Lost;
-            if (lost > _reported[i] && _gate.TryPostLoss(i, lost - _reported[i])) _reported[i] = lost;
+            using var limit = new CancellationTokenSource(LongestEnd);
+            if (cancel.IsCancellationRequested)
+                await Task.WhenAll(_losses.Select((losses, i) => losses.EndAsync(_inputs[i].Input, limit.Token)));
         }
     }
 

@@ -15,7 +15,7 @@ namespace Massif.Mis.Edge;
 /// number of connections. A datagram that does not fit is lost, and its input counts it. Inputs that do their own framing wait like
 /// readers of streams. They share one inbox, and get its places in turn: of each input, only one message waits there.
 /// </remarks>
-internal sealed class InputGate : IInputSink
+internal sealed class InputGate : IInputSink, ILossSink
 {
     private const int StreamInboxes = 16;
 
@@ -39,6 +39,7 @@ internal sealed class InputGate : IInputSink
     private readonly Inbox<EdgeInput> _messages;
     private readonly ConcurrentDictionary<int, SemaphoreSlim> _turns = []; // By the number of the input.
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _questions = [];
+    private readonly ConcurrentDictionary<int, long> _accepted = []; // Datagrams, by the number of the input.
     private long _lastQuestion;
     private long _datagramBytes;
     private readonly Lock _lock = new();
@@ -118,9 +119,14 @@ internal sealed class InputGate : IInputSink
         var (taken, bytes) = (0, 0L);
         while (taken < datagrams.Length && TryReserve(datagrams[taken])) bytes += SizeOf(datagrams[taken++]);
         if (taken == 0) return 0;
-        if (_datagrams.TryPost(new(EdgeInputKind.Datagram, InputNumber: input, Datagrams: datagrams[..taken].ToArray()))) return taken;
-        Took(bytes);
-        return 0;
+        if (!_datagrams.TryPost(new(EdgeInputKind.Datagram, InputNumber: input, Datagrams: datagrams[..taken].ToArray())))
+        {
+            Took(bytes);
+            return 0;
+        }
+
+        _accepted.AddOrUpdate(input, static (_, more) => more, static (_, count, more) => count + more, (long)taken);
+        return taken;
     }
 
     /// <inheritdoc />
@@ -152,12 +158,14 @@ internal sealed class InputGate : IInputSink
     /// <summary>Called when the host has processed datagrams; frees their memory for others.</summary>
     public void Took(Datagram[] datagrams) => Took(datagrams.Sum(SizeOf));
 
-    /// <summary>
-    /// Tells the host that an input lost messages; false if the caller must try again later. While the spool is full this is always
-    /// false, because one event per second would exceed its limit. The counter keeps rising, so no loss is forgotten.
-    /// </summary>
-    public bool TryPostLoss(int input, long count) =>
-        _open.Task.IsCompleted && _datagrams.TryPost(new(EdgeInputKind.Lost, default, input, Count: count));
+    /// <inheritdoc />
+    public bool TryPostLoss(EdgeInput loss) => _open.Task.IsCompleted && _datagrams.TryPost(loss);
+
+    /// <inheritdoc />
+    public long AcceptedDatagrams(int input) => _accepted.GetValueOrDefault(input);
+
+    /// <inheritdoc />
+    public Task LossesDurable() => AskAsync(new(EdgeInputKind.Durable, InputNumber: EdgeInput.NoInput));
 
     private static long SizeOf(Datagram datagram) => datagram.Bytes.Length + DatagramExtraBytes;
 
@@ -208,8 +216,8 @@ internal sealed class InputGate : IInputSink
         var answer = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _questions[question] = answer;
         asked = asked with { Count = question };
-        var isPosted = asked.Connection == 0
-            ? await PostInTurnAsync(asked)
+        var isPosted = asked.InputNumber == EdgeInput.NoInput ? await _datagrams.PostAsync(asked)
+            : asked.Connection == 0 ? await PostInTurnAsync(asked)
             : await _streams[InboxOf(asked.Connection)].PostAsync(asked);
         if (!isPosted && _questions.TryRemove(question, out _)) answer.TrySetCanceled();
         await answer.Task;

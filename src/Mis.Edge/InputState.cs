@@ -29,6 +29,15 @@ internal sealed class InputState(InputOptions options, int number, Counters coun
 
     public Counters.Counter Lost { get; } = counters.Of($"massif_listener_lost_datagrams_total{{listener=\"{options.Name}\"}}");
 
+    private Counters.Counter Gaps { get; } = counters.Of($"massif_listener_gaps_total{{listener=\"{options.Name}\"}}");
+
+    /// <summary>Counts a gap, and returns the text of its event.</summary>
+    public string TakeGap(in EdgeInput gap)
+    {
+        Gaps.Add();
+        return $"listener {options.Name}: {Encoding.UTF8.GetString(gap.Bytes.Span)}";
+    }
+
     /// <summary>Counts an event.</summary>
     /// <param name="isCut">Whether its message was too long.</param>
     public void Count(bool isCut)

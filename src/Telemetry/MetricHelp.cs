@@ -65,6 +65,7 @@ public static class MetricHelp
         ["massif_journal_damage_total"] = "Damaged places in the journal.",
         ["massif_listener_discarded_bytes_total"] = "Bytes beyond the largest message or outside of a frame, by listener.",
         ["massif_listener_events_total"] = "Events by listener.",
+        ["massif_listener_gaps_total"] = "Events about losses of unknown size, by listener.",
         ["massif_listener_lost_datagrams_total"] =
             "UDP datagrams lost before the edge could process them, in the kernel or in the edge, by listener.",
         ["massif_listener_truncated_messages_total"] = "Messages cut at the size limit of the listener.",

@@ -1,5 +1,4 @@
 using Massif.Reb.Protocol;
-using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Tests;
 
@@ -8,7 +7,7 @@ public sealed class RoomLogTests
     [Fact]
     public void Each_state_is_logged_once_when_it_has_lasted()
     {
-        var lines = new Lines();
+        var lines = new LogLines();
         var log = new RoomLog(lines, () => "the spool is full");
         log.Take(accepts: true, At(0));
         log.Take(accepts: false, At(100));
@@ -32,16 +31,4 @@ public sealed class RoomLogTests
     }
 
     private static Instant At(long milliseconds) => new Instant(0).PlusMilliseconds(milliseconds);
-
-    private sealed class Lines : List<string>, ILogger
-    {
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            Add($"{logLevel}: {formatter(state, exception)}");
-    }
 }

@@ -10,13 +10,17 @@ namespace Massif.Cli.Get;
 /// <summary>Prints the parsers.</summary>
 internal static class ParserTable
 {
-    /// <summary>Prints those in files.</summary>
+    private const string InCode = "(code)";
+
+    /// <summary>Prints those in code and in files.</summary>
     public static void Print(ParseResult parse, ParserSet set, bool json)
     {
         var output = parse.InvocationConfiguration.Output;
+        var all = ParserSet.InCode.Select(one => (one.Parser, one.Dataset, Examples: 0, File: "", Plugin: (OssimPlugin?)null))
+            .Concat(set.Files.Select(one => (one.Parser, one.Dataset, one.Examples.Count, one.File, one.Plugin)));
         if (json)
         {
-            foreach (var one in set.Files)
+            foreach (var one in all)
             {
                 output.WriteLine(JsonSerializer.Serialize(new
                 {
@@ -24,7 +28,7 @@ internal static class ParserTable
                     version = one.Parser.Version,
                     dataset = one.Dataset.Text,
                     applications = one.Parser.Parser.Applications,
-                    examples = one.Examples.Count,
+                    examples = one.Examples,
                     file = one.File,
                     plugin = one.Plugin is { } plugin ? Describe(plugin) : null,
                 }));
@@ -34,14 +38,14 @@ internal static class ParserTable
         }
 
         var table = new TextTable("PARSER", "VERSION", "DATASET", "APPLICATIONS", "EXAMPLES");
-        foreach (var one in set.Files.Where(one => one.Plugin is null))
+        foreach (var one in all.Where(one => one.Plugin is null))
         {
             table.Row(
                 one.Parser.Name!.Text,
                 Text(one.Parser.Version),
                 one.Dataset.Text,
                 one.Parser.Parser.Applications is { Count: > 0 } names ? string.Join(", ", names) : "any",
-                Text(one.Examples.Count));
+                one.File.Length == 0 ? InCode : Text(one.Examples));
         }
 
         table.Print(parse);
@@ -59,7 +63,8 @@ internal static class ParserTable
         else
         {
             var table = new TextTable("PARSER", "VERSION", "DATASET", "FILE");
-            foreach (var one in page.Parsers) table.Row(one.Parser, Text(one.Version), one.Dataset, one.File);
+            foreach (var one in page.Parsers)
+                table.Row(one.Parser, Text(one.Version), one.Dataset, one.File.Length == 0 ? InCode : one.File);
             table.Print(parse);
         }
 

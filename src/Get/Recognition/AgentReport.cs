@@ -27,6 +27,7 @@ public static class AgentReport
     private static readonly byte[] App = [.. "massif-agent"u8];
     private static readonly EventWord Alerts = EventWord.Of("massif.probe");
     private static readonly string[] Lines = ["first_line", "last_line"];
+    private static readonly string[] Places = ["file", "container"];
 
     // The name of the probe comes first, so that long values cannot displace it.
     private static readonly EventField[] Fields =
@@ -43,6 +44,17 @@ public static class AgentReport
     /// <param name="time">Nanoseconds since 1970 UTC.</param>
     public static AgentFacts OfLoss(ReadOnlyMemory<byte> machine, long lost, long time) =>
         Of(machine, time, FacilitySyslog, SeverityWarning, [ValueOf(Lost, lost)]);
+
+    /// <summary>Returns the report of a loss of unknown size.</summary>
+    /// <param name="machine">The name of the agent's machine.</param>
+    /// <param name="places">The label <c>file</c> or <c>container</c>, if there is one.</param>
+    /// <param name="time">Nanoseconds since 1970 UTC.</param>
+    public static AgentFacts OfGap(ReadOnlyMemory<byte> machine, IEnumerable<MessageLabel> places, long time) => Of(
+        machine,
+        time,
+        FacilitySyslog,
+        SeverityWarning,
+        [ValueOf(Lost, "unknown"u8), .. places.Select(one => ValueOf(LabelPrefix + EventText.Decode(one.Name.Span), one.Value.Span))]);
 
     /// <summary>Returns the report of an alert. Fields that do not fit are left out.</summary>
     /// <param name="machine">The name of the agent's machine.</param>
@@ -92,12 +104,14 @@ public static class AgentReport
         ControlCharacters.Mark(draft.Raw, draft);
         if (!Utf8.IsValid(draft.Raw)) draft.Flags |= EventFlags.InvalidUtf8;
         if (known.IsCut) draft.Flags |= EventFlags.Truncated;
-        if (NumberOf(values, Lost) is not { } lost) return TryFillAlert(values, known.Facts.Severity, withLines, draft);
+        if (!values.ContainsKey(Lost)) return TryFillAlert(values, known.Facts.Severity, withLines, draft);
         (draft.Category, draft.Action, draft.Dataset) = (EventCategory.Host, EventActions.Loss, Datasets.Massif);
         (draft.Facility, draft.Severity) = (FacilitySyslog, SeverityWarning);
         draft.SetText(EventField.Host, machine);
         draft.SetText(EventField.App, App);
-        draft.AddAttribute("lost"u8, lost);
+        if (NumberOf(values, Lost) is { } lost) draft.AddAttribute("lost"u8, lost);
+        foreach (var label in Places)
+            if (values.TryGetValue(LabelPrefix + label, out var place)) draft.AddAttribute(Encoding.ASCII.GetBytes(label), place.Span);
         return true;
     }
 

@@ -4,8 +4,9 @@ using Massif.Get.Parsers;
 namespace Massif.Get.Records;
 
 /// <summary>
-/// Messages in lines: texts, objects in JSON, or both. Several objects can stand in one line, and all can stand in one list. What is not
-/// valid JSON is a text, so nothing is refused. After 1,000 mistakes the rest is read as texts.
+/// Messages in lines: texts, objects in JSON, or both. Several objects can stand in one line, and all can stand in one list. Objects at
+/// the start can have several lines. What is not valid JSON is a text, so nothing is refused. After 1,000 mistakes the rest is read as
+/// texts.
 /// </summary>
 public static class SentLines
 {
@@ -35,6 +36,8 @@ public static class SentLines
             if (rest.Span.StartsWith("]"u8)) rest = rest[1..];
         }
 
+        while (!isInJson && TryTakeSeveralLines(ref rest, given, out var indented)) yield return indented;
+
         for (var mistakes = 0; !rest.IsEmpty; isInJson = false)
         {
             var end = rest.Span.IndexOf((byte)'\n');
@@ -55,6 +58,18 @@ public static class SentLines
             if (!JsonParts.SkipBlanks(line).IsEmpty)
                 yield return new(line.TrimEnd((byte)'\r'), given) { MayBeSeveral = isInJson || HasSeveralObjects(line.Span) };
         }
+    }
+
+    /// <summary>Takes an object of several lines. It is tried only at the start, because each try can read the whole text.</summary>
+    private static bool TryTakeSeveralLines(ref ReadOnlyMemory<byte> text, MessageFacts? given, out SentRecord record)
+    {
+        record = default;
+        var start = JsonParts.SkipBlanks(text);
+        var rest = start;
+        if (!start.Span.StartsWith("{"u8) || !TryTake(ref rest, given, out record)) return false;
+        if (!start.Span[..^rest.Length].TrimEnd(" \t\r\n"u8).Contains((byte)'\n')) return false;
+        text = rest;
+        return true;
     }
 
     /// <summary>Takes the value in JSON at the start of a text. It becomes a text if it is no object, or is nested too deeply.</summary>

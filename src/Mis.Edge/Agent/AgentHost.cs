@@ -77,6 +77,7 @@ internal sealed class AgentHost : IInputHost
             case EdgeInputKind.Closed: _connections.Close(input.Connection, now); break;
             case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
             case EdgeInputKind.Lost: OnLost(input, now); break;
+            case EdgeInputKind.Gap: ReportGap(input, now); break;
             case EdgeInputKind.Durable: _questions.Enqueue((_queue.Next, input.Count)); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
@@ -187,6 +188,11 @@ internal sealed class AgentHost : IInputHost
 
     private void ReportLoss(string text, long lost, in ClockReading now) =>
         Write(Encoding.UTF8.GetBytes(text), AgentReport.OfLoss(Machine, lost, now.WallNanoseconds), MessageBytesMax);
+
+    private void ReportGap(in EdgeInput gap, in ClockReading now) => Write(
+        Encoding.UTF8.GetBytes(_inputs[gap.InputNumber].TakeGap(gap)),
+        AgentReport.OfGap(Machine, gap.Known!.Labels, now.WallNanoseconds),
+        MessageBytesMax);
 
     private void AddAlerts(in ClockReading now)
     {

@@ -11,7 +11,8 @@ namespace Massif.Mis.Edge.Inputs;
 public interface IInput : IDisposable
 {
     /// <summary>
-    /// Gets how many messages were lost since the start, before the sink could accept them. Losses are reported as an event.
+    /// Gets how many messages were lost since the start, before the sink could accept them. Losses are reported as an event. A loss
+    /// of unknown size belongs in <see cref="InputContext.Gaps"/>.
     /// </summary>
     long Lost => 0;
 
@@ -48,6 +49,9 @@ public sealed record InputContext(int Number, IInputSink Sink, TimeProvider Time
 
     /// <summary>Gets the log of the node.</summary>
     public ILogger Logger { get; init; } = NullLogger.Instance;
+
+    /// <summary>Gets where the input notes losses of unknown size. Each is reported as an event.</summary>
+    public InputGaps Gaps { get; init; } = new();
 }
 
 /// <summary>One number of an input, shown at <c>/metrics</c> with the label <c>listener</c>.</summary>

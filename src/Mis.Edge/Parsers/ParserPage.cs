@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Massif.Mis.Edge.Parsers;
 
 /// <summary>The answer of an edge to the question for its parsers.</summary>
-/// <param name="Parsers">Those in use, in the order in which they are tried.</param>
+/// <param name="Parsers">Those in use: first those in code, then those in files, in the order in which they are tried.</param>
 /// <param name="Refused">Why the files in its directory are not used; empty if they are.</param>
 public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyList<string> Refused)
 {
@@ -21,8 +21,9 @@ public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyLis
     public static ParserPage Of(ParserSet parsers, IReadOnlyList<string> refused)
     {
         ArgumentNullException.ThrowIfNull(parsers);
+        var code = ParserSet.InCode.Select(one => new ParserEntry(one.Parser.Name!.Text, one.Parser.Version, one.Dataset.Text, ""));
         var entries = parsers.Files.Select(one => new ParserEntry(one.Parser.Name!.Text, one.Parser.Version, one.Dataset.Text, one.File));
-        return new([.. entries], refused);
+        return new([.. code, .. entries], refused);
     }
 
     /// <summary>Reads an answer.</summary>
@@ -41,5 +42,5 @@ public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyLis
 /// <param name="Parser">Its name.</param>
 /// <param name="Version">Its version.</param>
 /// <param name="Dataset">The kind of source that it reads.</param>
-/// <param name="File">Its file.</param>
+/// <param name="File">Its file; empty if it is code.</param>
 public sealed record ParserEntry(string Parser, int Version, string Dataset, string File);

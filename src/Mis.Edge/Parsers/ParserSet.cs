@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Ossim;
+using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 
 namespace Massif.Mis.Edge.Parsers;
@@ -26,6 +27,10 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
 
     /// <summary>Gets the parsers that come with the program (<c>configs/parsers</c>).</summary>
     public static ParserSet Standard => Included.Value;
+
+    /// <summary>Gets the parsers for messages that are code, and so in every set.</summary>
+    public static IEnumerable<(Versioned<IMessageParser> Parser, EventWord Dataset)> InCode => ParserList.Standard.Messages
+        .Select(one => (one, one.Name == Datasets.Sshd || one.Name == Datasets.Pam ? one.Name! : Datasets.Generic));
 
     /// <summary>Gets the directory of the own parsers, as it was when they were read; null if there is none.</summary>
     public ParserDirectory? Directory { get; private init; }

@@ -71,6 +71,9 @@ internal sealed class AgentAndEdge : IDisposable
         Pass(0);
     }
 
+    /// <summary>The edge gets an input.</summary>
+    public void TakeAtEdge(EdgeInput input) => Edge.Step(input, _now);
+
     /// <summary>Lets time pass, as the nodes do.</summary>
     public void Pass(long milliseconds)
     {

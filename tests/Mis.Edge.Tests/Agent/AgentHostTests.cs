@@ -3,6 +3,7 @@ using System.Text.Json;
 using Massif.Get.Parsers;
 using Massif.Integration.Tests;
 using Massif.Mis.Edge.Agent;
+using Massif.Mis.Edge.Inputs;
 
 namespace Massif.Mis.Edge.Tests.Agent;
 
@@ -47,6 +48,23 @@ public sealed class AgentHostTests
         Assert.Equal(Environment.MachineName, Of(loss, "host.name"));
         AssertOfAgent(loss, Environment.MachineName);
         Assert.Empty(both.Edge.Sources.All);
+    }
+
+    [Theory]
+    [InlineData("", "/home/zoe/a.log")]
+    [InlineData("pipeline: [{anonymise: {fields: [labels.file], how: mask}}]", "***")]
+    public void A_gap_names_its_file_and_no_number_at_an_agent_as_at_an_edge(string pipeline, string file)
+    {
+        using var both = new AgentAndEdge(edge: pipeline);
+        var gap = EdgeInput.OfGap(0, InputGap.OfFile("/home/zoe/a.log", "it is gone"));
+        both.TakeAtEdge(gap);
+        both.Take(gap);
+        var losses = both.Deliver().Where(IsLoss).ToList();
+        var text = $"an unknown number of lines of the file {file} may be lost: it is gone";
+        Assert.Equal([$"listener agents: {text}", $"listener logs: {text}"], losses.Select(one => Of(one, "message")));
+        Assert.All(losses, one => Assert.Equal((file, null), (Of(one, "labels.file"), Of(one, "labels.lost"))));
+        Assert.All(losses, one => Assert.Equal(pipeline.Length == 0, one.GetRawText().Contains("zoe", StringComparison.Ordinal)));
+        Assert.Equal([null, Environment.MachineName], losses.Select(one => Of(one, "labels.agent")));
     }
 
     [Fact]

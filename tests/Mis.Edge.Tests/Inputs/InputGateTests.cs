@@ -54,6 +54,7 @@ public sealed class InputGateTests
     {
         Assert.Equal(3, _gate.Datagrams(0, [new(Peer, new byte[1]), new(Peer, new byte[2]), new(Peer, new byte[3])]));
         Assert.Equal(1, _host.Inboxes.Single(inbox => inbox.Sender == "datagrams").Depth);
+        Assert.Equal((3, 0), (_gate.AcceptedDatagrams(0), _gate.AcceptedDatagrams(1)));
     }
 
     [Fact]
@@ -86,8 +87,8 @@ public sealed class InputGateTests
     public void A_loss_is_told_when_the_spool_has_room_for_the_event()
     {
         _gate.Set(false);
-        Assert.False(_gate.TryPostLoss(0, 5));
+        Assert.False(_gate.TryPostLoss(new(EdgeInputKind.Lost, Count: 5)));
         _gate.Set(true);
-        Assert.True(_gate.TryPostLoss(0, 7));
+        Assert.True(_gate.TryPostLoss(new(EdgeInputKind.Lost, Count: 7)));
     }
 }

@@ -10,12 +10,14 @@ internal sealed class RunningInput : IAsyncDisposable
 
     public RunningInput(InputOptions options, IInputSink sink, string state, TimeProvider? time = null)
     {
-        Input = options.Create(new(0, sink, time ?? TimeProvider.System) { StateDirectory = state });
+        Input = options.Create(new(0, sink, time ?? TimeProvider.System) { StateDirectory = state, Gaps = Gaps });
         Input.Open();
         _running = Task.Run(() => Input.RunAsync(_cancel.Token));
     }
 
     public IInput Input { get; }
+
+    public InputGaps Gaps { get; } = new();
 
     public async ValueTask DisposeAsync()
     {
@@ -23,6 +25,22 @@ internal sealed class RunningInput : IAsyncDisposable
         await _running.WaitAsync(Wait.Hang);
         Input.Dispose();
         _cancel.Dispose();
+    }
+}
+
+/// <summary>Reads gaps.</summary>
+internal static class GapTexts
+{
+    /// <summary>Takes those that wait, and returns their texts.</summary>
+    public static List<string> Texts(this InputGaps gaps)
+    {
+        var texts = new List<string>();
+        gaps.PassOn(gap =>
+        {
+            texts.Add(gap.Text);
+            return true;
+        });
+        return texts;
     }
 }
 

@@ -11,6 +11,14 @@ public sealed class ParserSetTests : IDisposable
     private readonly string _directory = Directory.CreateTempSubdirectory("massif-test-").FullName;
 
     [Fact]
+    public void The_list_of_an_edge_has_all_parsers()
+    {
+        var listed = ParserPage.Of(ParserSet.Standard, []).Parsers;
+        Assert.Equal(ParserSet.Standard.Names, listed.Select(one => one.Parser));
+        Assert.Equal(["sshd", "pam", "generic"], listed.Where(one => one.File.Length == 0).Select(one => one.Dataset));
+    }
+
+    [Fact]
     public void A_plug_in_of_OSSIM_loads_as_it_is_and_comes_last()
     {
         Write("Gate.cfg", Plugin);

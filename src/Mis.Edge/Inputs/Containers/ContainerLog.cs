@@ -16,8 +16,10 @@ internal readonly record struct SourcePosition(long Time, int Lines)
 /// <summary>How far the log of a container was read.</summary>
 /// <param name="Output">The standard output, or the terminal.</param>
 /// <param name="Error">The standard error. Each has its own order.</param>
-internal sealed record LogPosition(SourcePosition Output, SourcePosition Error)
+/// <param name="Open">The lines without a line break that the engine can repeat; null if there are none.</param>
+internal sealed record LogPosition(SourcePosition Output, SourcePosition Error, IReadOnlyList<OpenLine>? Open = null)
 {
+    private const int OpenLinesMax = 64; // More than a container can end within the slack.
     private const long Second = 1_000_000_000;
     private const int SlackSeconds = 5; // Lines of the two sources are written side by side.
 
@@ -26,7 +28,15 @@ internal sealed record LogPosition(SourcePosition Output, SourcePosition Error)
 
     /// <summary>Gets the second from which on the engine is asked.</summary>
     [JsonIgnore]
-    public long Since => Math.Max(0, (Math.Max(Output.Time, Error.Time) / Second) - SlackSeconds);
+    public long Since => Repeated.Select(line => line.Place.Time / Second).Append(Recent).Min();
+
+    private long Recent => Math.Max(0, (Math.Max(Output.Time, Error.Time) / Second) - SlackSeconds);
+
+    // Such a line is recognised by its beginning, so the engine must repeat all of it or nothing.
+    private IEnumerable<OpenLine> Repeated => (Open ?? []).Where(line => line.Until / Second >= Recent);
+
+    /// <summary>Returns the position that knows one more line without a line break.</summary>
+    public LogPosition With(OpenLine line) => this with { Open = [.. Repeated.Append(line).TakeLast(OpenLinesMax)] };
 
     /// <summary>Returns the position of a source.</summary>
     public SourcePosition Of(int source) => source == 0 ? Output : Error;
@@ -75,24 +85,31 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
     {
         await using var stream = await engine.LogsAsync(followed.Container.Id, followed.Position.Since, cancel);
         if (stream is null) return false;
-        var cutter = new LogCutter(followed.HasTerminal, options.Messages.BytesMax);
+        var cutter = new LogCutter(followed.HasTerminal, options.Messages.BytesMax, followed.Position.Open);
         Repetition[] repetitions = [new(followed.Position.Output), new(followed.Position.Error)];
         var (buffer, lines) = (new byte[BufferBytes], new List<LogLine>());
         while (await stream.ReadAsync(buffer, cancel) is > 0 and var length)
         {
             Cut(cutter, buffer.AsSpan(0, length), lines);
-            foreach (var line in lines)
-            {
-                if (repetitions[line.Source].Contains(line.Time)) continue;
-                var facts = FactsOf(followed.Container) with { Time = line.Time };
-                if (line.Text.Length > 0) await context.Sink.Message(context.Number, line.Text, peer: null, facts);
-                followed.Position = followed.Position.After(line);
-            }
-
+            foreach (var line in lines) followed.Position = await PassAsync(line);
             lines.Clear();
         }
 
+        while (cutter.TryReadRest(out var line, out var rest))
+        {
+            var position = await PassAsync(line);
+            followed.Position = rest is { } open ? position.With(open) : position; // In one step, because it is saved meanwhile.
+        }
+
         return true;
+
+        async ValueTask<LogPosition> PassAsync(LogLine line)
+        {
+            if (repetitions[line.Source].Contains(line.Time)) return followed.Position;
+            var facts = FactsOf(followed.Container) with { Time = line.Time };
+            if (line.Text.Length > 0) await context.Sink.Message(context.Number, line.Text, peer: null, facts);
+            return followed.Position.After(line);
+        }
     }
 
     /// <summary>

@@ -38,7 +38,6 @@ internal sealed partial class ContainersInput : IInput
     private bool _isRestored;
     private bool _isFull;
     private string _savedLast = "";
-    private long _lost;
     private long _failures;
 
     public ContainersInput(ContainersOptions options, InputContext context)
@@ -46,8 +45,6 @@ internal sealed partial class ContainersInput : IInput
         (_options, _context, _engine, _saver) = (options, context, new(options.Socket), new(context));
         _log = new(_engine, options, context);
     }
-
-    public long Lost => Interlocked.Read(ref _lost);
 
     public IReadOnlyList<InputCounter> Counters =>
     [
@@ -312,7 +309,7 @@ internal sealed partial class ContainersInput : IInput
 
     private void CountLoss(string name)
     {
-        Interlocked.Increment(ref _lost);
+        _context.Gaps.Add(InputGap.OfContainer(name, "it was removed before its log was read to the end"));
         LogLoss(_context.Logger, _options.Name, name);
     }
 

@@ -11,6 +11,13 @@ namespace Massif.Mis.Edge.Inputs.Containers;
 /// <param name="Text">The text without its line break. Of a longer one than allowed, one byte more is kept.</param>
 internal readonly record struct LogLine(int Source, long? Time, byte[] Text);
 
+/// <summary>A line after which a log ended without a line break. When the container runs again, the engine continues this line.</summary>
+/// <param name="Source">As in <see cref="LogLine"/>.</param>
+/// <param name="Place">Its time, and which of the lines with this time it is.</param>
+/// <param name="Bytes">Its length with all times in it.</param>
+/// <param name="Until">The time of its last frame, nanoseconds since 1970 UTC.</param>
+internal readonly record struct OpenLine(int Source, SourcePosition Place, long Bytes, long Until);
+
 /// <summary>Cuts the log of a container into lines.</summary>
 /// <remarks>
 /// Without a terminal the log consists of frames (Docker Engine API, "Attach to a container"): a byte for the source, three zeros, the
@@ -19,12 +26,13 @@ internal readonly record struct LogLine(int Source, long? Time, byte[] Text);
 /// </remarks>
 /// <param name="hasTerminal">Whether the container has a terminal.</param>
 /// <param name="bytesMax">The largest line in bytes.</param>
-internal sealed class LogCutter(bool hasTerminal, int bytesMax)
+/// <param name="open">Lines that end where the log ended before.</param>
+internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<OpenLine>? open = null)
 {
     private const int HeaderBytes = 8;
     private const int TimeBytesMax = 40;
 
-    private readonly Part[] _parts = [new(bytesMax), new(bytesMax)];
+    private readonly Part[] _parts = [new(0, bytesMax, open ?? []), new(1, bytesMax, open ?? [])];
     private readonly byte[] _header = new byte[HeaderBytes];
     private int _headerLength;
     private uint _left;
@@ -50,16 +58,30 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax)
 
             var part = hasTerminal ? bytes : bytes[..(int)Math.Min(_left, bytes.Length)];
             var end = part.IndexOf((byte)'\n');
-            if (end >= 0) part = part[..(end + 1)];
-            if (!hasTerminal) _left -= (uint)part.Length;
-            bytes = bytes[part.Length..];
-            _parts[_source].Add(end < 0 ? part : part[..end]);
-            if (end < 0) continue;
-            line = _parts[_source].End(_source);
+            var taken = _parts[_source].Add(end < 0 ? part : part[..end]);
+            var isOpen = _parts[_source].IsAtOpenEnd;
+            if (end >= 0 && !isOpen) taken++;
+            if (!hasTerminal) _left -= (uint)taken;
+            bytes = bytes[taken..];
+            if (end < 0 && !isOpen) continue;
+            line = _parts[_source].End();
             return true;
         }
 
         return false;
+    }
+
+    /// <summary>Returns the next line that has no line break, because the log has ended; false if there is none.</summary>
+    /// <param name="line">The line.</param>
+    /// <param name="rest">Where it ends; null if the engine gives no times.</param>
+    /// <exception cref="IOException">The log ends within a frame.</exception>
+    public bool TryReadRest(out LogLine line, out OpenLine? rest)
+    {
+        if (_left > 0 || _headerLength > 0) throw new IOException("the engine has not sent the log to its end");
+        var part = Array.Find(_parts, one => one.HasBegun);
+        rest = part?.AsOpen;
+        line = part?.End() ?? default;
+        return part is not null;
     }
 
     private void ReadHeader(ref ReadOnlySpan<byte> bytes)
@@ -76,41 +98,50 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax)
     }
 
     /// <summary>The line of one source that is being read.</summary>
-    private sealed class Part(int bytesMax)
+    private sealed class Part(int source, int bytesMax, IReadOnlyList<OpenLine> open)
     {
         private readonly ArrayBufferWriter<byte> _text = new();
         private readonly byte[] _time = new byte[TimeBytesMax];
         private int _timeLength;
         private bool _inTime = true;
         private long? _at;
+        private long _until;
+        private SourcePosition _place;
+        private long _length;
+        private long _lengthMax = long.MaxValue;
+
+        public bool HasBegun => _length > 0;
+
+        public bool IsAtOpenEnd => _length >= _lengthMax;
+
+        public OpenLine? AsOpen => _at is null ? null : new(source, _place, _length, _until);
 
         public void BeginFrame() => _inTime = true;
 
-        public void Add(ReadOnlySpan<byte> bytes)
+        /// <summary>Returns how many of the bytes belong to this line.</summary>
+        public int Add(ReadOnlySpan<byte> bytes)
         {
-            while (_inTime && !bytes.IsEmpty)
+            var taken = 0;
+            while (_inTime && taken < bytes.Length)
             {
-                if (bytes[0] != ' ' && _timeLength < TimeBytesMax)
-                {
-                    _time[_timeLength++] = bytes[0];
-                    bytes = bytes[1..];
-                    continue;
-                }
-
-                if (EndTime()) bytes = bytes[1..];
+                if (bytes[taken] != ' ' && _timeLength < TimeBytesMax) _time[_timeLength++] = bytes[taken++];
+                else if (EndTime()) taken++;
             }
 
-            AddText(bytes);
+            var text = bytes.Slice(taken, (int)Math.Clamp(_lengthMax - _length - taken, 0, bytes.Length - taken));
+            AddText(text);
+            _length += taken + text.Length;
+            return taken + text.Length;
         }
 
-        public LogLine End(int source)
+        public LogLine End()
         {
             if (_inTime) EndTime();
             var text = _text.WrittenSpan;
             if (text.EndsWith("\r"u8)) text = text[..^1]; // A terminal ends its lines so.
             var line = new LogLine(source, _at, text.ToArray());
             _text.ResetWrittenCount();
-            (_inTime, _at) = (true, null);
+            (_inTime, _at, _length, _lengthMax) = (true, null, 0, long.MaxValue);
             return line;
         }
 
@@ -123,12 +154,20 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax)
                 Encoding.Latin1.GetString(text), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
                 && text.Contains((byte)'T'))
             {
-                _at ??= (time - DateTimeOffset.UnixEpoch).Ticks * 100;
+                _until = (time - DateTimeOffset.UnixEpoch).Ticks * 100;
+                if (_at is null) Begin(_until);
                 return true;
             }
 
             AddText(text);
             return false;
+        }
+
+        private void Begin(long time)
+        {
+            (_at, _place) = (time, _place.After(time));
+            foreach (var line in open)
+                if (line.Source == source && line.Place == _place) _lengthMax = line.Bytes;
         }
 
         private void AddText(ReadOnlySpan<byte> bytes) => _text.Write(bytes[..Math.Min(bytes.Length, bytesMax + 1 - _text.WrittenCount)]);

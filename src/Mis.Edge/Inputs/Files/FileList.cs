@@ -22,7 +22,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     private readonly Dictionary<FileIdentity, FollowedFile> _files = [];
     private bool _isFull;
     private bool _isOrdered = true;
-    private long _lost;
+    private int _spent;
 
     /// <summary>Gets all files.</summary>
     public IReadOnlyCollection<FollowedFile> Files => _files.Values;
@@ -32,9 +32,6 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
     /// <summary>Gets or sets whether the position has changed since it was saved.</summary>
     public bool HasMoved { get; set; }
-
-    /// <summary>Gets how often the rest of a file was lost. How many messages it had is not known.</summary>
-    public long Lost => Interlocked.Read(ref _lost);
 
     /// <summary>Continues with a saved position.</summary>
     public void Restore(SavedFiles saved)
@@ -48,6 +45,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
                 Modified = one.Modified,
                 IsDone = one.IsDone,
                 Missing = one.Missing,
+                Target = one.Target,
                 ChangedAt = context.Time.GetTimestamp(),
                 Facts = options.FactsOf(one.Path),
             };
@@ -58,9 +56,9 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     }
 
     /// <summary>Returns the position of the input.</summary>
-    public SavedFiles Save() => new(SavedFiles.Current, [.. _files.Values.Select(file =>
+    public SavedFiles Save() => new(SavedFiles.Current, [.. _files.Values.Where(file => !IsSpent(file)).Select(file =>
         new SavedFile(
-            file.Path, file.Identity.Device, file.Identity.Inode, file.Position, file.Modified, file.IsDone, file.Missing))]);
+            file.Path, file.Identity.Device, file.Identity.Inode, file.Position, file.Modified, file.IsDone, file.Missing, file.Target))]);
 
     /// <summary>Looks which files there are.</summary>
     /// <param name="isFirst">Whether the input runs for the first time.</param>
@@ -92,6 +90,8 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
         foreach (var file in added)
             if (file.Previous is { } previous) AddBetween(previous, previous.Modified, file);
+        var spent = _files.Values.Count(IsSpent);
+        (HasMoved, _spent) = (HasMoved || spent != _spent, spent);
     }
 
     /// <summary>
@@ -259,7 +259,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         file.Missing = null;
     }
 
-    /// <summary>Looks for a file that was renamed while it was closed, for example while the edge did not run.</summary>
+    /// <summary>Looks for a file that was renamed or lost its link while it was closed, for example while the edge did not run.</summary>
     private void Find(FollowedFile file)
     {
         if (file.Missing is { } since)
@@ -268,7 +268,8 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
             return;
         }
 
-        var path = Neighbours(file).FirstOrDefault(one => FileStatus.Of(one)?.Identity == file.Identity && IsAllowed(one, file.Identity));
+        var path = Neighbours(file).Concat(Targets(file))
+            .FirstOrDefault(one => FileStatus.Of(one)?.Identity == file.Identity && IsAllowed(one, file.Identity));
         if (path is not null && path != file.Path && TryOpen(file, path)) return;
         if (path == file.Path || file.IsDone)
         {
@@ -287,11 +288,19 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         FileStatus.Of(file.Handle!) is { IsDeleted: false }
         && !_files.Values.Any(other => !other.IsListed && other.Path == file.Path && other.Modified > file.Modified);
 
+    /// <summary>
+    /// Returns whether a rotated file was deleted and read to its end. It is not saved, because the next run could only miss it.
+    /// </summary>
+    private bool IsSpent(FollowedFile file) =>
+        file is { IsListed: false, Handle: { } open }
+        && FileStatus.Of(open) is { IsDeleted: true } status && status.Length <= file.Position.Offset
+        && _files.Values.Any(other => other.IsListed && other.Path == file.Path);
+
     private void CountLoss(FollowedFile file, string change)
     {
         // Everything in it was read. That is known only for a short time: while the input waits for the spool, it looks at no file.
         if (file.Exhausted?.Length <= file.Position.Offset && context.Time.GetElapsedTime(file.ExhaustedAt) < KnowsEnd) return;
-        Interlocked.Increment(ref _lost);
+        context.Gaps.Add(InputGap.OfFile(file.Path, $"it {change}, and was read up to byte {file.Position.Offset}"));
         LogLoss(context.Logger, options.Name, file.Path, change, file.Position.Offset);
     }
 
@@ -335,9 +344,14 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
     private static IReadOnlyList<string> Neighbours(FollowedFile file) => FilePattern.Entries(Path.GetDirectoryName(file.Path) ?? "/");
 
+    /// <summary>Returns the path to which the links of a file led, and the names that a rotation gives it.</summary>
+    private static IEnumerable<string> Targets(FollowedFile file) => file.Target is { } target
+        ? FilePattern.Entries(Path.GetDirectoryName(target) ?? "/").Where(path => RotatedName.IsOf(target, path))
+        : [];
+
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Input}: {File} {Change}. What was written to it after byte {Offset} is lost")]
+        Message = "{Input}: {File} {Change}. What was written to it after byte {Offset} may be lost")]
     private static partial void LogLoss(ILogger logger, string input, string file, string change, long offset);
 
     [LoggerMessage(

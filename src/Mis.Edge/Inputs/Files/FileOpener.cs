@@ -73,6 +73,9 @@ internal static class FileOpener
         }
     }
 
+    /// <summary>Returns the path of an open file without links; null if the system does not tell it.</summary>
+    public static string? PathOf(SafeFileHandle file) => new FileInfo($"/proc/self/fd/{file.DangerousGetHandle()}").LinkTarget;
+
     private static SafeFileHandle? OpenFile(SafeFileHandle? directory, string name, int flags, List<uint> owners)
     {
         // First without opening it, because that alone has effects on some devices.

@@ -50,8 +50,16 @@ internal readonly record struct FilePosition(long Offset, string Mark, bool Skip
 /// <param name="Modified">When it was written, nanoseconds since 1970 UTC.</param>
 /// <param name="IsDone">Whether it was read to its end a while after its rotation.</param>
 /// <param name="Missing">Since when it cannot be found; null if it is there.</param>
+/// <param name="Target">Where the links in its path led; null if there were none.</param>
 internal sealed record SavedFile(
-    string Path, ulong Device, ulong Inode, FilePosition Position, long Modified, bool IsDone, DateTimeOffset? Missing);
+    string Path,
+    ulong Device,
+    ulong Inode,
+    FilePosition Position,
+    long Modified,
+    bool IsDone,
+    DateTimeOffset? Missing,
+    string? Target = null);
 
 /// <summary>The saved position of the input.</summary>
 /// <param name="Version">The version of this form.</param>

@@ -36,8 +36,6 @@ internal sealed partial class FilesInput : IInput
         (_files, _reader, _saver) = (new(options, context), new(options, context), new(context));
     }
 
-    public long Lost => _files.Lost;
-
     public IReadOnlyList<InputCounter> Counters =>
     [
         new("massif_listener_skipped_bytes_total", "Bytes of too long messages that were not read.", _reader.Skipped),

@@ -11,6 +11,9 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets the path where it was seen last. Events carry it.</summary>
     public string Path { get; set; } = path;
 
+    /// <summary>Gets or sets where the links in its path led when it was opened; null if there were none.</summary>
+    public string? Target { get; set; }
+
     /// <summary>Gets which file it is.</summary>
     public FileIdentity Identity => identity;
 
@@ -78,6 +81,7 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
         if (FileStatus.Of(handle)?.Identity == Identity)
         {
             Handle = handle;
+            if (FileOpener.PathOf(handle) is { } target && target != at) Target = target;
             return true;
         }
 

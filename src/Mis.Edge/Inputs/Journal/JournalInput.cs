@@ -118,7 +118,8 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
         var lost = JournalPosition.Between(cursor, next);
         if (lost == 0 || _isLossTold) return;
         // With a selection it is not known how many of them it had.
-        Interlocked.Add(ref _lost, Filter.Length > 0 ? 1 : lost);
+        if (lost is { } count && options.Units.Count + options.Identifiers.Count == 0) Interlocked.Add(ref _lost, count);
+        else context.Gaps.Add(new("an unknown number of entries of the journal may be lost: it has deleted the last one that was read"));
         _isLossTold = true;
         LogLoss(context.Logger, options.Name, cursor);
     }
@@ -190,7 +191,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Input}: the journal has deleted entries that were not read yet. The last one that was read is {Cursor}")]
+        Message = "{Input}: the journal has deleted the last entry that was read, so entries after it may be lost: {Cursor}")]
     private static partial void LogLoss(ILogger logger, string input, string cursor);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: {Program} says: {Hint}")]

@@ -33,13 +33,13 @@ internal sealed record JournalPosition(string Cursor, string Filter)
 
     /// <summary>
     /// Returns how many entries were between two cursors. A cursor has the id of a sequence in <c>s</c> and the number in it, in
-    /// hexadecimal, in <c>i</c>. If they are from different sequences the number is unknown, and the result is 1.
+    /// hexadecimal, in <c>i</c>. If they are from different sequences the number is unknown, and the result is null.
     /// </summary>
-    public static long Between(string first, string second)
+    public static long? Between(string first, string second)
     {
         var (from, to) = (Parts(first), Parts(second));
-        if (from.GetValueOrDefault("s") != to.GetValueOrDefault("s")) return 1;
-        return Number(to) is { } next && Number(from) is { } last && next > last ? next - last - 1 : 1;
+        if (from.GetValueOrDefault("s") != to.GetValueOrDefault("s")) return null;
+        return Number(to) is { } next && Number(from) is { } last && next > last ? next - last - 1 : null;
     }
 
     private static Dictionary<string, string> Parts(string cursor) => cursor.Split(';')

@@ -1,7 +1,9 @@
 using System.Text;
+using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Containers;
+using Massif.Mis.Edge.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Containers;
 
@@ -49,7 +51,7 @@ public sealed class ContainersInputTests : IAsyncDisposable
             ["container=web", "image=docker.io/library/nginx:1.27", $"id={"776562".PadRight(64, '0')}"],
             Labels("two"));
         Assert.Equal(["action=die", "exit_code=137"], Labels("container web: die, exit code 137").Skip(3));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.True(input.Gaps.IsEmpty);
     }
 
     [Theory]
@@ -105,8 +107,59 @@ public sealed class ContainersInputTests : IAsyncDisposable
         _engine.Run("xy");
         _engine.Write("xy", "left out");
         _engine.RunShort("short");
-        await Wait.UntilAsync(() => input.Input.Lost == 1);
+        await Wait.UntilAsync(() => !input.Gaps.IsEmpty);
+        Assert.Equal(
+            ["an unknown number of lines of the container short may be lost: it was removed before its log was read to the end"],
+            input.Gaps.Texts());
         Assert.DoesNotContain(_sink.Texts, text => text.Contains("xy", StringComparison.Ordinal) || text == "left out");
+    }
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, true)]
+    public async Task A_last_line_without_a_line_break_comes_once_and_the_next_run_begins_a_new_one(bool hasTerminal, bool hasWholeSeconds)
+    {
+        _engine.HasWholeSeconds = hasWholeSeconds;
+        await _engine.StartAsync();
+        _engine.Run("job", hasTerminal: hasTerminal);
+        for (var run = 0; run < 3; run++)
+        {
+            await using var input = new SupervisedInput(Options with { Events = false }, _sink, _directory);
+            if (run > 0) _engine.Restart("job");
+            _engine.Write("job", $"begins {run}");
+            _engine.Write("job", $"fatal {run}", hasBreak: false);
+            await SeeAsync($"begins {run}");
+            await _engine.StopAsync(); // The container runs on, so its line can still grow.
+            await _engine.StartAsync();
+            _engine.End("job", 1);
+            await SeeAsync($"fatal {run}");
+        }
+
+        Assert.Equal(["begins 0", "fatal 0", "begins 1", "fatal 1", "begins 2", "fatal 2"], _sink.Texts);
+    }
+
+    [Fact]
+    public async Task The_parsers_understand_the_life_cycle()
+    {
+        await _engine.StartAsync();
+        await using var input = new SupervisedInput(Options, _sink, _directory);
+        await Wait.UntilAsync(() => File.Exists(Path.Combine(_directory, "state", "position")));
+        _engine.Run("web");
+        _engine.End("web", 137);
+        _engine.Remove("web");
+        await SeeAsync("container web: destroy");
+        var draft = new EventDraft();
+        Assert.Equal(["docker ", "docker container_started", "docker container_stopped", "docker container_removed"], Read());
+
+        IEnumerable<string> Read()
+        {
+            foreach (var (bytes, _, known) in _sink.Messages)
+            {
+                ParserSet.Standard.Translator.Translate(bytes, new() { Known = known }, draft);
+                yield return $"{draft.Dataset?.Text} {draft.Action?.Text}";
+            }
+        }
     }
 
     private static string Text(ReadOnlyMemory<byte> text) => Encoding.UTF8.GetString(text.Span);
@@ -127,11 +180,13 @@ public sealed class ContainersInputTests : IAsyncDisposable
 
         public SupervisedInput(InputOptions options, IInputSink sink, string state)
         {
-            Input = options.Create(new(0, sink, TimeProvider.System) { StateDirectory = Path.Combine(state, "state") });
+            Input = options.Create(new(0, sink, TimeProvider.System) { StateDirectory = Path.Combine(state, "state"), Gaps = Gaps });
             _running = Task.Run(RunAsync);
         }
 
         public IInput Input { get; }
+
+        public InputGaps Gaps { get; } = new();
 
         public async ValueTask DisposeAsync()
         {

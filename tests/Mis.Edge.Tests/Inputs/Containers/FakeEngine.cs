@@ -92,7 +92,14 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
         Tell(container, "destroy");
     });
 
-    public void Write(string name, string line, int source = 1) => Change(() => _containers[name].Lines.Add((Next(), source, line)));
+    public void Restart(string name) => Change(() =>
+    {
+        (_containers[name].Status, _containers[name].Started) = ("running", Next());
+        Tell(_containers[name], "start");
+    });
+
+    public void Write(string name, string line, int source = 1, bool hasBreak = true) => Change(() =>
+        _containers[name].Lines.Add((Next(), source, !hasBreak ? line : _containers[name].HasTerminal ? line + "\r\n" : line + "\n")));
 
     private void Change(Action change)
     {
@@ -202,17 +209,19 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
             Task news;
             List<(long Time, int Source, string Text)> lines;
             FakeContainer? container;
+            bool isRunning;
             lock (_gate)
             {
                 (news, container) = (_news.Task, Find(id));
                 lines = [.. container?.Lines.Skip(told) ?? []];
+                isRunning = container is { Status: "running" };
             }
 
             told += lines.Count;
             foreach (var (time, source, text) in lines.Where(line => line.Time >= since))
                 await context.Response.Body.WriteAsync(Frame(container!.HasTerminal, source, $"{Time(time)} {text}"), end);
             await context.Response.Body.FlushAsync(end);
-            if (container is not { Status: "running" }) return;
+            if (!isRunning) return;
             await news.WaitAsync(end);
         }
     }
@@ -224,8 +233,8 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
 
     private static byte[] Frame(bool hasTerminal, int source, string text)
     {
-        if (hasTerminal) return Encoding.UTF8.GetBytes(text + "\r\n");
-        var bytes = Encoding.UTF8.GetBytes(text + "\n");
+        if (hasTerminal) return Encoding.UTF8.GetBytes(text);
+        var bytes = Encoding.UTF8.GetBytes(text);
         byte[] frame = [(byte)source, 0, 0, 0, 0, 0, 0, 0, .. bytes];
         BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(4), bytes.Length);
         return frame;
@@ -237,7 +246,7 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
 
         public int ExitCode { get; set; }
 
-        public long Started { get; init; }
+        public long Started { get; set; }
 
         public List<(long Time, int Source, string Text)> Lines { get; } = [];
     }

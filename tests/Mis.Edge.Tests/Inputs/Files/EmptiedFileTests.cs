@@ -26,7 +26,7 @@ public sealed class EmptiedFileTests : IDisposable
         _time.Forward(TimeSpan.FromSeconds(10));
         room.SetResult();
         Assert.Equal(["one", "one", "waits", "in the same inode"], await _sink.WaitAsync(4));
-        Assert.Equal(1, input.Input.Lost);
+        Assert.Single(input.Gaps.Texts());
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class EmptiedFileTests : IDisposable
         await _sink.WaitAsync(1);
         File.WriteAllText(At("app.log"), "in the same inode\n");
         Assert.Equal(["one", "in the same inode"], await _sink.WaitAsync(2));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Empty(input.Gaps.Texts());
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);

@@ -69,7 +69,7 @@ public sealed class FilesInputTests : IDisposable
 
         Append(Line((Files * Lines) + 1) + "\n");
         Assert.Equal(Enumerable.Range(0, (Files * Lines) + 2).Select(Line), await _sink.WaitAsync((Files * Lines) + 2));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Empty(input.Gaps.Texts());
     }
 
     [Theory]
@@ -89,7 +89,7 @@ public sealed class FilesInputTests : IDisposable
         Append("six\n");
         Assert.Equal("six", (await _sink.WaitAsync(6))[^1]);
         await AssertNoMoreAsync(6);
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Empty(input.Gaps.Texts());
     }
 
     [ToolFact("logrotate")]
@@ -107,7 +107,7 @@ public sealed class FilesInputTests : IDisposable
         File.WriteAllText(Log, "three, in the same inode\n");
         await using var input = Start();
         Assert.Equal(["one", "three, in the same inode"], await _sink.WaitAsync(2));
-        Assert.Equal(1, input.Input.Lost);
+        Assert.Single(input.Gaps.Texts());
     }
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed class FilesInputTests : IDisposable
         Append("five\n");
         await using var input = Start();
         Assert.Equal(["one", "three, which is longer", "four", "five"], await _sink.WaitAsync(4));
-        Assert.Equal(1, input.Input.Lost);
+        Assert.Single(input.Gaps.Texts());
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class FilesInputTests : IDisposable
         Append("four\n");
         await using var input = Start();
         Assert.Equal(["one", "two", "three", "four"], await _sink.WaitAsync(4));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Empty(input.Gaps.Texts());
     }
 
     [Fact]
@@ -181,7 +181,7 @@ public sealed class FilesInputTests : IDisposable
         Append("three\n");
         Assert.Equal(["one", "two", "three"], await _sink.WaitAsync(3));
         await Wait.UntilAsync(() => Saved().Count == 1);
-        Assert.Equal(0, next.Input.Lost);
+        Assert.Empty(next.Gaps.Texts());
     }
 
     [Fact]
@@ -288,7 +288,7 @@ public sealed class FilesInputTests : IDisposable
         await using var input = Start();
         Assert.Equal(["one", "two"], await _sink.WaitAsync(2));
         await AssertNoMoreAsync(2);
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Empty(input.Gaps.Texts());
     }
 
     [Theory]
@@ -310,7 +310,7 @@ public sealed class FilesInputTests : IDisposable
         File.WriteAllBytes(At("state", "position"), (saved with { Files = [.. saved.Files, deleted] }).Write());
         await using var input = Start();
         Assert.Equal(["one", "two", "three", "four"], await _sink.WaitAsync(4));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Empty(input.Gaps.Texts());
     }
 
     [Fact]
@@ -382,7 +382,7 @@ public sealed class FilesInputTests : IDisposable
         await using var last = Start();
         var expected = Enumerable.Range(0, Rotations * Lines).Select(Line).Append("end").ToList();
         Assert.Equal(expected, await _sink.WaitAsync(expected.Count));
-        Assert.Equal(0, last.Input.Lost);
+        Assert.Empty(last.Gaps.Texts());
     }
 
     private static string Line(int number) => string.Create(CultureInfo.InvariantCulture, $"line {number}");

@@ -30,10 +30,10 @@ public sealed class JournalExportTests
     [Theory]
     [InlineData("s=a;i=1;b=c", "s=a;i=2;b=c", 0)]
     [InlineData("s=a;i=9;b=c", "s=a;i=10;b=c", 6)]
-    [InlineData("s=a;i=9;b=c", "s=b;i=10;b=c", 1)]
-    [InlineData("s=a;i=9;b=c", "", 1)]
-    public void The_entries_between_two_cursors_are_counted(string first, string second, long count) =>
-        Assert.Equal(count, JournalPosition.Between(first, second));
+    [InlineData("s=a;i=9;b=c", "s=b;i=10;b=c", null)]
+    [InlineData("s=a;i=9;b=c", "", null)]
+    public void The_entries_between_two_cursors_are_counted(string first, string second, int? count) =>
+        Assert.Equal((long?)count, JournalPosition.Between(first, second));
 
     [Theory]
     [InlineData("s=a;i=1;b=c;m=1;t=2;x=3", "s=a;i=1;b=c;m=1;t=2;x=3", true)]

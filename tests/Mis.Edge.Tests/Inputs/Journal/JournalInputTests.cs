@@ -54,7 +54,7 @@ public sealed class JournalInputTests : IDisposable
         Assert.Equal(["one", "two", "three", "four", "five"], await _sink.WaitAsync(5));
         await WriteAsync("a", SecondBoot, "six");
         Assert.Equal(["one", "two", "three", "four", "five", "six"], await _sink.WaitAsync(6));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Equal((0, true), (input.Input.Lost, input.Gaps.IsEmpty));
     }
 
     [ToolFact(Writer)]
@@ -67,7 +67,8 @@ public sealed class JournalInputTests : IDisposable
         await WriteAsync("b", FirstBoot, "three");
         await using var input = Start();
         Assert.Equal(["one", "three"], await _sink.WaitAsync(2));
-        Assert.Equal(1, input.Input.Lost);
+        Assert.Equal(0, input.Input.Lost); // The files have sequences of their own, so the number is not known.
+        Assert.StartsWith("an unknown number of entries", Assert.Single(input.Gaps.Texts()), StringComparison.Ordinal);
     }
 
     [ToolFact(Writer)]
@@ -80,7 +81,7 @@ public sealed class JournalInputTests : IDisposable
         await WriteAsync("a", FirstBoot, "two");
         await using var input = Start(Options with { Identifiers = ["sshd", "cron"] });
         Assert.Equal(["one", "two"], await _sink.WaitAsync(2));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Equal((0, true), (input.Input.Lost, input.Gaps.IsEmpty));
     }
 
     [ToolFact(Writer)]
@@ -114,7 +115,7 @@ public sealed class JournalInputTests : IDisposable
         var known = _sink.Messages[0].Known!;
         Assert.Equal(("shop", 4), (Text(known.App), known.Severity));
         Assert.Contains("uid=0", known.Labels.Select(label => $"{Text(label.Name)}={Text(label.Value)}"));
-        Assert.Equal(0, input.Input.Lost);
+        Assert.Equal((0, true), (input.Input.Lost, input.Gaps.IsEmpty));
     }
 
     [ToolFact("journalctl")]
