@@ -167,7 +167,7 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
             {
                 one.Id,
                 Name = $"/{one.Name}",
-                State = new { one.Status, one.ExitCode, StartedAt = Time(one.Started) },
+                State = new { one.Status, one.ExitCode, StartedAt = Time(one.Started, isWhole: false) },
                 Config = new { one.Image, Tty = one.HasTerminal },
             });
         }
@@ -219,7 +219,8 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
 
             told += lines.Count;
             foreach (var (time, source, text) in lines.Where(line => line.Time >= since))
-                await context.Response.Body.WriteAsync(Frame(container!.HasTerminal, source, $"{Time(time)} {text}"), end);
+                await context.Response.Body.WriteAsync(
+                    Frame(container!.HasTerminal, source, $"{Time(time, HasWholeSeconds)} {text}"), end);
             await context.Response.Body.FlushAsync(end);
             if (!isRunning) return;
             await news.WaitAsync(end);
@@ -228,8 +229,8 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
 
     private FakeContainer? Find(string id) => _containers.Values.FirstOrDefault(one => one.Id == id);
 
-    private string Time(long time) => DateTime.UnixEpoch.AddTicks(time / 100).ToString(
-        HasWholeSeconds ? "yyyy-MM-dd'T'HH:mm:ss'Z'" : "yyyy-MM-dd'T'HH:mm:ss.fffffff'00Z'", CultureInfo.InvariantCulture);
+    private static string Time(long time, bool isWhole) => DateTime.UnixEpoch.AddTicks(time / 100).ToString(
+        isWhole ? "yyyy-MM-dd'T'HH:mm:ss'Z'" : "yyyy-MM-dd'T'HH:mm:ss.fffffff'00Z'", CultureInfo.InvariantCulture);
 
     private static byte[] Frame(bool hasTerminal, int source, string text)
     {
