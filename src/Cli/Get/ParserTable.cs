@@ -17,7 +17,7 @@ internal static class ParserTable
     {
         var output = parse.InvocationConfiguration.Output;
         var all = ParserSet.InCode.Select(one => (one.Parser, one.Dataset, Examples: 0, File: "", Plugin: (OssimPlugin?)null))
-            .Concat(set.Files.Select(one => (one.Parser, one.Dataset, one.Examples.Count, one.File, one.Plugin)));
+            .Concat(set.Files.Select(one => (one.Parser, one.Dataset, Examples: one.Examples.Count, one.File, one.Plugin)));
         if (json)
         {
             foreach (var one in all)
