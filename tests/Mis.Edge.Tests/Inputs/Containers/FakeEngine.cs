@@ -92,7 +92,14 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
         Tell(container, "destroy");
     });
 
-    public void Write(string name, string line, int source = 1) => Change(() => _containers[name].Lines.Add((Next(), source, line)));
+    public void Restart(string name) => Change(() =>
+    {
+        (_containers[name].Status, _containers[name].Started) = ("running", Next());
+        Tell(_containers[name], "start");
+    });
+
+    public void Write(string name, string line, int source = 1, bool hasBreak = true) => Change(() =>
+        _containers[name].Lines.Add((Next(), source, !hasBreak ? line : _containers[name].HasTerminal ? line + "\r\n" : line + "\n")));
 
     private void Change(Action change)
     {
@@ -160,7 +167,7 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
             {
                 one.Id,
                 Name = $"/{one.Name}",
-                State = new { one.Status, one.ExitCode, StartedAt = Time(one.Started) },
+                State = new { one.Status, one.ExitCode, StartedAt = Time(one.Started, isWhole: false) },
                 Config = new { one.Image, Tty = one.HasTerminal },
             });
         }
@@ -202,30 +209,33 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
             Task news;
             List<(long Time, int Source, string Text)> lines;
             FakeContainer? container;
+            bool isRunning;
             lock (_gate)
             {
                 (news, container) = (_news.Task, Find(id));
                 lines = [.. container?.Lines.Skip(told) ?? []];
+                isRunning = container is { Status: "running" };
             }
 
             told += lines.Count;
             foreach (var (time, source, text) in lines.Where(line => line.Time >= since))
-                await context.Response.Body.WriteAsync(Frame(container!.HasTerminal, source, $"{Time(time)} {text}"), end);
+                await context.Response.Body.WriteAsync(
+                    Frame(container!.HasTerminal, source, $"{Time(time, HasWholeSeconds)} {text}"), end);
             await context.Response.Body.FlushAsync(end);
-            if (container is not { Status: "running" }) return;
+            if (!isRunning) return;
             await news.WaitAsync(end);
         }
     }
 
     private FakeContainer? Find(string id) => _containers.Values.FirstOrDefault(one => one.Id == id);
 
-    private string Time(long time) => DateTime.UnixEpoch.AddTicks(time / 100).ToString(
-        HasWholeSeconds ? "yyyy-MM-dd'T'HH:mm:ss'Z'" : "yyyy-MM-dd'T'HH:mm:ss.fffffff'00Z'", CultureInfo.InvariantCulture);
+    private static string Time(long time, bool isWhole) => DateTime.UnixEpoch.AddTicks(time / 100).ToString(
+        isWhole ? "yyyy-MM-dd'T'HH:mm:ss'Z'" : "yyyy-MM-dd'T'HH:mm:ss.fffffff'00Z'", CultureInfo.InvariantCulture);
 
     private static byte[] Frame(bool hasTerminal, int source, string text)
     {
-        if (hasTerminal) return Encoding.UTF8.GetBytes(text + "\r\n");
-        var bytes = Encoding.UTF8.GetBytes(text + "\n");
+        if (hasTerminal) return Encoding.UTF8.GetBytes(text);
+        var bytes = Encoding.UTF8.GetBytes(text);
         byte[] frame = [(byte)source, 0, 0, 0, 0, 0, 0, 0, .. bytes];
         BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(4), bytes.Length);
         return frame;
@@ -237,7 +247,7 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
 
         public int ExitCode { get; set; }
 
-        public long Started { get; init; }
+        public long Started { get; set; }
 
         public List<(long Time, int Source, string Text)> Lines { get; } = [];
     }
