@@ -5,7 +5,10 @@ using System.Text.RegularExpressions;
 namespace Massif.Benchmarks;
 
 /// <summary>Notes when nftables begins to block an address, in a table of its own that the edge of the benchmark fills.</summary>
-/// <remarks>It asks again and again, because <c>nft monitor</c> loses the set when the edge writes the table once more.</remarks>
+/// <remarks>
+/// It asks again and again, because <c>nft monitor</c> loses the set when the edge writes the table once more. Each question takes CPU time
+/// from the nodes, so it asks only for the address that is next. One that is blocked before its turn counts as blocked later.
+/// </remarks>
 internal sealed partial class BlockWatch : IDisposable
 {
     private const string Nft = "/usr/sbin/nft";
@@ -13,6 +16,7 @@ internal sealed partial class BlockWatch : IDisposable
     private static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(5);
 
     private readonly ConcurrentDictionary<string, long?> _blockedAt = new();
+    private readonly ConcurrentQueue<string> _expected = new();
     private readonly Process _nft;
     private readonly Timer _timer;
     private bool _isOver;
@@ -33,7 +37,7 @@ internal sealed partial class BlockWatch : IDisposable
     public static BlockWatch? Begin() => File.Exists(Nft) && Run("list", "tables") == 0 ? new(Start("--interactive")) : null;
 
     /// <summary>Begins to look for an address. What is looked for late counts as blocked late, so begin before the block.</summary>
-    public void Expect(string address) => _blockedAt.TryAdd(address, null);
+    public void Expect(string address) => _expected.Enqueue(address);
 
     /// <summary>Returns when an address was blocked, as <see cref="Stopwatch"/> counts; null if it is not.</summary>
     public long? BlockedAt(string address) => _blockedAt.GetValueOrDefault(address);
@@ -68,9 +72,8 @@ internal sealed partial class BlockWatch : IDisposable
     {
         lock (_timer)
         {
-            if (_isOver) return;
-            foreach (var (address, at) in _blockedAt)
-                if (at is null) _nft.StandardInput.WriteLine($"get element inet {Table} ipv4 {{ {address} }}");
+            if (_isOver || !_expected.TryPeek(out var address)) return;
+            _nft.StandardInput.WriteLine($"get element inet {Table} ipv4 {{ {address} }}");
             _nft.StandardInput.Flush();
         }
     }
@@ -78,7 +81,9 @@ internal sealed partial class BlockWatch : IDisposable
     private void Note(string? line)
     {
         if (line is null || Element().Match(line) is not { Success: true } found) return;
-        _blockedAt.TryUpdate(found.Groups[1].Value, Stopwatch.GetTimestamp(), null);
+        if (!_blockedAt.TryAdd(found.Groups[1].Value, Stopwatch.GetTimestamp())) return;
+        _expected.TryDequeue(out _);
+        ThreadPool.QueueUserWorkItem(_ => Ask()); // Not on this thread: nft reads no question while its answers are not read.
     }
 
     [GeneratedRegex(@"elements = \{ (\d+\.\d+\.\d+\.\d+)")]
