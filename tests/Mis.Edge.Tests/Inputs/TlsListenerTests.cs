@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -17,7 +18,7 @@ public sealed class TlsListenerTests : IAsyncDisposable
     private readonly RecordingSink _sink = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly List<IDisposable> _senders = [];
-    private readonly List<(CloseReason Reason, string? Detail)> _refused = [];
+    private readonly ConcurrentQueue<(CloseReason Reason, string? Detail)> _refused = [];
     private TcpListenerCollector? _collector;
     private Task _run = Task.CompletedTask;
 
@@ -77,7 +78,7 @@ public sealed class TlsListenerTests : IAsyncDisposable
             var sender = await ConnectAsync(certificate);
             if (await sender.ReadAsync(new byte[1]) == 0) throw new IOException("closed"); // TLS 1.3 tells it after the handshake.
         });
-        await Wait.UntilAsync(() => _collector!.Closed(CloseReason.HandshakeFailed) == 1);
+        await Wait.UntilAsync(() => _collector!.Closed(CloseReason.HandshakeFailed) == 1 && !_refused.IsEmpty); // It counts first.
         Assert.StartsWith(reason, Assert.Single(_refused).Detail, StringComparison.Ordinal);
         Assert.False(_sink.HasChunk);
     }
@@ -122,7 +123,7 @@ public sealed class TlsListenerTests : IAsyncDisposable
 
     private void Run(TcpListenerOptions options)
     {
-        options = options with { Refused = (reason, _, detail) => _refused.Add((reason, detail)) };
+        options = options with { Refused = (reason, _, detail) => _refused.Enqueue((reason, detail)) };
         _collector = TcpListenerCollector.Bind(options, _sink, TimeProvider.System);
         _run = _collector.RunAsync(_stop.Token);
     }
