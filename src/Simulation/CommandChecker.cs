@@ -94,6 +94,8 @@ internal sealed class CommandChecker(DomainWorld world)
     {
         var (seen, state) = (Of(edge), edge.Commands!);
         seen.HasJumped |= edge.Clock.Jumped != 0;
+        // Until the cores answer, it has no other clock. That can also have been set while the edge was off.
+        if (seen.IsOff) (seen.IsOff, seen.LacksTime) = (false, seen.LacksTime || edge.Clock.Jumped != 0);
         if (state != seen.State)
         {
             var left = state.Commands.Values.Select(IdOf).ToHashSet();
@@ -128,7 +130,7 @@ internal sealed class CommandChecker(DomainWorld world)
         seen.Ending.Clear();
         seen.Since.Clear();
         seen.State = CommandState.Empty;
-        seen.LacksTime = edge.Clock.Jumped != 0; // Until the cores answer, it has no other.
+        (seen.IsOff, seen.LacksTime) = (true, edge.Clock.Jumped != 0);
         if (hasLostDisk) seen.Over.Clear();
     }
 
@@ -218,6 +220,9 @@ internal sealed class CommandChecker(DomainWorld world)
 
         /// <summary>Gets or sets the state that the edge accepted last.</summary>
         public CommandState State { get; set; } = CommandState.Empty;
+
+        /// <summary>Gets or sets whether it has stopped, and has taken no turn since.</summary>
+        public bool IsOff { get; set; }
 
         /// <summary>Gets or sets whether it was started with a wrong clock, so that it may not know the time.</summary>
         public bool LacksTime { get; set; }
