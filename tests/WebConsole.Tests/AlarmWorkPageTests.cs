@@ -32,11 +32,19 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
     public async Task Several_alarms_are_closed_at_once_without_a_mouse()
     {
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms");
-        await ann.Page.GetByLabel("Select Failed logins 192.0.2.1").FocusAsync();
-        await ann.Page.Keyboard.PressAsync("Space");
-        await ann.Page.GetByLabel("Select Failed logins 192.0.2.3").FocusAsync();
-        await ann.Page.Keyboard.PressAsync("Space");
-        await ann.Page.GetByText("2 selected").WaitForAsync();
+        // A new page moves the focus to its heading, some time after it is shown. A key that is pressed at that moment selects nothing.
+        await Wait.UntilAsync(
+            async () =>
+            {
+                foreach (var address in (string[])["192.0.2.1", "192.0.2.3"])
+                {
+                    var box = ann.Page.GetByLabel($"Select Failed logins {address}");
+                    if (!await box.IsCheckedAsync()) await box.PressAsync("Space");
+                }
+
+                return await ann.Page.GetByText("2 selected").IsVisibleAsync();
+            },
+            () => "the two alarms are not selected");
         await ann.CheckBothAsync("selected alarms");
         await ann.Page.GetByLabel("Comment").FillAsync("a broken script");
         await Button(ann, "Close").FocusAsync();
