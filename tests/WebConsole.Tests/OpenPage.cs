@@ -31,8 +31,9 @@ internal sealed class OpenPage : IAsyncDisposable
     /// <summary>Checks that everybody can use the page as it is now, also without a mouse and on a narrow screen.</summary>
     public async Task CheckAsync(string what)
     {
-        await ColoursSettleAsync();
-        var found = (await Page.RunAxe()).Violations
+        // Scripts have no time limit of their own.
+        await ColoursSettleAsync().WaitAsync(Wait.Hang);
+        var found = (await Page.RunAxe().WaitAsync(Wait.Hang)).Violations
             .Select(rule => $"{what}: {rule.Id}: {rule.Help}: {string.Join(" | ", rule.Nodes.Take(3).Select(node => node.Html))}");
         Assert.Empty(found);
         Assert.False(
@@ -42,14 +43,15 @@ internal sealed class OpenPage : IAsyncDisposable
     }
 
     /// <summary>
-    /// Waits until no colour changes any more. After a change from light to dark, buttons fade for a tenth of a second, and
-    /// what is measured on the way has no contrast.
+    /// Ends all changes of colour. After a change from light to dark, buttons fade for a tenth of a second, and what is measured on the
+    /// way has no contrast. Waiting is no way: inside of closed details a transition never ends (CSS Containment Level 2).
     /// </summary>
     private Task<bool> ColoursSettleAsync() => Page.EvaluateAsync<bool>(
         """
-        async () => {
+        () => {
           const fading = () => document.getAnimations().filter(one => one instanceof CSSTransition);
-          while (fading().length > 0) await Promise.allSettled(fading().map(one => one.finished));
+          // The end of one can start another one in a child that inherits the colour.
+          for (let depth = 0; depth < 100 && fading().length > 0; depth++) fading().forEach(one => one.finish());
           return true;
         }
         """);
@@ -81,5 +83,5 @@ internal sealed class OpenPage : IAsyncDisposable
         await browser.SendAsync("WebAuthn.addVirtualAuthenticator", new() { ["options"] = device });
     }
 
-    public async ValueTask DisposeAsync() => await _context.DisposeAsync();
+    public async ValueTask DisposeAsync() => await TestBrowser.CloseAsync(() => _context.CloseAsync());
 }

@@ -25,9 +25,12 @@ internal sealed class TestBrowser : IAsyncDisposable
         return new(context, await context.NewPageAsync());
     }
 
+    /// <summary>Waits until a part of the browser has closed, but not for ever: how the browser ends is not what is tested.</summary>
+    public static Task CloseAsync(Func<Task> close) => Task.WhenAny(Task.Run(close), Task.Delay(TimeSpan.FromMinutes(1)));
+
     public async ValueTask DisposeAsync()
     {
-        await _browser.DisposeAsync();
-        _playwright.Dispose();
+        await CloseAsync(() => _browser.CloseAsync());
+        await CloseAsync(() => Task.Run(_playwright.Dispose));
     }
 }
