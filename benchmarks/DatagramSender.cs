@@ -6,8 +6,16 @@ using System.Text;
 namespace Massif.Benchmarks;
 
 /// <summary>Sends lines over UDP, one in each datagram.</summary>
+/// <remarks>
+/// With one call for each datagram, the sender is slower than the receiver. So it sends each line eight times with one call, and the
+/// kernel cuts it into datagrams (UDP_SEGMENT, udp(7)).
+/// </remarks>
 internal sealed class DatagramSender : IDisposable
 {
+    private const int Copies = 8;
+    private const int SolUdp = 17;
+    private const int UdpSegment = 103;
+
     private static readonly byte[][] Lines = [.. SyslogLines.All.Select(Encoding.UTF8.GetBytes)];
 
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
@@ -34,11 +42,15 @@ internal sealed class DatagramSender : IDisposable
     private void Send(double perSecond, CancellationToken stop)
     {
         var watch = Stopwatch.StartNew();
-        for (var sent = 0L; sent % Lines.Length != 0 || !stop.IsCancellationRequested; sent++)
+        var copies = new byte[Copies * Lines.Max(line => line.Length)];
+        for (var sent = 0L; sent % (Copies * Lines.Length) != 0 || !stop.IsCancellationRequested; sent += Copies)
         {
             while (sent > perSecond * watch.Elapsed.TotalSeconds) Thread.Sleep(1);
-            _socket.Send(Lines[sent % Lines.Length]);
-            Interlocked.Increment(ref _sent);
+            var line = Lines[sent / Copies % Lines.Length];
+            for (var i = 0; i < Copies; i++) line.CopyTo(copies, i * line.Length);
+            _socket.SetRawSocketOption(SolUdp, UdpSegment, BitConverter.GetBytes(line.Length));
+            _socket.Send(copies.AsSpan(0, Copies * line.Length));
+            Interlocked.Add(ref _sent, Copies);
         }
     }
 }

@@ -17,6 +17,9 @@ public sealed class UdpCollector : IDisposable
     private const int StopPausesMax = 100;
     private const int SlabBytes = 32 * 1024;
 
+    /// <summary>Smallest buffer of the kernel with which the thread may pause: three times what 10 Gbit/s bring in a millisecond.</summary>
+    private const int PauseBufferBytesMin = 4 * 1024 * 1024;
+
     /// <summary>Senders remembered together with the decision, so that a datagram of a known sender allocates no address.</summary>
     private const int KnownSendersMax = 1024;
 
@@ -35,6 +38,7 @@ public sealed class UdpCollector : IDisposable
     private byte[] _slab = [];
     private int _slabUsed;
     private int _batchBytes;
+    private bool _wasEmptied; // Whether the last batch had all datagrams of the socket.
     private volatile bool _stopping;
 
     private long _datagrams;
@@ -163,7 +167,13 @@ public sealed class UdpCollector : IDisposable
     {
         try
         {
-            while (!_stopping) HandOn(ReceiveBatch());
+            while (!_stopping)
+            {
+                HandOn(ReceiveBatch());
+                // Waking this thread and the host costs more than several datagrams do, so some more may arrive first.
+                if (_wasEmptied && ReceiveBufferBytes >= PauseBufferBytesMin) Thread.Sleep(1);
+            }
+
             // What arrives from now on is not waited for, and its sender could go on for ever.
             for (var bytes = 0; bytes < ReceiveBufferBytes && _socket.Available > 0; bytes += _batchBytes) HandOn(ReceiveBatch());
             ended.SetResult();
@@ -185,6 +195,7 @@ public sealed class UdpCollector : IDisposable
     {
         (var count, _batchBytes) = (0, 0);
         var read = _reader.Read(_socket);
+        _wasEmptied = OperatingSystem.IsLinux() && read < DatagramReader.CountMax; // Other systems return one at a time.
         for (var i = 0; i < read; i++)
         {
             var datagram = _reader.BytesOf(i);
