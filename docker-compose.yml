@@ -60,7 +60,8 @@ services:
   edge1:
     <<: *node
     command: ["edge", "-c", "/domain/massif/nodes/edge1/node.yaml"]
-    environment: {DOTNET_TieredPGO: "1"} # Makes an edge faster, see docs/BENCHMARKS.md.
+    # These make an edge faster and smaller, see docs/BENCHMARKS.md.
+    environment: {DOTNET_TieredPGO: "1", DOTNET_GCGen0MaxBudget: "0x800000", DOTNET_GCConserveMemory: "7"}
     ports: ["5514:5514/tcp", "5514:5514/udp"]
   gateway1:
     <<: *node

@@ -1,20 +1,18 @@
 using System.Numerics;
-using System.Text;
 
 namespace Massif.Events;
 
 /// <content>Continues an event that was encoded.</content>
 public sealed partial class EventDraft
 {
-    /// <summary>Fills the draft with an event that a draft has encoded; the old contents are removed.</summary>
+    /// <summary>Fills the draft with an event that a draft has encoded, except for its words; the old contents are removed.</summary>
     internal void Set(in EventView view)
     {
         Reset(view.Raw);
         (TimeObserved, Quality, ErrorMicros, Time, TimeOffsetMinutes) =
             (view.TimeObserved, view.Quality, view.ErrorMicros, view.Time, view.TimeOffsetMinutes);
         (Facility, Severity, Count, Flags) = (view.Facility, view.Severity, view.Count, view.Flags);
-        (Category, Action, Outcome) = (view.Category, WordOf(view.Action), view.Outcome);
-        (Dataset, ParserName) = (WordOf(view.Dataset) ?? Datasets.Generic, WordOf(view.ParserName));
+        (Category, Outcome) = (view.Category, view.Outcome);
         (Parser, ParserVersion, ConfidencePercent, Transport) =
             (view.Parser, view.ParserVersion, view.ConfidencePercent, view.Transport);
 
@@ -46,6 +44,4 @@ public sealed partial class EventDraft
             (_first[field], _second[field]) = (first, second);
         }
     }
-
-    private static EventWord? WordOf(ReadOnlySpan<byte> word) => word.IsEmpty ? null : EventWord.Of(Encoding.ASCII.GetString(word));
 }

@@ -121,8 +121,8 @@ public readonly ref struct EventView
     /// <summary>Gets the encoded attributes.</summary>
     internal ReadOnlySpan<byte> AttributeBytes => Stored(EventField.Attributes);
 
-    /// <summary>Gets the fields that have an entry in the table.</summary>
-    internal ulong Mask => BinaryPrimitives.ReadUInt64LittleEndian(_header[EventFormat.MaskAt..]);
+    /// <summary>Gets the fields that have an entry in the table, with one bit for each.</summary>
+    public ulong Mask => BinaryPrimitives.ReadUInt64LittleEndian(_header[EventFormat.MaskAt..]);
 
     /// <summary>Returns whether the event has this field.</summary>
     public bool Has(EventField field) => field switch
@@ -158,6 +158,10 @@ public readonly ref struct EventView
         EventField.Original => Raw,
         _ => FieldNames.KindOf(field) == FieldKind.Text ? Stored(field) : [],
     };
+
+    /// <summary>Returns the bytes of a field of the table that is no number; empty if the event does not store it.</summary>
+    public ReadOnlySpan<byte> Stored(EventField field) =>
+        (int)field < 64 && (Mask & (1UL << (int)field)) != 0 ? BytesAt(EntryOf(field)) : [];
 
     /// <summary>Returns the number of a word in its closed list, which has fewer than 64; 0 for none. Reads only the header.</summary>
     public int WordNumber(EventField field) => field switch
@@ -246,6 +250,4 @@ public readonly ref struct EventView
         if (offset + length <= values.Length) return values.Slice((int)offset, (int)length);
         return Raw.IsEmpty ? [] : Raw.Slice((int)offset - values.Length, (int)length);
     }
-
-    private ReadOnlySpan<byte> Stored(EventField field) => (int)field < 64 && Has(field) ? BytesAt(EntryOf(field)) : [];
 }

@@ -1,8 +1,8 @@
 using Massif.Events;
 using Massif.Get.Framing;
-using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
+using Massif.Mis.Edge.AccessPoints;
 using Massif.Reb.Kernel;
 
 namespace Massif.Mis.Edge;
@@ -11,22 +11,25 @@ namespace Massif.Mis.Edge;
 public sealed partial class EdgeHost
 {
     /// <summary>Makes the event that an input of this edge would have made. False if the message has another form.</summary>
-    private bool TryTakeOfAgent(InputState input, in MessageFrame frame, in ReceiveContext connection, in ClockReading now)
+    private bool TryTakeOfAgent(in MessageFrame frame, in Receipt connection)
     {
         if (!AgentMessage.TryRead(frame.Bytes, out var text, out var known)) return false;
         var isCut = (frame.Flags & EventFlags.Truncated) != 0;
-        // The steps see only the fields of an alert, so they cannot tell what they would hide of its lines.
-        if (known.Report is not null && AgentReport.TryFill(text, known, connection, withLines: _pipeline?.Hides != true, _draft))
+        if (known.Report is not null)
         {
-            _draft.Flags |= frame.Flags;
-            PassReport(input, isCut, now);
-            return true;
+            _waiting?.PassAll();
+            // The steps see only the fields of an alert, so they cannot tell what they would hide of its lines.
+            if (AgentReport.TryFill(text, known, connection.Context, withLines: _pipeline?.Hides != true, _draft))
+            {
+                _draft.Flags |= frame.Flags;
+                PassReport(connection.Input, isCut, connection.Now);
+                return true;
+            }
         }
 
-        var context = known.ContextAt(connection);
-        _sources.Translate(text, context, _draft, known.IsCut ? frame.Flags | EventFlags.Truncated : frame.Flags);
-        _draft.Time ??= known.ReadAt; // The message may have waited for days.
-        Pass(input, isCut, context, now);
+        // The message may have waited for days.
+        var receipt = connection with { Context = known.ContextAt(connection.Context), DefaultTime = known.ReadAt };
+        Take(text, known.IsCut ? frame.Flags | EventFlags.Truncated : frame.Flags, isCut, receipt, isSameReceipt: false);
         return true;
     }
 

@@ -136,6 +136,7 @@ public sealed partial class EdgeHost
 
     private void ReportStep(long nanoseconds, in ClockReading now)
     {
+        _waiting?.PassAll(); // They arrived before the step.
         var seconds = Math.Abs(nanoseconds / 1e9).ToString("0.000", CultureInfo.InvariantCulture);
         var where = nanoseconds < 0 ? "back" : "forward";
         _internal.Fill(_draft, EventActions.ClockStepped, $"the wall clock was set {seconds} s {where}", _trusted);

@@ -1,6 +1,6 @@
 using Massif.Events;
 using Massif.Get.Audit;
-using Massif.Get.Parsers;
+using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Pairs;
@@ -29,7 +29,6 @@ public sealed partial class EdgeHost : IInputHost
     private readonly EdgeOptions _options;
     private readonly EdgeStreams _streams;
     private readonly EventDraft _draft = new();
-    private readonly AuditRecords _audit = new();
     private readonly EventPipeline? _pipeline; // Null if it has no steps.
     private readonly EdgeProbes? _probes; // Null if there are none.
     private readonly PairHost? _pair; // Null if the edge has one machine.
@@ -59,8 +58,15 @@ public sealed partial class EdgeHost : IInputHost
     /// <param name="pair">The two machines; null if the edge has one.</param>
     /// <param name="now">The time.</param>
     /// <param name="enforcement">Where commands take effect; null if they only have to be reported.</param>
+    /// <param name="accessPoints">Parse messages beside the host; null if it parses all of them itself.</param>
     /// <exception cref="StorageFormatException">The spool has another format version.</exception>
-    public EdgeHost(EdgeOptions options, SourceParts parts, PairParts? pair, in ClockReading now, IEnforcement? enforcement = null)
+    public EdgeHost(
+        EdgeOptions options,
+        SourceParts parts,
+        PairParts? pair,
+        in ClockReading now,
+        IEnforcement? enforcement = null,
+        IAccessPoints? accessPoints = null)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(parts);
@@ -79,6 +85,8 @@ public sealed partial class EdgeHost : IInputHost
         _internal = new(name);
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
+        _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
+        if (accessPoints is not null) _waiting = new(accessPoints, Pass);
         _trusted = Read(now);
         Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
@@ -133,6 +141,7 @@ public sealed partial class EdgeHost : IInputHost
         var partial = _options.PartialFrameBytesMax + (4L * (largest + TcpConnection.ChunkBytes));
         bound.Add("incomplete messages (partial_frames_mib)", partial);
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
+        if (_waiting is not null) bound.Add("messages at the access points", WaitingMessages.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
         bound.Add("records of audit systems", AuditRecords.MemoryBytes);
         if (_options.Parsers.PluginBytes is > 0 and var bytes) bound.Add("expressions of plug-ins of OSSIM", bytes);
@@ -144,6 +153,7 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Processes one input.</summary>
     public void Step(in EdgeInput input, in ClockReading now)
     {
+        if (!input.IsOfSender) _waiting?.PassAll();
         switch (input.Kind)
         {
             case EdgeInputKind.Bus: OnBus(input.Bus, now); break;
@@ -164,6 +174,7 @@ public sealed partial class EdgeHost : IInputHost
     /// </summary>
     public void OnDeadline(in ClockReading now)
     {
+        _waiting?.PassAll();
         Release(now);
         if (_sources.NextCheck <= now.Now) ReportSources(now);
         foreach (var stream in _streams.All)
@@ -181,6 +192,7 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Ends a turn: everything published in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
+        _waiting?.PassAll();
         Release(now);
         _commands.EndTurn(now);
         ReportCommands(now);
@@ -205,6 +217,7 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Continues in the next epoch. Senders and their connections notice nothing.</summary>
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
+        _waiting?.PassAll();
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
         _commands.ChangeDomain(_parts = parts, now.Now);
@@ -215,6 +228,7 @@ public sealed partial class EdgeHost : IInputHost
     public void ChangeParsers(ParserChange change, in ClockReading now)
     {
         ArgumentNullException.ThrowIfNull(change);
+        _waiting?.PassAll();
         _trusted = Read(now);
         _sources.ChangeParsers(change);
         Report(EventActions.ConfigurationChanged, change.Text, now);
@@ -223,6 +237,7 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Reports that new parsers were refused, so that the ones before go on.</summary>
     public void RefuseParsers(string reason, in ClockReading now)
     {
+        _waiting?.PassAll();
         _trusted = Read(now);
         Report(EventActions.Refused, reason, now);
     }
@@ -247,6 +262,7 @@ public sealed partial class EdgeHost : IInputHost
     public void Flush(in ClockReading now)
     {
         _connections.CloseAll(now);
+        _waiting?.PassAll();
         Release(now, KeptEvents.All);
         Report(EventActions.Stopped, "edge stopped", now);
         foreach (var stream in _streams.All) stream.Close(_trusted.Nanoseconds, now);
@@ -293,36 +309,6 @@ public sealed partial class EdgeHost : IInputHost
         _connections.Open(new(input.Connection, state, state.Options.NewFraming(), context));
     }
 
-    private void ReadMessages(SenderConnection connection, in ClockReading now)
-    {
-        _trusted = Read(now);
-        var context = Complete(connection.Context, now);
-        while (connection.Framing.TryRead(out var frame))
-        {
-            if (frame.IsOfAgent && TryTakeOfAgent(connection.Input, frame, context, now)) continue;
-            _sources.Translate(frame.Bytes, context, _draft, frame.Flags);
-            Pass(connection.Input, (frame.Flags & EventFlags.Truncated) != 0, context, now);
-        }
-    }
-
-    private void TakeMessage(in EdgeInput input, in ClockReading now)
-    {
-        var state = _inputs[input.InputNumber];
-        _trusted = Read(now);
-        var text = state.Limit(input, out var isCut);
-        var context = Complete(state.ContextOfMessage(input.Peer) with { Known = input.Known }, now);
-        _sources.Translate(text, context, _draft, isCut ? EventFlags.Truncated : EventFlags.None);
-        Pass(state, isCut, context, now);
-    }
-
-    private ReceiveContext Complete(in ReceiveContext sender, in ClockReading now) => sender with
-    {
-        Trusted = _trusted,
-        ReceivedWallNanoseconds = now.WallNanoseconds,
-        Failures = _sources.Failures,
-        Audit = _audit,
-    };
-
     private void Ask(in EdgeInput question, in ClockReading now)
     {
         if (question.InputNumber != EdgeInput.NoInput) ReleaseFor(question, now);
@@ -337,29 +323,6 @@ public sealed partial class EdgeHost : IInputHost
         if (asker is not null) asker.IsAwaited = true;
     }
 
-    private void Pass(InputState input, bool isCut, in ReceiveContext context, in ClockReading now)
-    {
-        input.Count(isCut);
-        _events.Add();
-        var source = _sources.Take(_draft, input.Number, context, now.Now);
-        _probes?.Take(_draft, now.Now);
-        var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source };
-        var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
-        if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
-        if (result.GoesOn) Add(now);
-        else if (result.Result == StepResult.Dropped) source.Dropped++;
-        AddAlerts(now);
-    }
-
-    private void AddAlerts(in ClockReading now)
-    {
-        while (_probes?.TryRead(_draft, _trusted) == true)
-        {
-            _internalEvents.Add();
-            Add(now);
-        }
-    }
-
     /// <summary>Adds the events that the pipeline has kept until now, and the alerts of probes whose time has passed.</summary>
     private void Release(in ClockReading now, KeptEvents which = KeptEvents.Due)
     {
@@ -367,7 +330,7 @@ public sealed partial class EdgeHost : IInputHost
         {
             _trusted = Read(now);
             _probes.Advance(now.Now);
-            AddAlerts(now);
+            AddAlerts(_trusted, now);
         }
 
         if (_pipeline?.NextRelease is not { } next || (next > now.Now && which == KeptEvents.Due)) return;
@@ -380,7 +343,9 @@ public sealed partial class EdgeHost : IInputHost
         }
     }
 
-    private void Add(in ClockReading now) => _streams.Of(_draft.Channel).Add(_draft, _trusted.Nanoseconds, now);
+    private void Add(in ClockReading now) => Add(_trusted, now);
+
+    private void Add(in TrustedTime trusted, in ClockReading now) => _streams.Of(_draft.Channel).Add(_draft, trusted.Nanoseconds, now);
 
     private TrustedTime Read(in ClockReading now)
     {

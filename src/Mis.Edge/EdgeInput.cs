@@ -69,6 +69,13 @@ public readonly record struct EdgeInput(
     /// <summary>The <see cref="InputNumber"/> of a <see cref="EdgeInputKind.Durable"/> for which no sender waits.</summary>
     public const int NoInput = -1;
 
+    /// <summary>Gets the buffer of a chunk that is reused after the step; null for none. So hosts copy what they keep of chunks.</summary>
+    internal byte[]? LentBuffer { get; init; }
+
+    /// <summary>Gets whether it brings only what a sender did: its connection, its bytes or its message.</summary>
+    internal bool IsOfSender =>
+        Kind is EdgeInputKind.Opened or EdgeInputKind.Chunk or EdgeInputKind.Closed or EdgeInputKind.Datagram or EdgeInputKind.Message;
+
     /// <summary>Returns the input for a gap.</summary>
     public static EdgeInput OfGap(int input, InputGap gap)
     {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Pairs;
 using Massif.Reb.Links;
 using Massif.Reb.Source;
@@ -50,7 +51,8 @@ public sealed partial class EdgeNode : INode
 
         var parts = _pair is null ? null : new PairParts(machine, Nonces.Next(), pair!.IsAwaited, _pair);
         _commands = new(_runtime, options.Commands, logger);
-        _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement);
+        var accessPoints = AccessPointActors.Start(actors, Environment.ProcessorCount);
+        _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints);
         _sources = new(_runtime, config.Options.DataDirectory, logger);
         _sources.Restore(_host);
         _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Trouble() ?? ""));

@@ -46,6 +46,19 @@ internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in Cl
         _due ??= now.Now.PlusMilliseconds(delayMilliseconds);
     }
 
+    /// <summary>Adds an event that is encoded already, as <see cref="Add(EventDraft, long, in ClockReading)"/> adds a draft.</summary>
+    public void Add(in EventView view, long trusted, in ClockReading now)
+    {
+        if (!_batch.TryAdd(view))
+        {
+            Close(trusted, now);
+            var added = _batch.TryAdd(view);
+            Invariant.Holds(added);
+        }
+
+        _due ??= now.Now.PlusMilliseconds(delayMilliseconds);
+    }
+
     /// <summary>Closes the open batch if it has waited long enough.</summary>
     public void CloseIfDue(long trusted, in ClockReading now)
     {

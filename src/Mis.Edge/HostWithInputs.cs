@@ -42,6 +42,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         if (input.Datagrams is not { } datagrams)
         {
             host.Step(input, now);
+            if (input.LentBuffer is { } buffer) _gate.Took(buffer);
             return;
         }
 

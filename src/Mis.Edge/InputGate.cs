@@ -19,7 +19,7 @@ internal sealed class InputGate : IInputSink, ILossSink
 {
     private const int StreamInboxes = 16;
 
-    /// <summary>Most bytes of streams between sockets and host, 16 MiB: per inbox, 8 chunks in it and 8 that wait for it.</summary>
+    /// <summary>Most bytes of streams between sockets and host, 8 MiB: per inbox, 4 chunks in it and 4 that wait for it.</summary>
     public const long StreamBytesMax = 2L * StreamInboxes * ChunksPerInbox * TcpConnection.ChunkBytes;
 
     /// <summary>Most bytes of datagrams that wait for the host: 16 MiB, about a hundred thousand datagrams of usual size.</summary>
@@ -28,13 +28,14 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <summary>Most bytes of whole messages that wait for the host: 128 of the largest; 16 MiB.</summary>
     public const long MessageBytesMax = MessagesMax * MessageOptions.BytesLimitMax;
 
-    private const int ChunksPerInbox = 8;
+    private const int ChunksPerInbox = 4;
     private const int MessagesMax = 128;
     private const int DatagramsMax = 16 * 1024; // Each may be a batch.
     private const int DatagramExtraBytes = 32; // The place of a datagram in its batch.
 
     private readonly Inbox<EdgeInput>[] _streams;
     private readonly SemaphoreSlim[] _readers; // Not disposed, because they have no wait handle.
+    private readonly ChunkBuffers _buffers = new((int)(StreamBytesMax / TcpConnection.ChunkBytes));
     private readonly Inbox<EdgeInput> _datagrams;
     private readonly Inbox<EdgeInput> _messages;
     private readonly ConcurrentDictionary<int, SemaphoreSlim> _turns = []; // By the number of the input.
@@ -58,6 +59,7 @@ internal sealed class InputGate : IInputSink, ILossSink
     public static void AddTo(MemoryBound bound)
     {
         bound.Add("bytes of senders with connections that wait for the host", StreamBytesMax);
+        bound.Add("buffers for them that are kept", StreamBytesMax);
         bound.Add("datagrams that wait for the host", DatagramBytesMax);
         bound.Add("whole messages that wait for the host", MessageBytesMax);
     }
@@ -107,6 +109,16 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <inheritdoc />
     public ValueTask Chunk(long connectionId, ReadOnlyMemory<byte> bytes) =>
         PostAsync(new(EdgeInputKind.Chunk, Connection: connectionId, Bytes: bytes));
+
+    /// <inheritdoc />
+    public byte[] LendBuffer() => _buffers.Take();
+
+    /// <inheritdoc />
+    public ValueTask ChunkInLentBuffer(long connectionId, byte[] buffer, int count) =>
+        PostAsync(new(EdgeInputKind.Chunk, Connection: connectionId, Bytes: buffer.AsMemory(0, count)) { LentBuffer = buffer });
+
+    /// <summary>Called when the host has processed the chunk in a lent buffer.</summary>
+    public void Took(byte[] buffer) => _buffers.Return(buffer);
 
     /// <inheritdoc />
     public ValueTask Closed(long connectionId, CloseReason reason) =>

@@ -216,7 +216,7 @@ internal sealed class LineEdge : EdgeProcess
     {
         var options = DomainKit.EdgeOptions(World.Plan.SpoolLimit, World.Plan.BatchDelay);
         if (World.Plan.HasCommands) options = options with { Commands = CommandOrders.Limits };
-        _host = new(options, NewParts(), null, now, Enforcer);
+        _host = new(options, NewParts(), null, now, Enforcer, new SimulatedAccessPoints());
         // It would refuse a block of itself. Here the cores have to prevent it, also at the other edges.
         if (World.Plan.HasCommands)
         {

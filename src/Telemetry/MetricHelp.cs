@@ -5,6 +5,7 @@ public static class MetricHelp
 {
     private static readonly Dictionary<string, string> ByName = new(StringComparer.Ordinal)
     {
+        ["massif_access_point_events_total"] = "Events that access points parsed. The thread of the edge parsed the others itself.",
         ["massif_agent_acknowledged_messages_total"] = "Messages that the edge has acknowledged.",
         ["massif_agent_lost_messages_total"] = "Messages of the queue that the disk did not return.",
         ["massif_agent_queue_bytes"] = "Size of the queue on disk, in bytes.",

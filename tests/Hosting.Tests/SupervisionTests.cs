@@ -22,6 +22,16 @@ public sealed class SupervisionTests : TestKit
     private ManualScheduler Time => (ManualScheduler)Sys.Scheduler;
 
     [Fact]
+    public async Task A_worker_does_its_work_in_order_also_what_came_before_its_start_and_its_failure_ends_the_node()
+    {
+        var done = new List<string>();
+        var worker = _node.Start<string>("worker", work => done.Add(work == "wrong" ? throw new InvalidDataException() : work));
+        foreach (var work in (string[])["first", "second", "wrong", "late"]) worker.Tell(work);
+        await Assert.ThrowsAsync<InvalidDataException>(() => _node.Completion.WaitAsync(Wait.Hang));
+        Assert.Equal(["first", "second"], done);
+    }
+
+    [Fact]
     public async Task A_listener_whose_port_is_taken_for_a_minute_is_tried_again_and_the_health_shows_it_meanwhile()
     {
         using var other = new Socket(SocketType.Stream, ProtocolType.Tcp);

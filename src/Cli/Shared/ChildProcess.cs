@@ -11,12 +11,17 @@ internal abstract class ChildProcess(string id) : IDisposable
     private const int SignalTerm = 15;
     private const int SignalContinue = 18; // This number and the next are those of Linux.
     private const int SignalStop = 19;
+
+    /// <summary>They make an edge faster and smaller (docs/BENCHMARKS.md). The launcher and the systemd unit have the same.</summary>
+    private static readonly (string Name, string Value)[] EdgeSettings =
+        [("DOTNET_TieredPGO", "1"), ("DOTNET_GCGen0MaxBudget", "0x800000"), ("DOTNET_GCConserveMemory", "7")];
+
     private readonly Lock _gate = new();
     private Process? _process;
     private bool _killed;
 
-    /// <summary>Gets whether the runtime compiles with profiles. That pays for an edge that runs for long (docs/BENCHMARKS.md).</summary>
-    public bool HasProfiles { get; init; }
+    /// <summary>Gets whether it is an edge that runs for long, and so gets the settings of the runtime for those.</summary>
+    public bool IsEdge { get; init; }
 
     /// <summary>Gets the node's id.</summary>
     public string Id => id;
@@ -58,7 +63,7 @@ internal abstract class ChildProcess(string id) : IDisposable
             var start = Describe();
             start.RedirectStandardInput = true; // Stays open while this program runs; see --stop-with-input.
             start.Environment["DOTNET_EnableDiagnostics"] = "0"; // Otherwise a killed process leaves its debugger sockets behind.
-            if (HasProfiles) start.Environment.TryAdd("DOTNET_TieredPGO", "1");
+            foreach (var (name, value) in IsEdge ? EdgeSettings : []) start.Environment.TryAdd(name, value);
             _process = Process.Start(start) ?? throw new InvalidOperationException($"{id} did not start.");
             Starts++;
             OnStarted(_process);

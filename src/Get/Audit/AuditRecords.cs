@@ -28,13 +28,16 @@ public sealed class AuditRecords
     /// <summary>Gets the most memory for what is remembered, in bytes: 113 MiB, if all texts are as long as possible.</summary>
     public static long MemoryBytes => (CallsMax * (ProcessFacts.BytesMax + KeyBytesMax)) + (ProcessesMax * (TextBytesMax + KeyBytesMax));
 
+    /// <summary>Returns whether <see cref="Complete"/> may change an event of this kind of source, or remember something of it.</summary>
+    public static bool Completes(EventWord dataset) => dataset?.Text == "auditd";
+
     /// <summary>Completes an event, if it is a record of the audit system.</summary>
     /// <param name="draft">The event.</param>
     /// <param name="peer">The address of the sender; null for none.</param>
     public void Complete(EventDraft draft, IpAddress? peer)
     {
         ArgumentNullException.ThrowIfNull(draft);
-        if (!draft.Dataset.Utf8.SequenceEqual("auditd"u8) || !IsOfAuditSystem(draft)) return;
+        if (!Completes(draft.Dataset) || !IsOfAuditSystem(draft)) return;
         if (AttributeOf(draft, "audit_id"u8) is not { Length: > 0 } id) return;
         // Two hosts can have equal numbers. A host without a name in the line is known by its address.
         var host = $"{Cut(draft.Text(EventField.Host))} {peer}";

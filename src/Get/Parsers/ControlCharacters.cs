@@ -13,6 +13,7 @@ internal static class ControlCharacters
     public static void Mark(ReadOnlySpan<byte> message, EventDraft draft)
     {
         var at = message.IndexOfAny(All);
+        if (at < 0) return;
         while (at >= 0 && (draft.Flags & EventFlags.ControlChars) == 0)
         {
             // A line break makes a message with several lines. A CR before a LF belongs to the line break.

@@ -45,6 +45,9 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
     /// <summary>Gets whether a parser had an error since the start, or is switched off. Nearly always there is none.</summary>
     public bool Any => _hadError || SwitchedOff is not null;
 
+    /// <summary>Gets whether a parser is left out now, for all senders or for one.</summary>
+    public bool LeavesOutAny => SwitchedOff is not null || (_hadError && _entries.Exists(static entry => entry.IsLeftOut));
+
     /// <summary>
     /// Gets all parsers that failed since the start, each with the number of lines, and whether it is left out now for any sender.
     /// </summary>
@@ -76,7 +79,7 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
         var entry = Count(failure.Parser, failure.InnerException?.GetType().Name ?? "");
         var sender = SenderOf(context);
         if (entry.BySender.Count < SendersMax || entry.BySender.ContainsKey(sender))
-            entry.BySender[sender] = entry.BySender.GetValueOrDefault(sender) + 1;
+            entry.IsLeftOut |= (entry.BySender[sender] = entry.BySender.GetValueOrDefault(sender) + 1) >= LinesMax;
         entry.IsTried = _hadError = true;
     }
 
@@ -93,6 +96,13 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
         _hadError &= _entries.Count > 0;
     }
 
+    /// <summary>Forgets all failures.</summary>
+    public void ForgetAll()
+    {
+        _entries.Clear();
+        _hadError = false;
+    }
+
     /// <summary>Returns the failures of parsers that were not reported within the last minute.</summary>
     /// <param name="now">Monotonic time in nanoseconds.</param>
     public IReadOnlyList<ParserReport> TakeReports(long now)
@@ -103,7 +113,7 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
             if (entry.Lines == 0 || now < entry.NextReport) continue;
             reports.Add(new(entry.Parser, entry.Lines, entry.IsLeftOut, entry.Reason));
             entry.BySender.Clear();
-            (entry.Lines, entry.NextReport) = (0, now + Pause);
+            (entry.Lines, entry.NextReport, entry.IsLeftOut) = (0, now + Pause, false);
         }
 
         return reports;
@@ -130,7 +140,7 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
 
         public Dictionary<ulong, int> BySender { get; } = [];
 
-        public bool IsLeftOut => BySender.Values.Any(lines => lines >= LinesMax);
+        public bool IsLeftOut { get; set; }
 
         public int Lines { get; set; }
 

@@ -21,7 +21,7 @@ internal sealed record StopNode
 /// <param name="Name">Its name in the tree.</param>
 /// <param name="Props">The properties of the actor.</param>
 /// <param name="Stop">The message that makes it end normally.</param>
-/// <param name="Service">The service that it runs; null for the host.</param>
+/// <param name="Service">The service that it runs; null for the host and its workers.</param>
 internal sealed record StartChild(string Name, Props Props, object Stop, Service? Service);
 
 /// <summary>The root of a node's actors. It starts them in order, stops them in the reverse order, and knows their state.</summary>

@@ -35,6 +35,17 @@ public sealed class NodeSupervisor
         _node.Tell(new StartChild("host", handle.Around(host, clock), StopHost.Instance, null));
     }
 
+    /// <summary>Starts an actor that works for the host. Start it before the host, so that it stops after it.</summary>
+    /// <param name="name">Its name in the tree.</param>
+    /// <param name="work">Does one piece of work; never called twice at the same time.</param>
+    public Worker<TWork> Start<TWork>(string name, Action<TWork> work)
+        where TWork : class
+    {
+        var worker = new Worker<TWork>();
+        _node.Tell(new StartChild(name, worker.Around(work), PoisonPill.Instance, null));
+        return worker;
+    }
+
     /// <summary>Starts a service.</summary>
     public void Start(Service service)
     {

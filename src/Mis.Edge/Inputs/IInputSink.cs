@@ -84,6 +84,15 @@ public interface IInputSink
     /// <param name="bytes">1 byte to 64 KiB, owned by the receiver and never changed afterwards.</param>
     ValueTask Chunk(long connectionId, ReadOnlyMemory<byte> bytes);
 
+    /// <summary>Returns a buffer of 64 KiB for <see cref="ChunkInLentBuffer"/>; null if the sink lends none.</summary>
+    byte[]? LendBuffer() => null;
+
+    /// <summary>Like <see cref="Chunk"/>, but the caller must not read the bytes any more, because the sink reuses the buffer.</summary>
+    /// <param name="connectionId">The connection.</param>
+    /// <param name="buffer">A buffer of <see cref="LendBuffer"/>.</param>
+    /// <param name="count">The number of bytes at its start.</param>
+    ValueTask ChunkInLentBuffer(long connectionId, byte[] buffer, int count) => Chunk(connectionId, buffer.AsMemory(0, count));
+
     /// <summary>
     /// Completes when everything that was passed on before for this connection is durable in the spool. An event that the input
     /// acknowledges only then survives a crash of the edge.

@@ -23,11 +23,12 @@ public sealed class EdgeProbes
     private readonly RunningProbe[] _probes;
     private readonly Dictionary<Header, RunningProbe[]> _byHeader = []; // Most events do not matter to most probes.
     private readonly EventPipeline? _changes; // The steps that change what alerts show; null if there are none.
-    private readonly EncodedEvent _seen = new();
+    private readonly EncodedEvent _encoded = new();
     private readonly EventDraft _shown = new();
     private readonly AlertEvent _alert;
     private readonly Func<EncodedEvent> _show;
     private bool _mayHaveAlerts;
+    private EncodedEvent _seen = new(); // The present event.
     private EncodedEvent? _copy; // Of the present event, as alerts show it; null before the first probe needs it.
 
     /// <summary>Creates the probes with empty states.</summary>
@@ -65,12 +66,19 @@ public sealed class EdgeProbes
     /// <summary>Processes one event of an input.</summary>
     public void Take(EventDraft draft, Instant now)
     {
-        ArgumentNullException.ThrowIfNull(draft);
-        var probes = ProbesFor(draft);
+        _encoded.Set(draft);
+        Take(_encoded, now);
+    }
+
+    /// <summary>Processes one event of an input that is encoded already.</summary>
+    public void Take(EncodedEvent one, Instant now)
+    {
+        ArgumentNullException.ThrowIfNull(one);
+        var view = one.View;
+        var header = Header.Of(one, view);
+        if (!_byHeader.TryGetValue(header, out var probes)) probes = ChooseProbes(header, one);
         if (probes.Length == 0) return;
-        _seen.Set(draft);
-        _copy = null;
-        var view = _seen.View;
+        (_seen, _copy) = (one, null);
         var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
         foreach (var probe in probes)
         {
@@ -103,13 +111,10 @@ public sealed class EdgeProbes
         return false;
     }
 
-    private RunningProbe[] ProbesFor(EventDraft draft)
+    private RunningProbe[] ChooseProbes(in Header header, EncodedEvent one)
     {
-        var header = Header.Of(draft);
-        if (_byHeader.TryGetValue(header, out var probes)) return probes;
         if (_byHeader.Count == HeadersMax) _byHeader.Clear(); // Senders choose some of the values.
-        _seen.Set(draft);
-        probes = [.. _probes.Where(probe => probe.MayMatch(_seen))];
+        RunningProbe[] probes = [.. _probes.Where(probe => probe.MayMatch(one))];
         _byHeader.Add(header, probes);
         return probes;
     }
@@ -129,14 +134,14 @@ public sealed class EdgeProbes
     private readonly record struct Header(
         EventWord? Action, EventWord Dataset, EventWord? ParserName, EventFlags Flags, ulong Fields, ulong Bytes)
     {
-        public static Header Of(EventDraft draft) => new(
-            draft.Action,
-            draft.Dataset,
-            draft.ParserName,
-            draft.Flags,
-            draft.WholeMask,
-            (byte)draft.Category | ((ulong)(byte)draft.Outcome << 8) | ((ulong)(byte)draft.Severity << 16)
-                | ((ulong)(byte)draft.Parser << 24) | ((ulong)(byte)draft.Quality << 32) | ((ulong)(byte)draft.Transport << 40));
+        public static Header Of(EncodedEvent one, in EventView view) => new(
+            one.Action,
+            one.Dataset,
+            one.ParserName,
+            view.Flags,
+            view.Mask,
+            (byte)view.Category | ((ulong)(byte)view.Outcome << 8) | ((ulong)(byte)view.Severity << 16)
+                | ((ulong)(byte)view.Parser << 24) | ((ulong)(byte)view.Quality << 32) | ((ulong)(byte)view.Transport << 40));
 
         /// <summary>Says less than all values, but is needed for every event.</summary>
         public override int GetHashCode()

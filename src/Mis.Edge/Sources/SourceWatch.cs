@@ -83,16 +83,17 @@ public sealed class SourceWatch
     }
 
     /// <summary>Adds an event to its source, and returns the source.</summary>
-    internal Source Take(EventDraft draft, int input, in ReceiveContext context, Instant now)
+    internal Source Take(EncodedEvent one, int input, in ReceiveContext context, Instant now)
     {
         NextCheck ??= now.PlusMilliseconds(PauseMilliseconds);
+        var view = one.View;
         var key = new SourceKey(
             input,
             context.PeerAddress.GetValueOrDefault(),
             context.Known is { } known ? known.Origin.Span : default,
-            draft.Text(EventField.Host),
-            draft.Text(EventField.App));
-        return _list.Add(key, draft.ParserName is null ? null : draft.Dataset, now.Nanoseconds, context.Trusted.Nanoseconds);
+            view.Stored(EventField.Host),
+            view.Stored(EventField.App));
+        return _list.Add(key, one.ParserName is null ? null : one.Dataset, now.Nanoseconds, context.Trusted.Nanoseconds);
     }
 
     /// <summary>Notes whether the edge accepts input. While it does not, no source is silent.</summary>

@@ -160,7 +160,9 @@ public sealed class SourceWatchTests
             Failures = _watch.Failures,
         };
         _watch.Translate(Encoding.UTF8.GetBytes(line), context, _draft, EventFlags.None);
-        _watch.Take(_draft, 0, context, new Instant(_now * Second));
+        var encoded = new EncodedEvent();
+        encoded.Set(_draft);
+        _watch.Take(encoded, 0, context, new Instant(_now * Second));
     }
 
     private sealed class BrokenParser : IMessageParser

@@ -150,14 +150,16 @@ internal sealed class TcpConnection
         await sink.Enter(Id);
         try
         {
-            var buffer = GC.AllocateUninitializedArray<byte>(NextBytes());
+            var size = NextBytes();
+            var lent = size > ChunkBytes / 2 && _replies is null ? sink.LendBuffer() : null; // Replies read the bytes after the sink.
+            var buffer = lent ?? GC.AllocateUninitializedArray<byte>(size);
             var count = await ReceiveAsync(buffer);
             if (count <= 0) return count == Ended ? CloseReason.Broken : CloseReason.ByPeer;
             chunk = buffer.AsMemory(0, count);
             if (!_hasSent && !_isTls && ConnectionStart.IsTls(chunk.Span)) return CloseReason.UnexpectedTls;
             _hasSent = true;
             received(count);
-            await sink.Chunk(Id, chunk);
+            await (lent is null ? sink.Chunk(Id, chunk) : sink.ChunkInLentBuffer(Id, lent, count));
         }
         finally
         {

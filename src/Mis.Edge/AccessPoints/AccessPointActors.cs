@@ -1,0 +1,35 @@
+using Massif.Hosting;
+
+namespace Massif.Mis.Edge.AccessPoints;
+
+/// <summary>The access points of a running edge: an actor for each. They get the blocks in turn.</summary>
+internal sealed class AccessPointActors : IAccessPoints
+{
+    private const int Most = 4; // The host has a third of the work, so it could not take the events of more.
+
+    private readonly Worker<MessageBlock>[] _workers;
+    private int _next;
+
+    private AccessPointActors(Worker<MessageBlock>[] workers) => _workers = workers;
+
+    /// <inheritdoc />
+    public int BlockMessages => MessageBlock.MessagesMax;
+
+    /// <summary>Starts one for each processor besides that of the host. Returns null if there is no such processor.</summary>
+    public static AccessPointActors? Start(NodeSupervisor actors, int processors)
+    {
+        var count = Math.Min(processors - 1, Most);
+        return count == 0 ? null : new([.. Enumerable.Range(1, count).Select(number =>
+        {
+            var accessPoint = new AccessPoint();
+            return actors.Start<MessageBlock>($"access-point-{number}", block => accessPoint.Read(block));
+        })]);
+    }
+
+    /// <inheritdoc />
+    public void Offer(MessageBlock block)
+    {
+        _workers[_next].Tell(block); // The mailbox has a limit, because the number of blocks has one.
+        _next = (_next + 1) % _workers.Length;
+    }
+}

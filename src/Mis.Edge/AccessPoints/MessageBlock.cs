@@ -1,0 +1,131 @@
+using Massif.Events;
+using Massif.Get.Parsers;
+using Massif.Get.Recognition;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+
+namespace Massif.Mis.Edge.AccessPoints;
+
+/// <summary>How messages arrived. All messages of one chunk share it.</summary>
+internal struct Receipt
+{
+    /// <summary>Their input.</summary>
+    public InputState Input;
+
+    /// <summary>What the edge knows of them.</summary>
+    public ReceiveContext Context;
+
+    /// <summary>When the host got them.</summary>
+    public ClockReading Now;
+
+    /// <summary>The time for an event whose line has none, nanoseconds since 1970 UTC; null for none.</summary>
+    public long? DefaultTime;
+}
+
+/// <summary>One message of a block.</summary>
+/// <param name="At">Where its bytes begin.</param>
+/// <param name="Length">Their number.</param>
+/// <param name="Flags">The flags that its event gets.</param>
+/// <param name="Receipt">The number of its receipt.</param>
+/// <param name="IsCut">Whether the input has cut it.</param>
+internal readonly record struct BlockMessage(int At, int Length, EventFlags Flags, int Receipt, bool IsCut);
+
+/// <summary>Messages in the order of their arrival, and the events that an access point has made of the first ones.</summary>
+/// <remarks>
+/// The host fills it and offers it. From then on the host only reads it, and one access point writes the events. Neither waits for the
+/// other: the host takes the events that are there, and parses the other messages itself. The block is filled again only after the
+/// access point has released it.
+/// </remarks>
+public sealed class MessageBlock
+{
+    /// <summary>Most messages. An access point that sleeps is woken once for a block, which costs as much as ten messages.</summary>
+    public const int MessagesMax = 256;
+
+    /// <summary>Most bytes of all messages: 48 KiB.</summary>
+    internal const int TextBytesMax = 48 * 1024;
+
+    /// <summary>Memory of a block in bytes.</summary>
+    internal const int MemoryBytes = TextBytesMax + EventBytesMax + (MessagesMax * (EncodedEvents.PlaceBytes + 256));
+
+    private const int EventBytesMax = 128 * 1024;
+
+    private readonly byte[] _text = new byte[TextBytesMax];
+    private readonly BlockMessage[] _messages = new BlockMessage[MessagesMax];
+    private readonly Receipt[] _receipts = new Receipt[MessagesMax];
+    private readonly EncodedEvents _events = new(MessagesMax, EventBytesMax);
+    private readonly bool[] _hasEvent = new bool[MessagesMax];
+    private int _textUsed;
+    private int _receiptsUsed;
+    private volatile int _read;
+    private volatile bool _isTakenBack;
+    private volatile bool _isOffered;
+
+    /// <summary>Gets the number of messages.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Gets the parsers that held when the messages arrived.</summary>
+    internal EventTranslator Translator { get; private set; } = EventTranslator.Standard;
+
+    /// <summary>Gets how many messages, from the first, the access point is done with.</summary>
+    internal int Read => _read;
+
+    /// <summary>Gets whether the host parses the remaining messages itself.</summary>
+    internal bool IsTakenBack => _isTakenBack;
+
+    /// <summary>Gets whether an access point may still use it.</summary>
+    internal bool IsOffered => _isOffered;
+
+    /// <summary>Gets or sets whether the host still uses it.</summary>
+    internal bool IsAtHost { get; set; }
+
+    internal ref readonly BlockMessage this[int number] => ref _messages[number];
+
+    internal ReadOnlySpan<byte> BytesOf(in BlockMessage message) => _text.AsSpan(message.At, message.Length);
+
+    internal ref readonly Receipt ReceiptOf(in BlockMessage message) => ref _receipts[message.Receipt];
+
+    /// <summary>Makes it empty.</summary>
+    internal void Begin(EventTranslator translator)
+    {
+        Invariant.Holds(!_isOffered && !IsAtHost);
+        Array.Clear(_receipts, 0, _receiptsUsed);
+        _events.Clear();
+        (Translator, Count, _textUsed, _receiptsUsed, _read, _isTakenBack, IsAtHost) = (translator, 0, 0, 0, 0, false, true);
+    }
+
+    internal bool HasRoomFor(int bytes) => bytes <= TextBytesMax - _textUsed;
+
+    /// <summary>Adds the receipt of the next messages; at least one must follow.</summary>
+    internal void Add(in Receipt receipt) => _receipts[_receiptsUsed++] = receipt;
+
+    internal void Add(ReadOnlySpan<byte> message, EventFlags flags, bool isCut)
+    {
+        message.CopyTo(_text.AsSpan(_textUsed));
+        _messages[Count++] = new(_textUsed, message.Length, flags, _receiptsUsed - 1, isCut);
+        _textUsed += message.Length;
+    }
+
+    internal void Offer() => _isOffered = true;
+
+    internal void TakeBack() => _isTakenBack = true;
+
+    /// <summary>Copies the event of a message below <see cref="Read"/>. False if the access point has left it to the host.</summary>
+    internal bool TryGetEvent(int number, EncodedEvent copy)
+    {
+        if (_hasEvent[number]) _events.CopyTo(number, copy);
+        return _hasEvent[number];
+    }
+
+    /// <summary>Stores the event of a message; null leaves the message to the host. False if there is no room for more.</summary>
+    internal bool SetEvent(int number, EventDraft? draft)
+    {
+        _hasEvent[number] = draft is not null && _events.TrySet(number, draft);
+        return draft is null || _hasEvent[number];
+    }
+
+    /// <summary>Shows the host the events of so many messages.</summary>
+    internal void Show(int read) => _read = read;
+
+    /// <summary>The access point does not use it any more.</summary>
+    internal void Release() => _isOffered = false;
+}

@@ -1,0 +1,130 @@
+using Massif.Events;
+using Massif.Get.Audit;
+using Massif.Get.Parsers;
+using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Pipeline;
+using Massif.Reb.Kernel;
+
+namespace Massif.Mis.Edge;
+
+/// <content>
+/// The way of a message to its batch: parsers, sources, probes and pipeline. With access points, messages wait until the host does
+/// anything else, at most until the end of the turn. The events and their order are the same as without them.
+/// </content>
+public sealed partial class EdgeHost
+{
+    private readonly EncodedEvent _event = new();
+    private readonly AuditRecords _audit = new();
+    private readonly WaitingMessages? _waiting; // Null without access points.
+    private readonly Telemetry.Counters.Counter _parsedAhead;
+
+    private void ReadMessages(SenderConnection connection, in ClockReading now)
+    {
+        var receipt = ReceiptOf(connection.Input, connection.Context, now);
+        for (var isSame = false; connection.Framing.TryRead(out var frame);)
+        {
+            var isOfAgent = frame.IsOfAgent && TryTakeOfAgent(frame, receipt);
+            if (!isOfAgent) Take(frame.Bytes, frame.Flags, (frame.Flags & EventFlags.Truncated) != 0, receipt, isSame);
+            isSame = !isOfAgent;
+        }
+    }
+
+    private void TakeMessage(in EdgeInput input, in ClockReading now)
+    {
+        var state = _inputs[input.InputNumber];
+        var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known }, now);
+        var text = state.Limit(input, out var isCut);
+        Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
+    }
+
+    private Receipt ReceiptOf(InputState input, in ReceiveContext sender, in ClockReading now) => new()
+    {
+        Input = input,
+        Now = now,
+        Context = sender with
+        {
+            Trusted = Read(now),
+            ReceivedWallNanoseconds = now.WallNanoseconds,
+            Failures = _sources.Failures,
+            Audit = _audit,
+        },
+    };
+
+    private void Take(ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt)
+    {
+        if (_waiting is not null)
+        {
+            // The year of a line of an old log depends on the line before it.
+            if (receipt.Context.Years is not null || _sources.Failures.LeavesOutAny) _waiting.PassAll();
+            else if (_waiting.TryAdd(message, flags, isCut, receipt, isSameReceipt, _sources.Parsers.Translator)) return;
+        }
+
+        Translate(message, flags, receipt);
+        Pass(isCut, receipt, isInDraft: true);
+    }
+
+    /// <summary>Takes the events that an access point has made by now, and makes the others.</summary>
+    private void Pass(MessageBlock block)
+    {
+        for (var (number, read) = (0, 0); number < block.Count; number++)
+        {
+            if (number == read && (read = block.Read) == number) block.TakeBack();
+            ref readonly var message = ref block[number];
+            ref readonly var receipt = ref block.ReceiptOf(message);
+            var isParsed = number < read && !_sources.Failures.LeavesOutAny && block.TryGetEvent(number, _event);
+            if (!isParsed) Translate(block.BytesOf(message), message.Flags, receipt);
+            else if (AuditRecords.Completes(_event.Dataset)) CompleteAudit(receipt);
+            if (isParsed) _parsedAhead.Add();
+            Pass(message.IsCut, receipt, isInDraft: !isParsed);
+        }
+    }
+
+    private void Translate(ReadOnlySpan<byte> message, EventFlags flags, in Receipt receipt)
+    {
+        _sources.Translate(message, receipt.Context, _draft, flags);
+        _draft.Time ??= receipt.DefaultTime;
+        _event.Set(_draft);
+    }
+
+    private void CompleteAudit(in Receipt receipt)
+    {
+        _event.CopyTo(_draft);
+        _audit.Complete(_draft, receipt.Context.PeerAddress);
+        _event.Set(_draft);
+    }
+
+    /// <summary>Passes on the present event. It needs a draft only if there are steps, which can change it.</summary>
+    private void Pass(bool isCut, in Receipt receipt, bool isInDraft)
+    {
+        ref readonly var now = ref receipt.Now;
+        var trusted = receipt.Context.Trusted;
+        receipt.Input.Count(isCut);
+        _events.Add();
+        var source = _sources.Take(_event, receipt.Input.Number, receipt.Context, now.Now);
+        _probes?.Take(_event, now.Now);
+        if (_pipeline is null && _commands.Settings.Pipeline is null)
+        {
+            _streams.Bulk.Add(_event.View, trusted.Nanoseconds, now);
+        }
+        else
+        {
+            if (!isInDraft) _event.CopyTo(_draft);
+            var arrival = new Arrival(now.Now, receipt.Input.IsAwaited) { Source = source };
+            var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
+            if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
+            if (result.GoesOn) Add(trusted, now);
+            else if (result.Result == StepResult.Dropped) source.Dropped++;
+        }
+
+        AddAlerts(trusted, now);
+    }
+
+    private void AddAlerts(in TrustedTime trusted, in ClockReading now)
+    {
+        while (_probes?.TryRead(_draft, trusted) == true)
+        {
+            _internalEvents.Add();
+            Add(trusted, now);
+        }
+    }
+}
