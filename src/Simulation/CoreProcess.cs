@@ -121,7 +121,9 @@ internal class CoreProcess : SimulatedNode
     {
         // A segment can be full while a cut waits for its batches. Where there are only batches, the applications have little to forget.
         var isInCut = (World.Plan.HasLines || World.Plan.HasOutputs) && Host!.Replica.Order.Core.Applied is null;
-        if (isInCut && World.Prng.OneIn(4)) Host!.Replica.Kernel.Journal.RequestSnapshot();
+        // These snapshots hold every waiting cut. In a long partition they alone would break BoundedWriting, so they get half of it.
+        if (isInCut && World.Prng.OneIn(4) && Disk.AppendedBytes < DomainWorld.AppendedMax / 2)
+            Host!.Replica.Kernel.Journal.RequestSnapshot();
         if (Host!.Replica.IsSettled) SettledStart = Math.Max(SettledStart, Host.Replica.StartCounter);
         World.Checker.Observe(this);
     }
