@@ -13,8 +13,9 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode);
 /// <param name="Identity">Which file it is.</param>
 /// <param name="Length">Its length in bytes.</param>
 /// <param name="Modified">When it was written last, nanoseconds since 1970 UTC.</param>
+/// <param name="Changed">When its contents or its status changed last. Unlike <paramref name="Modified"/>, no program can set it.</param>
 /// <param name="IsDeleted">Whether it has no name any more.</param>
-internal readonly record struct FileStatus(FileIdentity Identity, long Length, long Modified, bool IsDeleted)
+internal readonly record struct FileStatus(FileIdentity Identity, long Length, long Modified, long Changed, bool IsDeleted)
 {
     /// <summary>Returns the status of the file at a path; null if there is none, or it is a directory, device or pipe.</summary>
     public static FileStatus? Of(string path) => EntryStatus.Of(path)?.File;
@@ -40,6 +41,7 @@ internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, b
     private const int ModeAt = 28;
     private const int InodeAt = 32;
     private const int LengthAt = 40;
+    private const int ChangedAt = 96;
     private const int ModifiedAt = 112;
     private const int DeviceAt = 136;
     private const long NanosecondsPerSecond = 1_000_000_000;
@@ -73,11 +75,14 @@ internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, b
         var file = new FileStatus(
             new(MemoryMarshal.Read<ulong>(result.AsSpan(DeviceAt)), MemoryMarshal.Read<ulong>(result.AsSpan(InodeAt))),
             MemoryMarshal.Read<long>(result.AsSpan(LengthAt)),
-            (MemoryMarshal.Read<long>(result.AsSpan(ModifiedAt)) * NanosecondsPerSecond)
-                + MemoryMarshal.Read<uint>(result.AsSpan(ModifiedAt + sizeof(long))),
+            TimeOf(result.AsSpan(ModifiedAt)),
+            TimeOf(result.AsSpan(ChangedAt)),
             IsDeleted: MemoryMarshal.Read<uint>(result.AsSpan(NamesAt)) == 0);
         return new(file.Identity, MemoryMarshal.Read<uint>(result.AsSpan(OwnerAt)), type == Link, type == RegularFile ? file : null);
     }
+
+    private static long TimeOf(ReadOnlySpan<byte> time) =>
+        (MemoryMarshal.Read<long>(time) * NanosecondsPerSecond) + MemoryMarshal.Read<uint>(time[sizeof(long)..]);
 
     private static class Native
     {

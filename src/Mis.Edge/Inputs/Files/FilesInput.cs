@@ -105,12 +105,12 @@ internal sealed partial class FilesInput : IInput
 
     private bool HasNews(FollowedFile file, out FileEnd end)
     {
-        if (file.Handle is { } open) file.Measure(RandomAccess.GetLength(open), _context.Time.GetTimestamp());
+        if (file.Handle is { } open) file.Measure(FileStatus.Of(open) ?? throw new IOException("it has no status"), _context.Time);
         var quiet = _context.Time.GetElapsedTime(file.ChangedAt);
         end = !file.IsListed && quiet >= FinalAfter ? FileEnd.Final
             : _options.Lines is not null && quiet >= QuietAfter ? FileEnd.Quiet
             : FileEnd.Open;
-        if (file.Exhausted == (file.Length, end)) return false;
+        if (file.Exhausted == (file.Length, end) && file.ReadStamp == file.Stamp) return false;
         if (file.Handle is not null || file.TryOpen(file.Path)) return true;
         return false; // It was renamed. The next look finds it.
     }
@@ -128,7 +128,9 @@ internal sealed partial class FilesInput : IInput
             return true;
         }
 
-        (file.IsReported, file.Modified) = (false, written ?? file.Modified);
+        (file.IsReported, file.ReadStamp) = (false, file.Stamp);
+        // A touch must not change the order of the rotated files.
+        if (file.Exhausted?.Length != length || file.Position != before) file.Modified = written ?? file.Modified;
         file.Exhausted = result == ReadResult.AtEnd ? (length, end) : null;
         if (result == ReadResult.More) return true;
         file.ExhaustedAt = began;

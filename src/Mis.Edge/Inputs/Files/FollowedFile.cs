@@ -8,6 +8,11 @@ namespace Massif.Mis.Edge.Inputs.Files;
 /// <param name="identity">Which file it is.</param>
 internal sealed class FollowedFile(string path, FileIdentity identity) : IDisposable
 {
+    /// <summary>Changes within this time can have the same change time. FAT has the largest steps.</summary>
+    private static readonly TimeSpan ChangeTimeStep = TimeSpan.FromSeconds(2);
+
+    private long _stampSeenAt;
+
     /// <summary>Gets or sets the path where it was seen last. Events carry it.</summary>
     public string Path { get; set; } = path;
 
@@ -31,6 +36,15 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
 
     /// <summary>Gets or sets when its length changed, as a timestamp of the input's clock.</summary>
     public long ChangedAt { get; set; }
+
+    /// <summary>
+    /// Gets its change time when it was looked at last, and whether each later change will have another one. A file that is written anew
+    /// can have its old length, so it is read whenever this changes. The mark of the position then tells whether it has other contents.
+    /// </summary>
+    public (long Changed, bool IsSettled) Stamp { get; private set; }
+
+    /// <summary>Gets or sets the stamp that it had before it was read last.</summary>
+    public (long Changed, bool IsSettled) ReadStamp { get; set; }
 
     /// <summary>Gets or sets whether the patterns of the input lead to it. They do not after a rotation.</summary>
     public bool IsListed { get; set; }
@@ -62,13 +76,16 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets whether everything in it was read, or it cannot be read.</summary>
     public bool IsAtEnd => Exhausted is not null || Missing is not null || Trouble is not null;
 
-    /// <summary>Notes the length that it has now.</summary>
-    /// <param name="length">The length in bytes.</param>
-    /// <param name="now">A timestamp of the input's clock.</param>
-    public void Measure(long length, long now)
+    /// <summary>Notes the length and the change time that it has now.</summary>
+    /// <param name="status">Its status.</param>
+    /// <param name="time">The input's clock.</param>
+    public void Measure(in FileStatus status, TimeProvider time)
     {
-        if (length != Length) (Length, ChangedAt) = (length, now);
-        else if (length == Exhausted?.Length) ExhaustedAt = now;
+        var now = time.GetTimestamp();
+        if (status.Changed != Stamp.Changed) _stampSeenAt = now;
+        Stamp = (status.Changed, time.GetElapsedTime(_stampSeenAt, now) >= ChangeTimeStep);
+        if (status.Length != Length) (Length, ChangedAt) = (status.Length, now);
+        else if (Length == Exhausted?.Length && Stamp == ReadStamp) ExhaustedAt = now;
     }
 
     /// <summary>Opens it under a path.</summary>
