@@ -7,6 +7,7 @@ namespace Massif.Storage;
 /// deletes in order, with one fdatasync per file for all waiting requests. Errors (no space, a faulty disk, limits of the operator)
 /// are reported in <see cref="Trouble"/>, and the requests are repeated. Nothing is confirmed meanwhile.
 /// </para>
+/// <para>It opens and lists only files with the names of <see cref="OwnFiles"/>, and creates no others.</para>
 /// <para>Only the thread of the host may call it. Counters, <see cref="Trouble"/> and the sizes may be read by any thread.</para>
 /// </remarks>
 public sealed class FileDisk : IDisk, IDisposable
@@ -254,6 +255,8 @@ public sealed class FileDisk : IDisk, IDisposable
                 continue;
             }
 
+            if (!_options.IsOwn(name)) continue;
+
             // Data written by a killed process may be only in the page cache. The host treats everything that it reads as durable
             // and reports that to others. So the data is synced before it can be read. For a clean file this takes microseconds.
             var handle = _calls.Open(path);
@@ -272,7 +275,8 @@ public sealed class FileDisk : IDisk, IDisposable
 
     private string PathOf(string file)
     {
-        if (file.Length is 0 or > 200 || file[0] == '.' || file.Contains('/') || file.Contains('\\') || file.Contains('\0'))
+        // The next start would not find a file with another name.
+        if (file.Length > 200 || !_options.IsOwn(file))
             throw new ArgumentException($"'{file}' is not a valid file name here.", nameof(file));
         return Path.Combine(_directory, file);
     }

@@ -32,6 +32,9 @@ public sealed record FileDiskOptions
     /// Gets the longest delay between attempts. Default 5 s, so that writing continues soon after an operator has made room.
     /// </summary>
     public TimeSpan RetryLongest { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>Gets which names the files of the disk can have. Tests use shorter ones.</summary>
+    internal Func<string, bool> IsOwn { get; init; } = OwnFiles.Contains;
 }
 
 /// <summary>The counters of a disk at one moment, for metrics.</summary>

@@ -18,6 +18,7 @@ internal sealed class DiskUnderTest : IDisposable
         {
             RetryFirst = TimeSpan.FromMilliseconds(1),
             RetryLongest = TimeSpan.FromMilliseconds(5),
+            IsOwn = name => OwnFiles.Contains(name) || (name.Length > 0 && name.All(char.IsAsciiLetterOrDigit)),
         };
         Disk = Reopened();
     }

@@ -53,6 +53,20 @@ public sealed class FileDiskTests : IDisposable
     }
 
     [Fact]
+    public void Files_of_others_in_the_directory_are_not_opened()
+    {
+        string[] own = ["journal2-000000000000000a.log", "pair_shared_bulk_17979cfe362a0000"];
+        string[] others = ["core", "commands.stop", "edge.log", "journal-notes.txt", own[0] + ".bak"];
+        _test.Disk.Dispose();
+        foreach (var name in own.Concat(others)) File.WriteAllText(Path.Combine(_test.Directory, name), "text");
+
+        using var disk = FileDisk.Open(_test.Directory, new(), _test.Calls, _ => { }, null);
+        Assert.Equal(own, disk.Files);
+        var opened = _test.Calls.Log.Where(line => line.StartsWith("open ", StringComparison.Ordinal));
+        Assert.Equal(own, opened.Select(line => line["open ".Length..]).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
     public void Others_may_not_read_the_files()
     {
         if (OperatingSystem.IsWindows()) return;
@@ -179,6 +193,8 @@ public sealed class FileDiskTests : IDisposable
     [InlineData("..")]
     [InlineData(".lock")]
     [InlineData("a/b")]
+    [InlineData("notes.txt")]
+    [InlineData("../feed-0000000000000001.log")]
     public void A_name_that_is_none_of_ours_is_refused(string name)
     {
         Assert.Throws<ArgumentException>(() => _test.Disk.Append(name, new byte[1]));
