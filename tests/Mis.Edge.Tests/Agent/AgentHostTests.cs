@@ -133,12 +133,15 @@ public sealed class AgentHostTests
     [Theory]
     [InlineData("host.name == web-1", "staff")]
     [InlineData("event.dataset == sshd", "events")]
+    [InlineData("event.dataset == massif.probe and rule.name == login-after-guessing", "staff")]
     public void An_alert_shows_no_line_that_may_be_in_another_channel(string condition, string channel)
     {
         using var both = new AgentAndEdge("probes: [login-after-guessing]", $"pipeline: [{{channel: staff, if: {condition}}}]");
         Guess(both);
         var alert = Assert.Single(both.Deliver(), IsAlert);
         Assert.Equal((channel, null), (Of(alert, "massif.channel"), Of(alert, "labels.last_line")));
+        Assert.DoesNotContain("password for", alert.GetRawText(), StringComparison.Ordinal);
+        Assert.Equal("alice", Of(alert, "user.name"));
     }
 
     [Fact]
