@@ -4,16 +4,13 @@ using System.Text;
 using System.Text.Json;
 using Massif.Domain;
 using Massif.Domain.Tests;
-using Massif.Events;
 using Massif.Get.Framing.Relp;
 using Massif.Get.Parsers;
 using Massif.Integration.Tests;
 using Massif.Mis.Edge.Agent;
 using Massif.Reb.Kernel;
-using Massif.Reb.Overlay;
 using Massif.Reb.Source;
 using Massif.Reb.Tests.Kernel;
-using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests.Agent;
 
@@ -112,32 +109,12 @@ internal sealed class AgentAndEdge : IDisposable
 
         Pass(5);
         Pass(5);
-        return Events();
+        return SentEvents.Of(_links);
     }
 
     public void Dispose()
     {
         _keys.Dispose();
         _test.Dispose();
-    }
-
-    private List<JsonElement> Events()
-    {
-        var (events, seen) = (new List<JsonElement>(), new HashSet<string>());
-        foreach (var (_, frame) in _links.Sent)
-        {
-            if (!Envelope.TryOpen(frame.Span, out var envelope) || !InitialMessage.TryRead(envelope.Body, out var initial)) continue;
-            if (!seen.Add($"{initial.Header.Instance}")) continue;
-            var unpacked = new BatchUnpacker().Unpack(initial.Payload, initial.Header.UnpackedLength);
-            Assert.True(BatchReader.TryOpen(unpacked, out var batch, out var reason), reason);
-            foreach (var view in batch)
-            {
-                using var json = new MemoryStream();
-                using (var writer = new Utf8JsonWriter(json)) EventJson.Write(writer, view, new("edge1", 1, 1, 0));
-                events.Add(JsonSerializer.Deserialize<JsonElement>(json.ToArray()));
-            }
-        }
-
-        return events;
     }
 }
