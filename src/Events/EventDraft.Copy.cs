@@ -24,7 +24,6 @@ public sealed partial class EventDraft
         attributes.CopyTo(_attributes);
         _attributesLength = attributes.Length;
         var texts = values[..^(_channel.Length + attributes.Length)];
-        if (_area.Length < _rawLength + texts.Length) Array.Resize(ref _area, _rawLength + texts.Length);
         texts.CopyTo(_area.AsSpan(_rawLength));
         _areaLength = _rawLength + texts.Length;
 

@@ -74,7 +74,7 @@ public sealed partial class EventDraft
     {
         var raw = line[..Math.Min(line.Length, RawBytesMax)];
         if (raw.Length < line.Length) Flags |= EventFlags.Truncated;
-        if (_area.Length < raw.Length) _area = new byte[raw.Length + 4096];
+        MakeRoom(raw.Length);
         raw.CopyTo(_area);
         (_rawLength, _areaLength) = (raw.Length, raw.Length);
     }

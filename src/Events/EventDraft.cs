@@ -4,7 +4,7 @@ using System.Numerics;
 namespace Massif.Events;
 
 /// <summary>
-/// An event that is being created. An edge reuses one draft for all lines, so that no allocation is needed. Text that occurs in the
+/// An event that is being created. A thread reuses one draft for all lines, so that no allocation is needed. Text that occurs in the
 /// raw line is stored as a slice of it; other text is appended.
 /// </summary>
 /// <remarks>Parsers read <see cref="Raw"/>. If they set a field to a span of it, the field becomes a slice. Not thread-safe.</remarks>
@@ -24,7 +24,7 @@ public sealed partial class EventDraft
 
     private readonly uint[] _first = new uint[64];
     private readonly uint[] _second = new uint[64];
-    private byte[] _area = new byte[4096];
+    private byte[] _area = new byte[ExtraBytesMax + 4096];
     private byte[] _attributes = new byte[512];
     private int _rawLength;
     private int _areaLength;
@@ -129,8 +129,7 @@ public sealed partial class EventDraft
             Flags = EventFlags.Truncated;
         }
 
-        // Includes room for text that parsers usually append, so that the buffer is not replaced while they use its spans.
-        if (_area.Length < raw.Length + 1024) _area = new byte[raw.Length + 4096];
+        MakeRoom(raw.Length);
         raw.CopyTo(_area);
         (_rawLength, _areaLength, _attributesLength, _fieldBytes, _mask) = (raw.Length, raw.Length, 0, 0, 0);
         (TimeObserved, Quality, ErrorMicros, Time, TimeOffsetMinutes) = (0, TimeQuality.Unsync, null, null, null);
@@ -280,6 +279,15 @@ public sealed partial class EventDraft
         at += 4;
     }
 
+    /// <summary>
+    /// Makes room for a raw line and all text that may be appended. If the buffer grew later, the spans of parsers would not be parts of
+    /// the raw line any more, and an event would depend on the lines that this draft had before.
+    /// </summary>
+    private void MakeRoom(int rawLength)
+    {
+        if (_area.Length < rawLength + ExtraBytesMax) _area = GC.AllocateUninitializedArray<byte>(rawLength + ExtraBytesMax + 4096);
+    }
+
     private int FieldBytesWith(EventField field, int length) =>
         _fieldBytes + length - (Has(field) ? (int)_second[(int)field] : 0);
 
@@ -303,7 +311,6 @@ public sealed partial class EventDraft
             return;
         }
 
-        if (_areaLength + bytes.Length > _area.Length) Array.Resize(ref _area, _area.Length + bytes.Length + 4096);
         bytes.CopyTo(_area.AsSpan(_areaLength));
         SetBytes(field, _areaLength, bytes.Length); // Always within the limit of all fields, because the area grows too.
         _areaLength += bytes.Length;

@@ -22,7 +22,7 @@ public sealed partial class EdgeHost
             if (AgentReport.TryFill(text, known, connection.Context, withLines: _pipeline?.Hides != true, _draft))
             {
                 _draft.Flags |= frame.Flags;
-                PassReport(connection.Input, isCut, connection.Now);
+                PassReport(_inputs[connection.Input], isCut, connection.Now);
                 return true;
             }
         }

@@ -39,7 +39,7 @@ public sealed partial class EdgeHost
 
     private Receipt ReceiptOf(InputState input, in ReceiveContext sender, in ClockReading now) => new()
     {
-        Input = input,
+        Input = input.Number,
         Now = now,
         Context = sender with
         {
@@ -60,22 +60,22 @@ public sealed partial class EdgeHost
         }
 
         Translate(message, flags, receipt);
-        Pass(isCut, receipt, isInDraft: true);
+        PassEvent(isCut, receipt, isInDraft: true);
     }
 
     /// <summary>Takes the events that an access point has made by now, and makes the others.</summary>
-    private void Pass(MessageBlock block)
+    private void PassBundle(MessageBundle bundle)
     {
-        for (var (number, read) = (0, 0); number < block.Count; number++)
+        for (var (number, read) = (0, 0); number < bundle.Count; number++)
         {
-            if (number == read && (read = block.Read) == number) block.TakeBack();
-            ref readonly var message = ref block[number];
-            ref readonly var receipt = ref block.ReceiptOf(message);
-            var isParsed = number < read && !_sources.Failures.LeavesOutAny && block.TryGetEvent(number, _event);
-            if (!isParsed) Translate(block.BytesOf(message), message.Flags, receipt);
+            if (number == read && (read = bundle.ParsedCount) == number) bundle.TakeBack();
+            ref readonly var message = ref bundle[number];
+            ref readonly var receipt = ref bundle.ReceiptOf(message);
+            var isParsed = number < read && !_sources.Failures.LeavesOutAny && bundle.TryGetEvent(number, _event);
+            if (!isParsed) Translate(bundle.BytesOf(message), message.Flags, receipt);
             else if (AuditRecords.Completes(_event.Dataset)) CompleteAudit(receipt);
             if (isParsed) _parsedAhead.Add();
-            Pass(message.IsCut, receipt, isInDraft: !isParsed);
+            PassEvent(message.IsCut, receipt, isInDraft: !isParsed);
         }
     }
 
@@ -94,13 +94,14 @@ public sealed partial class EdgeHost
     }
 
     /// <summary>Passes on the present event. It needs a draft only if there are steps, which can change it.</summary>
-    private void Pass(bool isCut, in Receipt receipt, bool isInDraft)
+    private void PassEvent(bool isCut, in Receipt receipt, bool isInDraft)
     {
         ref readonly var now = ref receipt.Now;
         var trusted = receipt.Context.Trusted;
-        receipt.Input.Count(isCut);
+        var input = _inputs[receipt.Input];
+        input.Count(isCut);
         _events.Add();
-        var source = _sources.Take(_event, receipt.Input.Number, receipt.Context, now.Now);
+        var source = _sources.Take(_event, input.Number, receipt.Context, now.Now);
         _probes?.Take(_event, now.Now);
         if (_pipeline is null && _commands.Settings.Pipeline is null)
         {
@@ -109,7 +110,7 @@ public sealed partial class EdgeHost
         else
         {
             if (!isInDraft) _event.CopyTo(_draft);
-            var arrival = new Arrival(now.Now, receipt.Input.IsAwaited) { Source = source };
+            var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source };
             var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
             if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
             if (result.GoesOn) Add(trusted, now);

@@ -86,7 +86,7 @@ public sealed partial class EdgeHost : IInputHost
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
         _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
-        if (accessPoints is not null) _waiting = new(accessPoints, Pass);
+        if (accessPoints is not null) _waiting = new(accessPoints, PassBundle);
         _trusted = Read(now);
         Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
@@ -343,7 +343,12 @@ public sealed partial class EdgeHost : IInputHost
         }
     }
 
-    private void Add(in ClockReading now) => Add(_trusted, now);
+    /// <summary>Adds an event that is not that of a waiting message, and so must not overtake one.</summary>
+    private void Add(in ClockReading now)
+    {
+        Invariant.Holds(_waiting?.IsEmpty != false);
+        Add(_trusted, now);
+    }
 
     private void Add(in TrustedTime trusted, in ClockReading now) => _streams.Of(_draft.Channel).Add(_draft, trusted.Nanoseconds, now);
 

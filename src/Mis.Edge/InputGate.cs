@@ -59,7 +59,7 @@ internal sealed class InputGate : IInputSink, ILossSink
     public static void AddTo(MemoryBound bound)
     {
         bound.Add("bytes of senders with connections that wait for the host", StreamBytesMax);
-        bound.Add("buffers for them that are kept", StreamBytesMax);
+        bound.Add("reusable receive buffers", StreamBytesMax);
         bound.Add("datagrams that wait for the host", DatagramBytesMax);
         bound.Add("whole messages that wait for the host", MessageBytesMax);
     }

@@ -3,7 +3,7 @@ using Massif.Get.Parsers;
 
 namespace Massif.Mis.Edge.AccessPoints;
 
-/// <summary>Makes the events of blocks of messages (MASSIF architecture section 4.1.1). Pure; one thread at a time may use it.</summary>
+/// <summary>Makes the events of bundles of messages (MASSIF architecture section 4.1.1). Pure; one thread at a time may use it.</summary>
 /// <remarks>
 /// It knows nothing of earlier messages. What depends on them is left to the host: a message at which a parser fails or reaches its
 /// limit, because the host counts and reports those, and the completion of audit records.
@@ -19,34 +19,34 @@ public sealed class AccessPoint
     /// <summary>Creates an access point.</summary>
     public AccessPoint() => _limits = new(parser => _overLimit = parser);
 
-    /// <summary>Reads a block until its end, or until the host takes it back, and then releases it.</summary>
-    /// <param name="block">A block that was offered.</param>
+    /// <summary>Reads a bundle until its end, or until the host takes it back, and then releases it.</summary>
+    /// <param name="bundle">A bundle that was offered.</param>
     /// <param name="most">It stops after so many messages, as one does that has no processor in time.</param>
-    public void Read(MessageBlock block, int most = MessageBlock.MessagesMax)
+    public void Read(MessageBundle bundle, int most = MessageBundle.MessagesMax)
     {
-        ArgumentNullException.ThrowIfNull(block);
-        var (read, count, receipt, context) = (0, Math.Min(most, block.Count), -1, default(ReceiveContext));
-        for (var hasRoom = !block.IsTakenBack; read < count && hasRoom;)
+        ArgumentNullException.ThrowIfNull(bundle);
+        var (read, count, receipt, context) = (0, Math.Min(most, bundle.Count), -1, default(ReceiveContext));
+        for (var hasRoom = !bundle.IsTakenBack; read < count && hasRoom;)
         {
-            ref readonly var message = ref block[read];
+            ref readonly var message = ref bundle[read];
             if (message.Receipt != receipt)
-                (receipt, context) = (message.Receipt, block.ReceiptOf(message).Context with { Failures = _limits, Audit = null });
-            hasRoom = block.SetEvent(read++, TryTranslate(block, message, context) ? _draft : null);
+                (receipt, context) = (message.Receipt, bundle.ReceiptOf(message).Context with { Failures = _limits, Audit = null });
+            hasRoom = bundle.SetEvent(read++, TryTranslate(bundle, message, context) ? _draft : null);
             if (read % ShownTogether != 0) continue;
-            block.Show(read);
-            if (block.IsTakenBack) break;
+            bundle.Show(read);
+            if (bundle.IsTakenBack) break;
         }
 
-        block.Show(read);
-        block.Release();
+        bundle.Show(read);
+        bundle.Release();
     }
 
-    private bool TryTranslate(MessageBlock block, in BlockMessage message, in ReceiveContext context)
+    private bool TryTranslate(MessageBundle bundle, in BundleMessage message, in ReceiveContext context)
     {
         try
         {
-            block.Translator.Translate(block.BytesOf(message), context, _draft, message.Flags);
-            _draft.Time ??= block.ReceiptOf(message).DefaultTime;
+            bundle.Translator.Translate(bundle.BytesOf(message), context, _draft, message.Flags);
+            _draft.Time ??= bundle.ReceiptOf(message).DefaultTime;
             return _overLimit is null;
         }
         catch (ParserFailedException)

@@ -2,18 +2,18 @@ using Massif.Hosting;
 
 namespace Massif.Mis.Edge.AccessPoints;
 
-/// <summary>The access points of a running edge: an actor for each. They get the blocks in turn.</summary>
+/// <summary>The access points of a running edge: an actor for each. They get the bundles in turn.</summary>
 internal sealed class AccessPointActors : IAccessPoints
 {
     private const int Most = 4; // The host has a third of the work, so it could not take the events of more.
 
-    private readonly Worker<MessageBlock>[] _workers;
+    private readonly Worker<MessageBundle>[] _workers;
     private int _next;
 
-    private AccessPointActors(Worker<MessageBlock>[] workers) => _workers = workers;
+    private AccessPointActors(Worker<MessageBundle>[] workers) => _workers = workers;
 
     /// <inheritdoc />
-    public int BlockMessages => MessageBlock.MessagesMax;
+    public int BundleMessages => MessageBundle.MessagesMax;
 
     /// <summary>Starts one for each processor besides that of the host. Returns null if there is no such processor.</summary>
     public static AccessPointActors? Start(NodeSupervisor actors, int processors)
@@ -22,14 +22,14 @@ internal sealed class AccessPointActors : IAccessPoints
         return count == 0 ? null : new([.. Enumerable.Range(1, count).Select(number =>
         {
             var accessPoint = new AccessPoint();
-            return actors.Start<MessageBlock>($"access-point-{number}", block => accessPoint.Read(block));
+            return actors.Start<MessageBundle>($"access-point-{number}", bundle => accessPoint.Read(bundle));
         })]);
     }
 
     /// <inheritdoc />
-    public void Offer(MessageBlock block)
+    public void Offer(MessageBundle bundle)
     {
-        _workers[_next].Tell(block); // The mailbox has a limit, because the number of blocks has one.
+        _workers[_next].Tell(bundle); // The mailbox has a limit, because the number of bundles has one.
         _next = (_next + 1) % _workers.Length;
     }
 }

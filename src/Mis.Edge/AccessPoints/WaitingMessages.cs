@@ -3,25 +3,28 @@ using Massif.Get.Recognition;
 
 namespace Massif.Mis.Edge.AccessPoints;
 
-/// <summary>The messages of the present turn that are no events yet, in blocks and in the order of their arrival.</summary>
-/// <remarks>While a block waits behind others, an access point reads it. Only the thread of the host uses this class.</remarks>
-/// <param name="accessPoints">Get the blocks that are full.</param>
-/// <param name="pass">Makes the events of the oldest block and passes them on.</param>
-internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<MessageBlock> pass)
+/// <summary>The messages of the present turn that are no events yet, in bundles and in the order of their arrival.</summary>
+/// <remarks>While a bundle waits behind others, an access point reads it. Only the thread of the host uses this class.</remarks>
+/// <param name="accessPoints">Get the bundles that are full.</param>
+/// <param name="pass">Makes the events of the oldest bundle and passes them on.</param>
+internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<MessageBundle> pass)
 {
     /// <summary>Most memory in bytes.</summary>
-    public const int MemoryBytes = BlocksMax * MessageBlock.MemoryBytes;
+    public const int MemoryBytes = BundlesMax * MessageBundle.MemoryBytes;
 
     private const int WaitingMax = 6; // With the open one, the messages of about a millisecond.
-    private const int BlocksMax = WaitingMax + 4; // The others are those that an access point has not released yet.
+    private const int BundlesMax = WaitingMax + 4; // The others are those that an access point has not released yet.
 
-    private readonly MessageBlock?[] _blocks = new MessageBlock?[BlocksMax];
-    private readonly Queue<MessageBlock> _full = [];
-    private readonly int _blockMessages = accessPoints.BlockMessages;
-    private MessageBlock? _open;
+    private readonly MessageBundle?[] _bundles = new MessageBundle?[BundlesMax];
+    private readonly Queue<MessageBundle> _full = [];
+    private readonly int _bundleMessages = accessPoints.BundleMessages;
+    private MessageBundle? _open;
+
+    /// <summary>Gets whether no message waits.</summary>
+    public bool IsEmpty => _open is null && _full.Count == 0;
 
     /// <summary>
-    /// Adds a copy of a message. False if it is too long, or if access points hold all blocks; then nothing waits any more, and the host
+    /// Adds a copy of a message. False if it is too large, or if access points hold all bundles; then nothing waits any more, and the host
     /// has to make its event at once.
     /// </summary>
     /// <param name="message">The message.</param>
@@ -33,17 +36,18 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
     public bool TryAdd(
         ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt, EventTranslator translator)
     {
-        if (message.Length > MessageBlock.TextBytesMax)
+        var factBytes = receipt.Context.Known?.MemoryBytes ?? 0;
+        if (message.Length > MessageBundle.TextBytesMax || factBytes > MessageBundle.FactBytesMax)
         {
             PassAll();
             return false;
         }
 
-        if (_open?.HasRoomFor(message.Length) == false) Close();
-        if ((_open ??= Open(translator)) is not { } block) return false;
-        if (!isSameReceipt || block.Count == 0) block.Add(receipt);
-        block.Add(message, flags, isCut);
-        if (block.Count == _blockMessages) Close();
+        if (_open?.HasRoomFor(message.Length, factBytes) == false) Close();
+        if ((_open ??= Open(translator)) is not { } bundle) return false;
+        if (!isSameReceipt || bundle.Count == 0) bundle.Add(receipt, factBytes);
+        bundle.Add(message, flags, isCut);
+        if (bundle.Count == _bundleMessages) Close();
         return true;
     }
 
@@ -51,32 +55,37 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
     public void PassAll()
     {
         while (_full.TryDequeue(out var oldest)) Pass(oldest);
-        if (_open is not { } last) return;
-        _open = null;
-        Pass(last);
+        if (_open is { } last)
+        {
+            _open = null;
+            Pass(last);
+        }
+
+        foreach (var bundle in _bundles)
+            if (bundle is { Count: > 0, IsFree: true }) bundle.Clear();
     }
 
     private void Close()
     {
-        var block = _open!;
+        var bundle = _open!;
         _open = null;
-        _full.Enqueue(block);
+        _full.Enqueue(bundle);
         if (_full.Count == 1) return; // The host begins with this one, so an access point would come too late.
-        block.Offer();
-        accessPoints.Offer(block);
+        bundle.Offer();
+        accessPoints.Offer(bundle);
         if (_full.Count > WaitingMax) Pass(_full.Dequeue());
     }
 
-    private MessageBlock? Open(EventTranslator translator)
+    private MessageBundle? Open(EventTranslator translator)
     {
         while (true)
         {
-            foreach (ref var block in _blocks.AsSpan())
+            foreach (ref var bundle in _bundles.AsSpan())
             {
-                block ??= new();
-                if (block.IsAtHost || block.IsOffered) continue;
-                block.Begin(translator);
-                return block;
+                bundle ??= new();
+                if (!bundle.IsFree) continue;
+                bundle.Begin(translator);
+                return bundle;
             }
 
             if (!_full.TryDequeue(out var oldest)) return null;
@@ -84,9 +93,9 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
         }
     }
 
-    private void Pass(MessageBlock block)
+    private void Pass(MessageBundle bundle)
     {
-        pass(block);
-        block.IsAtHost = false;
+        pass(bundle);
+        bundle.IsAtHost = false;
     }
 }

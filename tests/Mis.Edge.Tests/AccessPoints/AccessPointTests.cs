@@ -56,20 +56,23 @@ public sealed class AccessPointTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Paces))]
-    public void The_examples_of_all_parsers_become_the_same_events_on_every_input(Pace pace, int blockMessages, string settings)
+    public async Task The_examples_of_all_parsers_become_the_same_events_on_every_input(Pace pace, int bundleMessages, string settings)
     {
-        var ahead = Compare(pace, blockMessages, settings, ParserSet.Standard, edge =>
+        // On a busy machine, threads may come too late for every message.
+        if (pace == Pace.Threads) await Wait.UntilAsync(() => CompareExamples() > 0);
+        else Assert.InRange(CompareExamples(), pace == Pace.Frozen ? 0 : 4 * Examples.Length, long.MaxValue);
+
+        long CompareExamples() => Compare(pace, bundleMessages, settings, ParserSet.Standard, edge =>
         {
             for (var round = 0; round < 4; round++)
             {
                 edge.Lines(Tcp, Examples);
                 foreach (var line in Examples) edge.Datagram(line);
                 edge.OfAgent(Examples);
-                edge.Lines(Tcp, [.. Examples.Select(line => line + new string('x', 300))]); // Their events need more room than a block has.
+                edge.Lines(Tcp, [.. Examples.Select(line => line + new string('x', 300))]); // Their events overfill a bundle.
                 edge.EndTurn();
             }
         });
-        if (pace is Pace.Ahead or Pace.Half) Assert.InRange(ahead, 4 * Examples.Length, long.MaxValue);
     }
 
     [Fact]
@@ -93,6 +96,7 @@ public sealed class AccessPointTests : IDisposable
             Action[] between =
             [
                 edge.SetClock,
+                edge.LossOfAgent,
                 () => edge.Lines(Tcp, [new string('x', 60_000)]),
                 () => edge.Host.Step(new(EdgeInputKind.Lost, InputNumber: Udp, Count: 3), edge.Now),
                 () => edge.Host.RefuseParsers("wrong", edge.Now),
@@ -113,7 +117,7 @@ public sealed class AccessPointTests : IDisposable
         string[] kinds = ["boom", "fine", "slow"];
         Compare(Pace.Ahead, 100, "", new([], new(parsers)), edge =>
         {
-            // The parser is left out in the middle of blocks that were read with it.
+            // The parser is left out in the middle of bundles that were read with it.
             edge.Lines(Tcp, [.. Enumerable.Range(0, 3 * (ParserFailures.LinesMax + 500)).Select(i => $"<38>a: {kinds[i % 3]}")]);
             edge.EndTurn();
             Assert.Equal((BrokenParser.Name, 1_999L, true), Assert.Single(edge.Host.Sources.Failures.All));
@@ -135,20 +139,43 @@ public sealed class AccessPointTests : IDisposable
     }
 
     [Fact]
-    public void An_access_point_that_never_runs_gets_only_a_few_blocks()
+    public void An_access_point_that_never_runs_gets_only_a_few_bundles()
     {
         using var accessPoints = new TestAccessPoints(Pace.Frozen, 2);
         using var edge = new Edge(_test, "", ParserSet.Standard, accessPoints);
         edge.Lines(Tcp, Examples);
-        Assert.InRange(accessPoints.Waiting, 1, WaitingMessages.MemoryBytes / MessageBlock.MemoryBytes);
+        Assert.InRange(accessPoints.Waiting, 1, WaitingMessages.MemoryBytes / MessageBundle.MemoryBytes);
+    }
+
+    [Fact]
+    public void An_event_does_not_depend_on_the_lines_that_its_draft_had_before()
+    {
+        // The URL has an escape, so it is appended. The user agent after it fits only as a part of the line.
+        var http = $$"""{"url":"\/{{new string('a', 5_000)}}","http_user_agent":"{{new string('b', 28_000)}}"}""";
+        var line = $$"""<38>Dec  1 10:00:00 ids suricata: {"flow_id":1,"event_type":"http","http":{{http}},"src_ip":"203.0.113.9"}""";
+        using var edge = new Edge(_test, "", ParserSet.Standard, null);
+        edge.Lines(Tcp, [line, line]);
+        edge.EndTurn();
+        Assert.Equal(2, SentEvents.Of(edge.Links).Count(one => one.TryGetProperty("user_agent.original", out _)));
+    }
+
+    [Fact]
+    public void The_labels_of_waiting_messages_have_a_limit()
+    {
+        using var accessPoints = new TestAccessPoints(Pace.Ahead, MessageBundle.MessagesMax);
+        using var edge = new Edge(_test, "", ParserSet.Standard, accessPoints);
+        var known = new MessageFacts { Labels = [.. Enumerable.Repeat(MessageLabel.Of("a", "b"), 500)] };
+        for (var i = 0; i < 100; i++) edge.Host.Step(new(EdgeInputKind.Message, Bytes: "x"u8.ToArray(), Known: known), edge.Now);
+        var waiting = 100 - edge.Counters.Of("massif_events_received_total").Value;
+        Assert.InRange(waiting * known.MemoryBytes, 1, WaitingMessages.MemoryBytes);
     }
 
     public void Dispose() => _test.Dispose();
 
     /// <summary>Returns how many events the access points have made.</summary>
-    private long Compare(Pace pace, int blockMessages, string settings, ParserSet parsers, Action<Edge> send)
+    private long Compare(Pace pace, int bundleMessages, string settings, ParserSet parsers, Action<Edge> send)
     {
-        using var accessPoints = new TestAccessPoints(pace, blockMessages);
+        using var accessPoints = new TestAccessPoints(pace, bundleMessages);
         using Edge alone = new(_test, settings, parsers, null), helped = new(_test, settings, parsers, accessPoints);
         foreach (var edge in (Edge[])[alone, helped])
         {
@@ -213,6 +240,14 @@ public sealed class AccessPointTests : IDisposable
             }
 
             Chunks(Agents, frames.WrittenSpan.ToArray());
+        }
+
+        public void LossOfAgent()
+        {
+            var (message, frame) = (new ArrayBufferWriter<byte>(), new ArrayBufferWriter<byte>());
+            AgentMessage.Write(message, "3 are lost"u8, AgentReport.OfLoss("web-1"u8.ToArray(), 3, Now.WallNanoseconds));
+            RelpCommand.WriteSyslog(frame, ++_transaction, message.WrittenSpan);
+            Chunks(Agents, frame.WrittenSpan.ToArray());
         }
 
         public void SetClock() => Now = Now with { WallNanoseconds = Now.WallNanoseconds + 60_000_000_000 };

@@ -6,13 +6,13 @@ namespace Massif.Mis.Edge.Tests.AccessPoints;
 /// <summary>How fast access points are.</summary>
 public enum Pace
 {
-    /// <summary>Each block is read before the host comes to it.</summary>
+    /// <summary>Each bundle is read before the host comes to it.</summary>
     Ahead,
 
-    /// <summary>Only the first half of each block is read.</summary>
+    /// <summary>Only the first half of each bundle is read.</summary>
     Half,
 
-    /// <summary>No block is ever released.</summary>
+    /// <summary>No bundle is ever released.</summary>
     Frozen,
 
     /// <summary>Three threads read as fast as they can.</summary>
@@ -24,25 +24,25 @@ internal sealed class TestAccessPoints : IAccessPoints, IDisposable
 {
     private readonly Pace _pace;
     private readonly AccessPoint _own = new();
-    private readonly BlockingCollection<MessageBlock> _offered = [];
+    private readonly BlockingCollection<MessageBundle> _offered = [];
     private readonly Task[] _threads;
 
-    public TestAccessPoints(Pace pace, int blockMessages)
+    public TestAccessPoints(Pace pace, int bundleMessages)
     {
-        (_pace, BlockMessages) = (pace, blockMessages);
+        (_pace, BundleMessages) = (pace, bundleMessages);
         var threads = pace == Pace.Threads ? 3 : 0;
         _threads = [.. Enumerable.Range(0, threads).Select(_ => Task.Factory.StartNew(Read, TaskCreationOptions.LongRunning))];
     }
 
-    public int BlockMessages { get; }
+    public int BundleMessages { get; }
 
-    /// <summary>Gets the number of blocks that wait for an access point.</summary>
+    /// <summary>Gets the number of bundles that wait for an access point.</summary>
     public int Waiting => _offered.Count;
 
-    public void Offer(MessageBlock block)
+    public void Offer(MessageBundle bundle)
     {
-        if (_pace is Pace.Frozen or Pace.Threads) _offered.Add(block);
-        else _own.Read(block, _pace == Pace.Half ? block.Count / 2 : block.Count);
+        if (_pace is Pace.Frozen or Pace.Threads) _offered.Add(bundle);
+        else _own.Read(bundle, _pace == Pace.Half ? bundle.Count / 2 : bundle.Count);
     }
 
     public void Dispose()
@@ -55,6 +55,6 @@ internal sealed class TestAccessPoints : IAccessPoints, IDisposable
     private void Read()
     {
         var accessPoint = new AccessPoint();
-        foreach (var block in _offered.GetConsumingEnumerable()) accessPoint.Read(block);
+        foreach (var bundle in _offered.GetConsumingEnumerable()) accessPoint.Read(bundle);
     }
 }

@@ -9,8 +9,8 @@ namespace Massif.Mis.Edge.AccessPoints;
 /// <summary>How messages arrived. All messages of one chunk share it.</summary>
 internal struct Receipt
 {
-    /// <summary>Their input.</summary>
-    public InputState Input;
+    /// <summary>The number of their input.</summary>
+    public int Input;
 
     /// <summary>What the edge knows of them.</summary>
     public ReceiveContext Context;
@@ -22,39 +22,43 @@ internal struct Receipt
     public long? DefaultTime;
 }
 
-/// <summary>One message of a block.</summary>
+/// <summary>One message of a bundle.</summary>
 /// <param name="At">Where its bytes begin.</param>
 /// <param name="Length">Their number.</param>
 /// <param name="Flags">The flags that its event gets.</param>
 /// <param name="Receipt">The number of its receipt.</param>
 /// <param name="IsCut">Whether the input has cut it.</param>
-internal readonly record struct BlockMessage(int At, int Length, EventFlags Flags, int Receipt, bool IsCut);
+internal readonly record struct BundleMessage(int At, int Length, EventFlags Flags, int Receipt, bool IsCut);
 
 /// <summary>Messages in the order of their arrival, and the events that an access point has made of the first ones.</summary>
 /// <remarks>
 /// The host fills it and offers it. From then on the host only reads it, and one access point writes the events. Neither waits for the
-/// other: the host takes the events that are there, and parses the other messages itself. The block is filled again only after the
+/// other: the host takes the events that are there, and parses the other messages itself. The bundle is filled again only after the
 /// access point has released it.
 /// </remarks>
-public sealed class MessageBlock
+public sealed class MessageBundle
 {
-    /// <summary>Most messages. An access point that sleeps is woken once for a block, which costs as much as ten messages.</summary>
+    /// <summary>Most messages. An access point that sleeps is woken once for a bundle, which costs as much as ten messages.</summary>
     public const int MessagesMax = 256;
 
     /// <summary>Most bytes of all messages: 48 KiB.</summary>
     internal const int TextBytesMax = 48 * 1024;
 
-    /// <summary>Memory of a block in bytes.</summary>
-    internal const int MemoryBytes = TextBytesMax + EventBytesMax + (MessagesMax * (EncodedEvents.PlaceBytes + 256));
+    /// <summary>Most bytes of what inputs know of the messages: 128 KiB. Senders choose the labels in it.</summary>
+    internal const int FactBytesMax = 128 * 1024;
+
+    /// <summary>Memory of a bundle in bytes.</summary>
+    internal const int MemoryBytes = TextBytesMax + FactBytesMax + EventBytesMax + (MessagesMax * (EncodedEvents.PlaceBytes + 256));
 
     private const int EventBytesMax = 128 * 1024;
 
     private readonly byte[] _text = new byte[TextBytesMax];
-    private readonly BlockMessage[] _messages = new BlockMessage[MessagesMax];
+    private readonly BundleMessage[] _messages = new BundleMessage[MessagesMax];
     private readonly Receipt[] _receipts = new Receipt[MessagesMax];
     private readonly EncodedEvents _events = new(MessagesMax, EventBytesMax);
     private readonly bool[] _hasEvent = new bool[MessagesMax];
     private int _textUsed;
+    private int _factsUsed;
     private int _receiptsUsed;
     private volatile int _read;
     private volatile bool _isTakenBack;
@@ -67,36 +71,48 @@ public sealed class MessageBlock
     internal EventTranslator Translator { get; private set; } = EventTranslator.Standard;
 
     /// <summary>Gets how many messages, from the first, the access point is done with.</summary>
-    internal int Read => _read;
+    internal int ParsedCount => _read;
 
     /// <summary>Gets whether the host parses the remaining messages itself.</summary>
     internal bool IsTakenBack => _isTakenBack;
 
-    /// <summary>Gets whether an access point may still use it.</summary>
-    internal bool IsOffered => _isOffered;
-
     /// <summary>Gets or sets whether the host still uses it.</summary>
     internal bool IsAtHost { get; set; }
 
-    internal ref readonly BlockMessage this[int number] => ref _messages[number];
+    internal ref readonly BundleMessage this[int number] => ref _messages[number];
 
-    internal ReadOnlySpan<byte> BytesOf(in BlockMessage message) => _text.AsSpan(message.At, message.Length);
+    internal ReadOnlySpan<byte> BytesOf(in BundleMessage message) => _text.AsSpan(message.At, message.Length);
 
-    internal ref readonly Receipt ReceiptOf(in BlockMessage message) => ref _receipts[message.Receipt];
+    internal ref readonly Receipt ReceiptOf(in BundleMessage message) => ref _receipts[message.Receipt];
 
-    /// <summary>Makes it empty.</summary>
+    /// <summary>Gets whether neither the host nor an access point uses it.</summary>
+    internal bool IsFree => !IsAtHost && !_isOffered;
+
+    /// <summary>Makes it empty, and gives it to the host.</summary>
     internal void Begin(EventTranslator translator)
     {
-        Invariant.Holds(!_isOffered && !IsAtHost);
-        Array.Clear(_receipts, 0, _receiptsUsed);
-        _events.Clear();
-        (Translator, Count, _textUsed, _receiptsUsed, _read, _isTakenBack, IsAtHost) = (translator, 0, 0, 0, 0, false, true);
+        Clear();
+        (Translator, _read, _isTakenBack, IsAtHost) = (translator, 0, false, true);
     }
 
-    internal bool HasRoomFor(int bytes) => bytes <= TextBytesMax - _textUsed;
+    /// <summary>Makes a free one empty, so that it keeps no other objects in memory.</summary>
+    internal void Clear()
+    {
+        Invariant.Holds(IsFree);
+        Array.Clear(_receipts, 0, _receiptsUsed);
+        _events.Clear();
+        (Translator, Count, _textUsed, _factsUsed, _receiptsUsed) = (EventTranslator.Standard, 0, 0, 0, 0);
+    }
+
+    internal bool HasRoomFor(int textBytes, int factBytes) =>
+        textBytes <= TextBytesMax - _textUsed && factBytes <= FactBytesMax - _factsUsed;
 
     /// <summary>Adds the receipt of the next messages; at least one must follow.</summary>
-    internal void Add(in Receipt receipt) => _receipts[_receiptsUsed++] = receipt;
+    internal void Add(in Receipt receipt, int factBytes)
+    {
+        _receipts[_receiptsUsed++] = receipt;
+        _factsUsed += factBytes;
+    }
 
     internal void Add(ReadOnlySpan<byte> message, EventFlags flags, bool isCut)
     {
@@ -109,7 +125,7 @@ public sealed class MessageBlock
 
     internal void TakeBack() => _isTakenBack = true;
 
-    /// <summary>Copies the event of a message below <see cref="Read"/>. False if the access point has left it to the host.</summary>
+    /// <summary>Copies the event of a message below <see cref="ParsedCount"/>. False if it was left to the host.</summary>
     internal bool TryGetEvent(int number, EncodedEvent copy)
     {
         if (_hasEvent[number]) _events.CopyTo(number, copy);
