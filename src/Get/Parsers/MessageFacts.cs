@@ -61,22 +61,19 @@ public sealed record MessageFacts
     /// <summary>Gets how many bytes of a message that was too long the input has not passed on.</summary>
     public int LeftOutBytes { get; init; }
 
-    /// <summary>Gets about how much memory it needs, in bytes.</summary>
-    public int MemoryBytes
-    {
-        get
-        {
-            var bytes = 400 + Host.Length + PeerSubject.Length + App.Length + Text.Length + ProcId.Length + Origin.Length;
-            for (var i = 0; i < Labels.Count; i++) bytes += 128 + Labels[i].Name.Length + Labels[i].Value.Length;
-            return bytes;
-        }
-    }
-
     /// <summary>Gets whether the message is from the own log of a program that the input names, so no syslog server wrote it.</summary>
     internal bool IsOwnLog => !MayHaveHeader && !IsShipped && !App.IsEmpty;
 
     private bool KnowsNothing =>
         Host.IsEmpty && App.IsEmpty && ProcId.IsEmpty && Time is null && Facility is null && Severity is null;
+
+    /// <summary>Returns about how much memory it needs, in bytes.</summary>
+    public int EstimateBytes()
+    {
+        var bytes = 400 + Host.Length + PeerSubject.Length + App.Length + Text.Length + ProcId.Length + Origin.Length;
+        for (var i = 0; i < Labels.Count; i++) bytes += 128 + Labels[i].Name.Length + Labels[i].Value.Length;
+        return bytes;
+    }
 
     /// <summary>Adds the facts to an event whose header was read, if there was one.</summary>
     internal void AddTo(EventDraft draft)

@@ -165,7 +165,9 @@ public static class AgentMessage
     };
 
     private static int Offset(ReadOnlySpan<byte> text) =>
-        Utf8Parser.TryParse(text, out int minutes, out var length) && length == text.Length && Math.Abs(minutes) <= 14 * 60 ? minutes : 0;
+        Utf8Parser.TryParse(text, out int minutes, out var length) && length == text.Length && minutes is >= -14 * 60 and <= 14 * 60
+            ? minutes
+            : 0;
 
     private static long? Number(ReadOnlySpan<byte> text, long most) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= most ? number : null;

@@ -36,7 +36,7 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
     public bool TryAdd(
         ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt, EventTranslator translator)
     {
-        var factBytes = receipt.Context.Known?.MemoryBytes ?? 0;
+        var factBytes = receipt.Context.Known?.EstimateBytes() ?? 0;
         if (message.Length > MessageBundle.TextBytesMax || factBytes > MessageBundle.FactBytesMax)
         {
             PassAll();

@@ -69,7 +69,7 @@ public interface IInputSink
 
     /// <summary>
     /// Waits until bytes of a connection may be read. A reader calls this before it allocates a buffer, so waiting readers hold no
-    /// memory. <see cref="Leave"/> must be called exactly once afterwards.
+    /// memory. <see cref="Leave"/> must be called exactly once afterwards, and before the reader waits for its sender.
     /// </summary>
     /// <param name="connectionId">The connection.</param>
     ValueTask Enter(long connectionId);

@@ -167,7 +167,7 @@ public sealed class AccessPointTests : IDisposable
         var known = new MessageFacts { Labels = [.. Enumerable.Repeat(MessageLabel.Of("a", "b"), 500)] };
         for (var i = 0; i < 100; i++) edge.Host.Step(new(EdgeInputKind.Message, Bytes: "x"u8.ToArray(), Known: known), edge.Now);
         var waiting = 100 - edge.Counters.Of("massif_events_received_total").Value;
-        Assert.InRange(waiting * known.MemoryBytes, 1, WaitingMessages.MemoryBytes);
+        Assert.InRange(waiting * known.EstimateBytes(), 1, WaitingMessages.MemoryBytes);
     }
 
     public void Dispose() => _test.Dispose();

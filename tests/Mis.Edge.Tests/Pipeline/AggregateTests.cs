@@ -74,6 +74,14 @@ public sealed class AggregateTests
     }
 
     [Fact]
+    public void Replayed_events_may_be_further_apart_than_a_number_of_64_bits_can_say()
+    {
+        var pipeline = new TestPipeline(ByUser);
+        foreach (var time in (string[])["1900-01-01T00:00:00", "2192-04-10T23:47:16.854775808"])
+            Assert.NotNull(pipeline.Take($"<38>1 {time}Z web-1 sshd 7 - - Failed password for root from ::1 port 5 ssh2", replay: true));
+    }
+
+    [Fact]
     public void Whatever_comes_each_event_is_counted_once_and_the_memory_stays_bounded()
     {
         var random = new Random(20261223);

@@ -148,22 +148,33 @@ internal sealed class TcpConnection
         _waitsForSink = true;
         ReadOnlyMemory<byte> chunk;
         await sink.Enter(Id);
+        var hasPlace = true;
         try
         {
             var size = NextBytes();
             var lent = size > ChunkBytes / 2 && _replies is null ? sink.LendBuffer() : null; // Replies read the bytes after the sink.
             var buffer = lent ?? GC.AllocateUninitializedArray<byte>(size);
-            var count = await ReceiveAsync(buffer);
+            var reading = ReceiveAsync(buffer);
+            if (!reading.IsCompleted)
+            {
+                // The wait above can end for bytes that were read before. A quiet sender must not keep the place from others.
+                (hasPlace, _waitsForSink) = (false, false);
+                sink.Leave(Id);
+            }
+
+            var count = await reading;
             if (count <= 0) return count == Ended ? CloseReason.Broken : CloseReason.ByPeer;
             chunk = buffer.AsMemory(0, count);
             if (!_hasSent && !_isTls && ConnectionStart.IsTls(chunk.Span)) return CloseReason.UnexpectedTls;
-            _hasSent = true;
+            _hasSent = _waitsForSink = true;
+            if (!hasPlace) await sink.Enter(Id);
+            hasPlace = true;
             received(count);
             await (lent is null ? sink.Chunk(Id, chunk) : sink.ChunkInLentBuffer(Id, lent, count));
         }
         finally
         {
-            sink.Leave(Id);
+            if (hasPlace) sink.Leave(Id);
         }
 
         if (_replies is not null && await _replies.TookAsync(chunk) is { } end) return end;
