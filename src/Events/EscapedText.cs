@@ -10,15 +10,21 @@ internal static class EscapedText
     private const int EntityMax = 10; // "&#x10FFFF;"
 
     /// <summary>Returns the length of the text with which a value begins here, as it is or with escapes; 0 if it does not.</summary>
-    public static int LengthAt(ReadOnlySpan<byte> text, ReadOnlySpan<byte> value)
+    /// <param name="text">The text.</param>
+    /// <param name="value">The value.</param>
+    /// <param name="compared">Grows by the number of bytes of the text that were compared.</param>
+    public static int LengthAt(ReadOnlySpan<byte> text, ReadOnlySpan<byte> value, ref int compared)
     {
-        if (text.StartsWith(value)) return value.Length;
+        var same = text.CommonPrefixLength(value);
+        compared += same;
+        if (same == value.Length) return same;
         var at = 0;
         Span<byte> one = stackalloc byte[8];
         while (!value.IsEmpty)
         {
             if (at == text.Length) return 0;
             var length = Read(text[at..], one, out var written);
+            compared += length;
             if (text[at] == '+' && value[0] == ' ') one[0] = (byte)' '; // In the query of a URL.
             if (!value.StartsWith(one[..written])) return 0;
             at += length;

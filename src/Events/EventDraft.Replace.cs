@@ -10,12 +10,13 @@ public sealed partial class EventDraft
     private const string LabelPrefix = "labels.";
     private const int MarkLengthMax = 1024;
 
+    // Each label is searched for in each value that the line does not have, and a sender can choose many labels and a long value.
+    private const int SearchedBytesMax = 1024 * 1024;
+
     private EncodedEvent? _before;
 
     /// <summary>The attribute that names the other fields that a replacement has changed, with spaces between them.</summary>
     private static ReadOnlySpan<byte> MarkName => "anonymised_in"u8;
-
-    private static ReadOnlySpan<byte> Withheld => "(withheld)"u8;
 
     /// <summary>
     /// Replaces values in the raw line, in texts and attributes, and in the address fields that are named. Other fields keep their values.
@@ -23,7 +24,8 @@ public sealed partial class EventDraft
     /// </summary>
     /// <remarks>
     /// A sender can choose a value so that it erases the signs of an attack elsewhere. So the event says which other fields have changed.
-    /// A line is withheld if a value that was read from it is not found in it, because it has the value in an unknown form.
+    /// A line is withheld if a value that was read from it is not found in it, because it has the value in an unknown form. So is
+    /// a text that is too costly to search.
     /// </remarks>
     public void Replace(Replacements replacements)
     {
@@ -33,8 +35,8 @@ public sealed partial class EventDraft
         var view = _before.View;
         var line = FindInRaw(replacements, view);
         var missing = replacements.MissingIn(line);
-        var isWithheld = missing.Count > 0;
-        SetRaw(isWithheld ? Withheld : line.Bytes);
+        var isWithheld = missing.Count > 0 || line.CountOf(Replacements.Withheld) > 0;
+        SetRaw(isWithheld ? Replacements.Withheld : line.Bytes);
         List<string> changed = isWithheld || replacements.IsRepeatedIn(line) ? [FieldNames.NameOf(EventField.Original)] : [];
         _mask = view.Mask & EventFormat.NumberFields;
         _fieldBytes = _channel.Length;
@@ -113,6 +115,7 @@ public sealed partial class EventDraft
     private void ReplaceAttributes(Replacements replacements, List<byte[]> missing, List<string> changed, in EventView view)
     {
         var (texts, labels) = (new Queue<byte[]?>(), new List<string>());
+        var searched = 0;
         for (var one = view.Attributes; one.MoveNext();)
         {
             if (one.Name.SequenceEqual(MarkName))
@@ -122,7 +125,7 @@ public sealed partial class EventDraft
                 continue;
             }
 
-            var text = replacements.Excepted.Has(one.Name) ? null : NewTextOf(one, replacements, missing);
+            var text = replacements.Excepted.Has(one.Name) ? null : NewTextOf(one, replacements, missing, ref searched);
             if (text is not null && !replacements.Named.Has(one.Name)) labels.Add(LabelPrefix + EventText.Decode(one.Name));
             texts.Enqueue(text);
         }
@@ -145,12 +148,16 @@ public sealed partial class EventDraft
     }
 
     /// <summary>Returns what takes the place of the value of an attribute; null if it stays.</summary>
-    private static byte[]? NewTextOf(AttributeReader one, Replacements replacements, List<byte[]> missing)
+    private static byte[]? NewTextOf(AttributeReader one, Replacements replacements, List<byte[]> missing, ref int searched)
     {
         if (one.IsNumber) return replacements.Find(Encoding.ASCII.GetBytes(one.Number.ToString(CultureInfo.InvariantCulture)));
         if (replacements.Find(one.Value) is { } whole) return whole;
         foreach (var value in missing)
-            if (ValueParts.IsPart(one.Value, value)) return Withheld.ToArray();
+        {
+            searched += value.Length;
+            if (searched > SearchedBytesMax || ValueParts.IsPart(one.Value, value)) return Replacements.Withheld;
+        }
+
         var text = replacements.Replace(one.Value).Bytes;
         return one.Value.SequenceEqual(text) ? null : text;
     }

@@ -9,6 +9,10 @@ namespace Massif.Events;
 /// </remarks>
 public sealed class Replacements
 {
+    // A sender can choose a value that almost stands at every place of a text. Without a limit, the search would take quadratic time.
+    private const int ComparedPerByteMax = 8;
+    private const int ComparedExtraMax = 4_096;
+
     private readonly List<Entry> _entries = [];
 
     /// <summary>Gets the fields from which the values come. Of the address fields, only these change.</summary>
@@ -19,6 +23,9 @@ public sealed class Replacements
 
     /// <summary>Gets whether there is none.</summary>
     public bool IsEmpty => _entries.Count == 0;
+
+    /// <summary>Gets what takes the place of a whole text that may still have a value.</summary>
+    internal static byte[] Withheld { get; } = "(withheld)"u8.ToArray();
 
     /// <summary>Removes all.</summary>
     public void Clear() => _entries.Clear();
@@ -52,13 +59,14 @@ public sealed class Replacements
         return null;
     }
 
-    /// <summary>Finds the values in a text.</summary>
+    /// <summary>Finds the values in a text. The whole text is withheld if a search reaches its limit.</summary>
     /// <param name="text">The text.</param>
     /// <param name="ends">Places that also separate words, because a field begins or ends there.</param>
     internal ReplacedText Replace(ReadOnlySpan<byte> text, ReadOnlySpan<int> ends = default)
     {
         var places = new List<ReplacedPlace>();
-        foreach (var entry in _entries) AddPlaces(text, ends, entry, places);
+        foreach (var entry in _entries)
+            if (!TryAddPlaces(text, ends, entry, places)) places.Add(new(0, text.Length, Withheld));
         return new(text, places);
     }
 
@@ -72,20 +80,26 @@ public sealed class Replacements
 
     private static byte[] TextOf(IpAddress? address) => address is { } one ? Encoding.ASCII.GetBytes(one.ToString()) : "-"u8.ToArray();
 
-    private static void AddPlaces(ReadOnlySpan<byte> text, ReadOnlySpan<int> ends, Entry entry, List<ReplacedPlace> places)
+    /// <summary>Adds the places of a value. Returns false if the search has reached its limit, so that places may be missing.</summary>
+    private static bool TryAddPlaces(ReadOnlySpan<byte> text, ReadOnlySpan<int> ends, Entry entry, List<ReplacedPlace> places)
     {
         var isIPv6 = entry.Address is { IsIPv4: false };
         ReadOnlySpan<byte> starts = [entry.Text[0], (byte)'\\', (byte)'&', (byte)'%'];
+        var compared = 0;
         for (var at = 0; at < text.Length; at++)
         {
             var next = isIPv6 ? 0 : text[at..].IndexOfAny(starts);
-            if (next < 0) return;
+            if (next < 0) break;
             at += next;
-            var length = isIPv6 ? AddressAt(text[at..], entry.Address!.Value) : EscapedText.LengthAt(text[at..], entry.Text);
-            if (length == 0 || !IsEnd(text, ends, at, entry) || !IsEnd(text, ends, at + length, entry)) continue;
+            if (!IsEnd(text, ends, at, entry)) continue;
+            if (compared > (ComparedPerByteMax * text.Length) + ComparedExtraMax) return false;
+            var length = isIPv6 ? AddressAt(text[at..], entry.Address!.Value) : EscapedText.LengthAt(text[at..], entry.Text, ref compared);
+            if (length == 0 || !IsEnd(text, ends, at + length, entry)) continue;
             places.Add(new(at, length, entry.Replacement));
             at += length - 1;
         }
+
+        return true;
     }
 
     /// <summary>Returns whether a word begins or ends at a place.</summary>

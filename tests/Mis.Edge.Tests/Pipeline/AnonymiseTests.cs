@@ -64,6 +64,49 @@ public sealed class AnonymiseTests : IDisposable
     }
 
     [Fact]
+    public void A_long_word_that_begins_like_the_value_does_not_reach_the_limit_of_the_search()
+    {
+        var (user, agent) = (new string('a', 4_000) + "b", new string('a', 8_000));
+        var changed = Step("fields: [user.name], how: drop").Take(AccessLine(user, agent))!.Value;
+        Assert.Equal(AccessLine("-", agent), Of(changed, "event.original"));
+    }
+
+    [Theory]
+    [InlineData("a-", "a-")]
+    [InlineData("a-", "%61-")]
+    [InlineData("%61-", "%61-")]
+    public void A_text_that_is_too_costly_to_search_is_withheld_and_other_fields_stay(string ofUser, string ofAgent)
+    {
+        var user = string.Concat(Enumerable.Repeat(ofUser, 500)) + "secret";
+        var agent = string.Concat(Enumerable.Repeat(ofAgent, 1_500)) + user;
+        var changed = Step("fields: [user.name], how: drop").Take(AccessLine(user, agent))!.Value;
+        Assert.DoesNotContain("secret", changed.ToString(), StringComparison.Ordinal);
+        Assert.Equal(("(withheld)", "(withheld)"), (Of(changed, "event.original"), Of(changed, "user_agent.original")));
+        Assert.Equal(("-", "192.0.2.7", "/admin"), (Of(changed, "user.name"), Of(changed, "source.ip"), Of(changed, "url.path")));
+        Assert.Equal("event.original user_agent.original", Of(changed, Mark));
+    }
+
+    [Fact]
+    public void Labels_are_withheld_when_too_many_must_be_compared_with_a_long_value()
+    {
+        var draft = new EventDraft();
+        draft.Reset("line"u8);
+        for (var i = 0; i < 100; i++) draft.AddAttribute(Encoding.ASCII.GetBytes($"n{i}"), "a"u8);
+        var replacements = new Replacements();
+        replacements.Add(Encoding.ASCII.GetBytes(new string('a', 30_000)), "-"u8, isFromLine: true);
+        draft.Replace(replacements);
+        var changed = new EncodedEvent();
+        changed.Set(draft);
+        Assert.Equal(("a", "(withheld)"), (Label("n0"u8), Label("n99"u8)));
+
+        string? Label(ReadOnlySpan<byte> name)
+        {
+            var labels = changed.View.Attributes;
+            return labels.Find(name) ? Encoding.UTF8.GetString(labels.Value) : null;
+        }
+    }
+
+    [Fact]
     public void A_later_step_keeps_the_mark()
     {
         var pipeline = new TestPipeline(
@@ -225,6 +268,9 @@ public sealed class AnonymiseTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     private static TestPipeline Step(string settings) => new($"pipeline:\n  - anonymise: {{{settings}}}");
+
+    private static string AccessLine(string user, string agent) =>
+        $"<14>Nov 14 22:13:20 web-1 nginx: 192.0.2.7 - {user} [14/Nov/2023:22:13:20 +0000] \"GET /admin HTTP/1.1\" 200 5 \"-\" \"{agent}\"";
 
     private static string Of(JsonElement one, string name) => one.GetProperty(name).GetString()!;
 
