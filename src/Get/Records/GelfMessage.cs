@@ -11,7 +11,9 @@ public static class GelfMessage
     {
         text = JsonParts.SkipBlanks(text);
         var length = JsonParts.LengthOfObject(text.Span);
-        return length == 0 ? new(text, null) : JsonParts.Read(text[..length], null, root => Read(root, text[..length]));
+        // Some senders end a datagram with a zero byte, as over TCP.
+        var isOneObject = length > 0 && !text.Span[length..].ContainsAnyExcept(" \t\r\n\0"u8);
+        return isOneObject ? JsonParts.Read(text[..length], null, root => Read(root, text[..length])) : new(text, null);
     }
 
     private static SentRecord Read(JsonElement root, ReadOnlyMemory<byte> text)

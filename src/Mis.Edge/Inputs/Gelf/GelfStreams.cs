@@ -34,7 +34,8 @@ internal sealed class GelfStreams(InputContext context, int messageBytesMax) : I
         var sender = _senders[connectionId];
         while (!bytes.IsEmpty)
         {
-            var end = bytes.Span.IndexOf((byte)0);
+            // A sender that ends its messages with line feeds sends no zero byte, so everything after the first cut would be left out.
+            var end = sender.Skips ? bytes.Span.IndexOfAny((byte)0, (byte)'\n') : bytes.Span.IndexOf((byte)0);
             var part = end < 0 ? bytes : bytes[..end];
             bytes = end < 0 ? default : bytes[(end + 1)..];
             if (end >= 0 && sender.Begun.WrittenCount == 0 && !sender.Skips)
@@ -46,7 +47,7 @@ internal sealed class GelfStreams(InputContext context, int messageBytesMax) : I
             if (!sender.Skips) sender.Begun.Write(part.Span);
             if (end < 0 && sender.Begun.WrittenCount <= messageBytesMax + FieldBytesMax) return;
             await PassBegunAsync(sender);
-            sender.Skips = end < 0; // What was passed on is longer than any message may be.
+            sender.Skips = end < 0 && part.Span[^1] != '\n'; // What was passed on is longer than any message may be.
         }
     }
 

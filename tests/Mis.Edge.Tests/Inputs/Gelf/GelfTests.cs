@@ -40,6 +40,30 @@ public sealed class GelfTests : IAsyncDisposable
         await ExpectMessageAsync();
     }
 
+    [Theory]
+    [InlineData(" \r\n", true)]
+    [InlineData("\0", true)]
+    [InlineData("more", false)]
+    [InlineData("\n" + Sent, false)]
+    public async Task An_object_with_more_after_it_is_kept_as_a_text(string rest, bool isGelf)
+    {
+        using var sender = Start(port => new GelfUdpOptions("gelf", new(OwnAddress.Value, port)), SocketType.Dgram);
+        await sender.SendAsync(Encoding.UTF8.GetBytes(Sent + rest));
+        await Wait.UntilAsync(() => _sink.Messages.Count > 0);
+        Assert.Equal([isGelf ? "disk full" : Sent + rest], _sink.Texts);
+    }
+
+    [Fact]
+    public async Task Over_TCP_lines_without_a_zero_byte_are_kept_or_counted()
+    {
+        var streams = new GelfStreams(new(0, _sink, TimeProvider.System), 1_024);
+        var line = "{\"short_message\":\"disk full\"}\n"u8.ToArray();
+        await streams.Opened(0, 1, new(IPAddress.Loopback, 1));
+        for (var i = 0; i < 5_000; i++) await streams.Chunk(1, line);
+        await streams.Closed(1, default);
+        Assert.Equal(5_000 * line.Length, _sink.Texts.Sum(text => text.Length) + _sink.Messages.Sum(one => one.Known?.LeftOutBytes ?? 0));
+    }
+
     [Fact]
     public async Task Over_TCP_a_zero_byte_ends_a_message()
     {
