@@ -7,6 +7,17 @@ namespace Massif.Get.Records;
 /// <param name="Facts">What the fields say; null if there were none.</param>
 public readonly record struct SentRecord(ReadOnlyMemory<byte> Message, MessageFacts? Facts)
 {
+    /// <summary>
+    /// Most bytes that the records of one request become: 256 MiB, 16 times the largest request. Records repeat what a request says once,
+    /// such as a source, a resource or the name of an outer object. So a small request could become any number of bytes.
+    /// </summary>
+    public const long RequestBytesMax = 256L * 1024 * 1024;
+
+    /// <summary>Gets the bytes of the message and of the texts that the sender has given with it.</summary>
+    public int Bytes => Message.Length + (Facts is { } facts
+        ? facts.Host.Length + facts.App.Length + facts.ProcId.Length + facts.Labels.Sum(label => label.Name.Length + label.Value.Length)
+        : 0);
+
     /// <summary>Gets whether it is JSON that could not be split into its records. If it is cut, whole records can be lost.</summary>
     public bool MayBeSeveral { get; init; }
 

@@ -11,12 +11,6 @@ namespace Massif.Get.Records.Otlp;
 /// </summary>
 internal sealed class OtlpRecord : IDisposable
 {
-    /// <summary>
-    /// Most bytes that the records of one request become: 256 MiB, 16 times the largest request. Each record repeats its resource, so a
-    /// small request could become any number of bytes.
-    /// </summary>
-    private const long BytesMax = 256L * 1024 * 1024;
-
     private readonly ArrayBufferWriter<byte> _bytes = new();
     private readonly Utf8JsonWriter _json;
     private long _written;
@@ -33,7 +27,8 @@ internal sealed class OtlpRecord : IDisposable
         write(_json);
         _json.Flush();
         _written += _bytes.WrittenCount;
-        if (_written > BytesMax) throw new MalformedRecordException("The resource or scope is too long for so many records", 0);
+        if (_written > SentRecord.RequestBytesMax)
+            throw new MalformedRecordException("The resource or scope is too long for so many records", 0);
         return _bytes.WrittenSpan.ToArray();
     }
 

@@ -89,12 +89,15 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
         var body = await RequestBody.ReadAsync(http.Request, memory, http.RequestAborted);
         var subject = http.Connection.ClientCertificate?.Subject;
         var known = subject is null ? null : new MessageFacts { MayHaveHeader = true, PeerSubject = Encoding.UTF8.GetBytes(subject) };
-        var count = 0;
+        var (count, bytes) = (0, 0L);
         int? cut = null;
         try
         {
             foreach (var record in protocol.Read(http.Request, body))
             {
+                bytes += record.Bytes;
+                if (bytes > SentRecord.RequestBytesMax)
+                    throw new MalformedRecordException("The fields are too long for so many messages", count);
                 if (record.MayBeSeveral && record.Message.Length > messageBytesMax) cut ??= count;
                 var (message, sent) = record.CutTo(messageBytesMax);
                 var facts = known is null ? sent : sent is null ? known : sent with { PeerSubject = known.PeerSubject };

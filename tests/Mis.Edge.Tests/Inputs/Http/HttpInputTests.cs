@@ -139,6 +139,19 @@ public sealed class HttpInputTests : IAsyncDisposable
         Assert.Equal((200, "{\"accepted\":5000}\n"), await PostAsync("/", Pack(Encoding.ASCII.GetBytes(lines), encoding), encoding));
     }
 
+    [Fact]
+    public async Task A_long_source_is_not_repeated_without_a_limit()
+    {
+        Start();
+        var body = Pack(Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("a\n", 50_000))), "gzip");
+        var (status, answer) = await PostAsync($"{Hec}/raw?source={new string('x', 7_700)}", body, "gzip");
+        const int Kept = 256 * 1024 * 1024 / (1 + 6 + 7_700); // The line, and the name and value of the label.
+        Assert.Equal((400, Kept), (status, _sink.Messages.Count));
+        Assert.EndsWith($"\"invalid-event-number\":{Kept}}}", answer, StringComparison.Ordinal);
+        Assert.Equal(Kept, Count("massif_listener_acknowledged_messages_total"));
+        Assert.Equal(1, Count("massif_listener_requests_refused_total", "malformed"));
+    }
+
     [Theory]
     [InlineData(63)]
     [InlineData(64)]
