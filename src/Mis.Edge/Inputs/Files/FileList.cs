@@ -20,7 +20,6 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     private static readonly TimeSpan KnowsEnd = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<FileIdentity, FollowedFile> _files = [];
-    private bool _isFull;
     private bool _isOrdered = true;
     private int _spent;
 
@@ -46,6 +45,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
                 IsDone = one.IsDone,
                 Missing = one.Missing,
                 Target = one.Target,
+                Owner = one.Owner,
                 ChangedAt = context.Time.GetTimestamp(),
                 Facts = options.FactsOf(one.Path),
             };
@@ -58,27 +58,18 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     /// <summary>Returns the position of the input.</summary>
     public SavedFiles Save() => new(SavedFiles.Current, [.. _files.Values.Where(file => !IsSpent(file)).Select(file =>
         new SavedFile(
-            file.Path, file.Identity.Device, file.Identity.Inode, file.Position, file.Modified, file.IsDone, file.Missing, file.Target))]);
+            file.Path, file.Identity.Device, file.Identity.Inode, file.Position, file.Modified, file.IsDone, file.Missing, file.Target,
+            file.Owner))]);
 
     /// <summary>Looks which files there are.</summary>
     /// <param name="isFirst">Whether the input runs for the first time.</param>
     public void Look(bool isFirst)
     {
-        var found = new Dictionary<FileIdentity, (string Path, FileStatus Status)>();
-        foreach (var path in options.Paths.SelectMany(pattern => pattern.Find()).Distinct())
-        {
-            if (options.Excluded.Any(pattern => pattern.Matches(path))) continue;
-            if (FilePattern.IsNotUtf8(path)) Refused.AddName(path);
-            else if (FileStatus.Of(path) is { } status && IsAllowed(path, status.Identity))
-                found.TryAdd(status.Identity, (path, status)); // The first of several names.
-        }
-
+        var found = List();
         Refused.ForgetOld();
         if (!_isOrdered) Order(found.Keys);
         // New files first, because they look for the file that had their path before.
-        var added = new List<FollowedFile>();
-        foreach (var (path, status) in found.Values.Where(one => !IsKnown(one.Path, one.Status)).ToArray())
-            if (Add(path, status, isFirst) is { } file) added.Add(file);
+        var added = AddNew(found, isFirst);
         foreach (var file in _files.Values.ToArray())
         {
             file.Trouble = null; // It is tried again.
@@ -89,7 +80,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         }
 
         foreach (var file in added)
-            if (file.Previous is { } previous) AddBetween(previous, previous.Modified, file);
+            if (file is { IsRemoved: false, Previous: { } previous }) AddBetween(previous, previous.Modified, file);
         var spent = _files.Values.Count(IsSpent);
         (HasMoved, _spent) = (HasMoved || spent != _spent, spent);
     }
@@ -110,7 +101,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     public void Remove(FollowedFile file)
     {
         file.Dispose();
-        file.Exhausted ??= default((long, FileEnd)); // A newer file may wait for it.
+        file.IsRemoved = true; // A newer file may wait for it.
         _files.Remove(file.Identity);
         HasMoved = true;
     }
@@ -159,16 +150,10 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         return false;
     }
 
-    private FollowedFile? Add(string path, in FileStatus status, bool isFirst)
+    private FollowedFile Add(in FoundFile found, bool isFirst)
     {
-        if (_files.Count >= FilesMax)
-        {
-            if (!_isFull) LogFull(context.Logger, options.Name, FilesMax, path);
-            _isFull = true;
-            return null;
-        }
-
-        var file = New(path, status);
+        var (path, pattern, status) = found;
+        var file = New(path, pattern, status);
         if (!isFirst) ContinueOther(file);
         else if (options.From == FirstRead.End && TryOpen(file, path)) file.Position = FilePosition.At(file.Handle!, status.Length);
         file.Dispose(); // There can be many. It is opened again for reading.
@@ -176,8 +161,10 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         return file;
     }
 
-    private FollowedFile New(string path, in FileStatus status) => new(path, status.Identity)
+    private FollowedFile New(string path, string pattern, in FileStatus status) => new(path, status.Identity)
     {
+        Pattern = pattern,
+        Owner = status.Owner,
         Length = status.Length,
         Modified = status.Modified,
         ChangedAt = context.Time.GetTimestamp(),
@@ -209,14 +196,12 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     private void AddBetween(FollowedFile? previous, long since, FollowedFile file)
     {
         if (previous is not null) previous.Exhausted = null; // More can be in it since the last turn.
-        var between = Neighbours(file)
-            .Where(path => path != file.Path && RotatedName.IsOf(file.Path, path))
-            .Select(path => (Path: path, Status: FileStatus.Of(path)))
-            .Where(one => one.Status is { } status && status.Modified >= since && !IsKnown(one.Path, status))
-            .OrderBy(one => one.Status!.Value.Modified);
+        var between = Rotated(file, previous?.Owner, status => status.Modified >= since)
+            .Where(one => !IsKnown(one.Path, one.Status))
+            .OrderBy(one => one.Status.Modified);
         foreach (var (path, status) in between)
         {
-            var next = New(file.Path, status!.Value);
+            var next = New(file.Path, file.Pattern, status);
             next.Previous = previous;
             if (!TryOpen(next, path)) continue;
             _files.Add(next.Identity, next);
@@ -269,7 +254,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         }
 
         var path = Neighbours(file).Concat(Targets(file))
-            .FirstOrDefault(one => FileStatus.Of(one)?.Identity == file.Identity && IsAllowed(one, file.Identity));
+            .FirstOrDefault(one => FileStatus.Of(one) is { } status && IsSame(file, status) && IsAllowed(one, file.Identity));
         if (path is not null && path != file.Path && TryOpen(file, path)) return;
         if (path == file.Path || file.IsDone)
         {
@@ -280,6 +265,10 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         (file.Missing, HasMoved) = (context.Time.GetUtcNow(), true);
         CountLoss(file, "is gone");
     }
+
+    /// <summary>A file of another user can get the number of a deleted log. It must not be read as that log.</summary>
+    private static bool IsSame(FollowedFile file, in FileStatus status) => status.Identity == file.Identity
+        && (file.Owner is null || RotatedName.IsOwner(status.Owner, file.Owner, FileStatus.Of(file.Path)?.Owner));
 
     /// <summary>
     /// A program that does not notice the rotation writes to the old file until the next one. So only the newest rotated file can grow.
@@ -307,11 +296,10 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     /// <summary>Returns the copy of a file, which is followed from the position in the file. Null if there is none.</summary>
     private FollowedFile? FindCopy(FollowedFile file)
     {
-        foreach (var path in Neighbours(file).Where(path => path != file.Path && RotatedName.IsOf(file.Path, path)))
+        foreach (var (path, status) in Rotated(file, earlierOwner: null, status => status.Length >= file.Position.Offset))
         {
-            if (FileStatus.Of(path) is not { } status || status.Length < file.Position.Offset) continue;
             var isKnown = IsKnown(path, status);
-            var copy = New(file.Path, status);
+            var copy = New(file.Path, file.Pattern, status);
             copy.Position = file.Position;
             if (!TryOpen(copy, path)) continue;
             if (isKnown) copy.Dispose(); // The patterns lead to the copy too, and it has a position of its own.
@@ -320,6 +308,17 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         }
 
         return null;
+    }
+
+    /// <summary>Returns the rotated files of a log that meet a condition. Those of other users are refused.</summary>
+    private IEnumerable<(string Path, FileStatus Status)> Rotated(FollowedFile file, uint? earlierOwner, Func<FileStatus, bool> fits)
+    {
+        foreach (var path in Neighbours(file).Where(path => path != file.Path && RotatedName.IsOf(file.Path, path)))
+        {
+            if (FileStatus.Of(path) is not { } status || !fits(status)) continue;
+            if (RotatedName.IsOwner(status.Owner, file.Owner, earlierOwner)) yield return (path, status);
+            else if (!_files.ContainsKey(status.Identity)) Refused.AddOwner(path, status.Owner);
+        }
     }
 
     /// <summary>Opens a file, and checks that it has the bytes before its position.</summary>
@@ -353,9 +352,4 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         Level = LogLevel.Warning,
         Message = "{Input}: {File} {Change}. What was written to it after byte {Offset} may be lost")]
     private static partial void LogLoss(ILogger logger, string input, string file, string change, long offset);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Input}: there are more than {Limit} files, so {File} and others are not read. Use several inputs, or exclude some")]
-    private static partial void LogFull(ILogger logger, string input, int limit, string file);
 }

@@ -17,6 +17,19 @@ internal readonly record struct FilePattern(string Text)
     /// <remarks>It also returns files and directories that a wildcard matches and for which <see cref="IsNotUtf8"/> holds.</remarks>
     public IEnumerable<string> Find() => Find("/", Text.Split('/', StringSplitOptions.RemoveEmptyEntries));
 
+    /// <summary>
+    /// Returns each path that the patterns find, in their order. It counts for the pattern with the fewest paths, so that a log with a
+    /// pattern of its own does not share the places of a wider one.
+    /// </summary>
+    public static IEnumerable<(string Path, string Pattern)> FindAll(IEnumerable<FilePattern> patterns)
+    {
+        var all = patterns.Select(pattern => (pattern.Text, Paths: pattern.Find().ToList())).ToList();
+        var narrowest = new Dictionary<string, string>();
+        foreach (var (text, paths) in all.OrderBy(one => one.Paths.Count))
+            foreach (var path in paths) narrowest.TryAdd(path, text);
+        return all.SelectMany(one => one.Paths).Distinct().Select(path => (path, narrowest[path]));
+    }
+
     /// <summary>Returns whether a path matches. Here <c>*</c> also stands for several directories.</summary>
     /// <param name="path">An absolute path. If the pattern has no slash, only the name counts.</param>
     public bool Matches(string path) =>

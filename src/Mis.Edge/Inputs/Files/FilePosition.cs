@@ -51,6 +51,7 @@ internal readonly record struct FilePosition(long Offset, string Mark, bool Skip
 /// <param name="IsDone">Whether it was read to its end a while after its rotation.</param>
 /// <param name="Missing">Since when it cannot be found; null if it is there.</param>
 /// <param name="Target">Where the links in its path led; null if there were none.</param>
+/// <param name="Owner">The number of its user; null if it is not known.</param>
 internal sealed record SavedFile(
     string Path,
     ulong Device,
@@ -59,7 +60,8 @@ internal sealed record SavedFile(
     long Modified,
     bool IsDone,
     DateTimeOffset? Missing,
-    string? Target = null);
+    string? Target = null,
+    uint? Owner = null);
 
 /// <summary>The saved position of the input.</summary>
 /// <param name="Version">The version of this form.</param>

@@ -15,7 +15,8 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode);
 /// <param name="Modified">When it was written last, nanoseconds since 1970 UTC.</param>
 /// <param name="Changed">When its contents or its status changed last. Unlike <paramref name="Modified"/>, no program can set it.</param>
 /// <param name="IsDeleted">Whether it has no name any more.</param>
-internal readonly record struct FileStatus(FileIdentity Identity, long Length, long Modified, long Changed, bool IsDeleted)
+/// <param name="Owner">The number of its user.</param>
+internal readonly record struct FileStatus(FileIdentity Identity, long Length, long Modified, long Changed, bool IsDeleted, uint Owner)
 {
     /// <summary>Returns the status of the file at a path; null if there is none, or it is a directory, device or pipe.</summary>
     public static FileStatus? Of(string path) => EntryStatus.Of(path)?.File;
@@ -77,8 +78,9 @@ internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, b
             MemoryMarshal.Read<long>(result.AsSpan(LengthAt)),
             TimeOf(result.AsSpan(ModifiedAt)),
             TimeOf(result.AsSpan(ChangedAt)),
-            IsDeleted: MemoryMarshal.Read<uint>(result.AsSpan(NamesAt)) == 0);
-        return new(file.Identity, MemoryMarshal.Read<uint>(result.AsSpan(OwnerAt)), type == Link, type == RegularFile ? file : null);
+            IsDeleted: MemoryMarshal.Read<uint>(result.AsSpan(NamesAt)) == 0,
+            Owner: MemoryMarshal.Read<uint>(result.AsSpan(OwnerAt)));
+        return new(file.Identity, file.Owner, type == Link, type == RegularFile ? file : null);
     }
 
     private static long TimeOf(ReadOnlySpan<byte> time) =>

@@ -12,6 +12,9 @@ internal sealed partial class FilesInput : IInput
 {
     private const int OpenFilesMax = 512;
 
+    /// <summary>A file waits for at least so many turns, so that a pause of the spool alone does not change the order.</summary>
+    private const int WaitsTurns = 64;
+
     private static readonly TimeSpan PauseBetweenReads = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PauseBetweenLooks = TimeSpan.FromSeconds(1);
 
@@ -20,6 +23,9 @@ internal sealed partial class FilesInput : IInput
 
     /// <summary>When a rotated file did not grow for this time, its last line is complete.</summary>
     private static readonly TimeSpan FinalAfter = TimeSpan.FromMinutes(1);
+
+    /// <summary>After this time a file is read beside the one before it, which can be so large that it takes hours.</summary>
+    private static readonly TimeSpan WaitsForPrevious = TimeSpan.FromMinutes(1);
 
     private readonly FilesOptions _options;
     private readonly InputContext _context;
@@ -86,8 +92,8 @@ internal sealed partial class FilesInput : IInput
     /// <summary>Lets one file have its turn. Returns whether it has more to read now.</summary>
     private async Task<bool> TurnAsync(FollowedFile file, CancellationToken cancel)
     {
-        if (file.Previous is { IsAtEnd: false } || file.Missing is not null || file.Trouble is not null) return false;
-        file.Previous = null;
+        if (file.Missing is not null || file.Trouble is not null || Waits(file)) return false;
+        (file.Previous, file.Waited) = (null, default);
         try
         {
             return HasNews(file, out var end) && await ReadAsync(file, end, cancel);
@@ -101,6 +107,17 @@ internal sealed partial class FilesInput : IInput
             file.IsReported = true;
             return false;
         }
+    }
+
+    /// <summary>Returns whether a file leaves this turn to the one that had its path before.</summary>
+    private bool Waits(FollowedFile file)
+    {
+        if (file.Previous is not { IsAtEnd: false } previous) return false;
+        if (!file.IsListed && previous.Previous is not null) return true; // Else all rotated files would end their wait at once.
+        file.Waited = (file.Waited.Turns + 1, file.Waited.Turns == 0 ? _context.Time.GetTimestamp() : file.Waited.Since);
+        if (file.Waited.Turns <= WaitsTurns || _context.Time.GetElapsedTime(file.Waited.Since) < WaitsForPrevious) return true;
+        LogOvertakes(_context.Logger, _options.Name, file.Path.ReplaceLineEndings(" "));
+        return false;
     }
 
     private bool HasNews(FollowedFile file, out FileEnd end)
@@ -142,4 +159,9 @@ internal sealed partial class FilesInput : IInput
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: cannot read {File}: {Reason}")]
     private static partial void LogFailure(ILogger logger, string input, string file, string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Input}: a rotated file of {File} takes long to read. Newer lines are read beside it, so they come out of order")]
+    private static partial void LogOvertakes(ILogger logger, string input, string file);
 }

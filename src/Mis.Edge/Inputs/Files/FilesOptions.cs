@@ -21,6 +21,9 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
     /// <summary>Gets which files are read.</summary>
     internal IReadOnlyList<FilePattern> Paths { get; init; } = [];
 
+    /// <summary>Gets how many of them are followed at most.</summary>
+    internal int FilesMax { get; init; } = FileList.FilesMax;
+
     /// <summary>Gets which of them are left out.</summary>
     internal IReadOnlyList<FilePattern> Excluded { get; init; } = Compressed;
 

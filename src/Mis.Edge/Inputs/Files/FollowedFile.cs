@@ -22,6 +22,12 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets which file it is.</summary>
     public FileIdentity Identity => identity;
 
+    /// <summary>Gets or sets the number of its user when it was last seen at its path; null if it is not known.</summary>
+    public uint? Owner { get; set; }
+
+    /// <summary>Gets or sets the pattern for which it has its place; empty if none has led to it since the start.</summary>
+    public string Pattern { get; set; } = "";
+
     /// <summary>Gets or sets how far it was read.</summary>
     public FilePosition Position { get; set; } = FilePosition.Start;
 
@@ -58,6 +64,12 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets the file that was at this path before, until it is read to its end.</summary>
     public FollowedFile? Previous { get; set; }
 
+    /// <summary>Gets or sets for how many turns it has waited for that file, and since which timestamp of the input's clock.</summary>
+    public (long Turns, long Since) Waited { get; set; }
+
+    /// <summary>Gets or sets whether it is no longer followed.</summary>
+    public bool IsRemoved { get; set; }
+
     /// <summary>Gets or sets up to which length, and with which knowledge of its end, nothing more was found in it.</summary>
     public (long Length, FileEnd End)? Exhausted { get; set; }
 
@@ -74,7 +86,7 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     public MessageFacts? Facts { get; set; }
 
     /// <summary>Gets whether everything in it was read, or it cannot be read.</summary>
-    public bool IsAtEnd => Exhausted is not null || Missing is not null || Trouble is not null;
+    public bool IsAtEnd => Exhausted is not null || Missing is not null || Trouble is not null || IsRemoved;
 
     /// <summary>Notes the length and the change time that it has now.</summary>
     /// <param name="status">Its status.</param>

@@ -13,15 +13,30 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
     private bool _isFull;
     private long _links;
     private long _names;
+    private long _owners;
+    private long _surplus;
 
     /// <summary>Gets the counters.</summary>
-    public IEnumerable<InputCounter> Counters => [Counter(ref _links, "foreign_link"), Counter(ref _names, "name_not_utf8")];
+    public IEnumerable<InputCounter> Counters =>
+    [
+        Counter(ref _links, "foreign_link"),
+        Counter(ref _names, "name_not_utf8"),
+        Counter(ref _owners, "foreign_owner"),
+        Counter(ref _surplus, "too_many_files"),
+    ];
 
     /// <summary>Notes a path with a link that is not followed.</summary>
     public void AddLink(string path, RefusedLinkException refusal) => Add(path, refusal.Message, ref _links);
 
     /// <summary>Notes a path that is not UTF-8.</summary>
     public void AddName(string path) => Add(path, "its name is not UTF-8", ref _names);
+
+    /// <summary>Notes a path that looks like a rotated log and belongs to another user.</summary>
+    public void AddOwner(string path, uint owner) =>
+        Add(path, $"it has the name of a rotated file, but user {owner} does not own the log", ref _owners);
+
+    /// <summary>Notes a path for which the input has no place.</summary>
+    public void AddSurplus(string path) => Add(path, "the input has too many files. Use several inputs, or exclude some", ref _surplus);
 
     /// <summary>Forgets the paths that were not noted since the last call.</summary>
     public void ForgetOld()

@@ -23,4 +23,10 @@ internal static class RotatedName
         else return false;
         return added.Length > 1 && added[0] is ('.' or '-' or '_') && !added.ContainsAnyExcept(Added);
     }
+
+    /// <summary>Returns whether a user can own an older version of a log. In a shared directory, anybody can make such a name.</summary>
+    /// <param name="user">The number of the user.</param>
+    /// <param name="owner">The owner of the log, if it is known.</param>
+    /// <param name="otherOwner">The owner of the file that had its path before or after it, if it is known.</param>
+    public static bool IsOwner(uint user, uint? owner, uint? otherOwner) => user == 0 || user == owner || user == otherOwner;
 }

@@ -86,6 +86,53 @@ public sealed class HostileFilesTests : IDisposable
         Assert.Equal(1, Refused(input, "foreign_link"));
     }
 
+    [ToolFact("chown", asRoot: true)]
+    public async Task Only_files_of_root_and_of_the_owners_of_a_log_are_its_rotated_files()
+    {
+        Run("echo one > a.log; chown 1001 a.log");
+        await using (Start("a.log")) await _sink.WaitAsync(1);
+        Run("""
+            mv a.log a.log.5; echo earlier > a.log.4; echo root > a.log.3; echo owner > a.log.2; echo forged > a.log.1; echo two > a.log
+            chown 1001 a.log.4; chown 1002 a.log.2 a.log; chown 1003 a.log.1
+            for i in 4 3 2 1; do touch -d "+$((5 - i)) days" a.log.$i; done
+            """);
+        await using var input = Start("a.log");
+        Assert.Equal(["one", "earlier", "root", "owner", "two"], await _sink.WaitAsync(5));
+        Assert.Equal(1, Refused(input, "foreign_owner"));
+    }
+
+    [ToolFact("chown", asRoot: true)]
+    public async Task A_copy_of_another_user_does_not_continue_an_emptied_log()
+    {
+        Run("echo one > a.log");
+        await using (Start("a.log")) await _sink.WaitAsync(1);
+        Run("cp a.log a.log.1; echo forged >> a.log.1; chown 1001 a.log.1; echo two > a.log");
+        await using var input = Start("a.log");
+        Assert.Equal(["one", "two"], await _sink.WaitAsync(2));
+        Assert.Single(input.Gaps.Texts());
+    }
+
+    [ToolFact("chown", asRoot: true)]
+    public async Task A_file_of_another_user_with_the_number_of_a_log_is_not_that_log()
+    {
+        Run("echo one > a.log");
+        await using (Start("a.log")) await _sink.WaitAsync(1);
+        Run("mv a.log other; echo forged >> other; chown 1001 other; echo two > a.log");
+        await using var input = Start("a.log");
+        Assert.Equal(["one", "two"], await _sink.WaitAsync(2));
+        Assert.Single(input.Gaps.Texts());
+    }
+
+    [Fact]
+    public async Task A_huge_rotated_file_does_not_keep_the_log_from_being_read()
+    {
+        Run("echo one > a.log");
+        await using (Start("a.log")) await _sink.WaitAsync(1);
+        Run("mv a.log a.log.1; truncate -s 1T a.log.1; echo two > a.log");
+        await using var input = new RunningInput(new FilesOptions("logs") { Paths = [new(At("a.log"))] }, _sink, At("state"), new Hasty());
+        Assert.Contains("two", await _sink.WaitAsync(3)); // The zeros are one message.
+    }
+
     public void Dispose() => Run("rm -r \"$PWD\""); // .NET cannot delete a name that is not UTF-8.
 
     private static long Refused(RunningInput input, string reason) => input.Input.Counters.Single(one => one.Reason == reason).Value;
@@ -100,5 +147,11 @@ public sealed class HostileFilesTests : IDisposable
         using var shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-ec", script]) { WorkingDirectory = _directory })!;
         Assert.True(shell.WaitForExit(Wait.Hang));
         Assert.Equal(0, shell.ExitCode);
+    }
+
+    /// <summary>A clock on which a minute passes in 60 ms.</summary>
+    private sealed class Hasty : TimeProvider
+    {
+        public override long TimestampFrequency => System.TimestampFrequency / 1000;
     }
 }
