@@ -73,7 +73,7 @@ public sealed class AgentMessageTests
 
         // The subject in an event is the one that the edge has checked. Bytes that were left out are counted at the agent.
         string[] stay = [nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes)];
-        foreach (var property in typeof(MessageFacts).GetProperties())
+        foreach (var property in typeof(MessageFacts).GetProperties().Where(one => one.CanWrite))
         {
             var (none, sent) = (Shown(property.GetValue(new MessageFacts())), Shown(property.GetValue(facts)));
             Assert.True(none != sent, $"This test needs a value for {property.Name}.");
