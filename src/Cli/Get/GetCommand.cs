@@ -19,14 +19,23 @@ internal static class GetCommand
 
     private static Command TestCommand()
     {
-        var parser = new Option<string?>("--parser") { Description = "Use only this parser for the messages.", HelpName = "NAME" };
+        var parser = new Option<string?>("--parser")
+        {
+            Description = "Use only this parser for the messages. It also gets the lines that name no application.",
+            HelpName = "NAME",
+        };
+        var app = new Option<string?>("--app")
+        {
+            Description = "Read the lines as the own log of this program, without syslog headers, as app of a files input does.",
+            HelpName = "NAME",
+        };
         var (parsers, json) = (DirectoryOption(), JsonOption());
         var command = new Command(
             "test",
-            "Read log lines from standard input, and show the event that an edge makes of each. Exit code 0: all lines were read, " +
-            "also those that no parser knows. 2: wrong arguments, or a mistake in a parser file.")
+            "Read log lines from standard input, and show the event that an edge makes of each. An empty line makes no event. " +
+            "Exit code 0: all lines were read, also those that no parser knows. 2: wrong arguments, or a mistake in a parser file.")
         {
-            parser, parsers, json,
+            parser, app, parsers, json,
         };
         command.SetAction(parse =>
         {
@@ -44,12 +53,13 @@ internal static class GetCommand
             }
 
             using var input = Console.OpenStandardInput();
-            LineTest.Run(input, set.Translator, parse.InvocationConfiguration.Output, parse.GetValue(json));
+            LineTest.Run(input, set.Translator, parse.GetValue(app) ?? "", parse.InvocationConfiguration.Output, parse.GetValue(json));
             return ExitCodes.Ok;
         });
         return command.WithExamples(
             "massif get test < /var/log/auth.log",
             "massif get test --json --parser apache.access < access.log",
+            "massif get test --app nginx < /var/log/nginx/error.log",
             "massif get test --parsers ./my-parsers < lines.log");
     }
 

@@ -13,18 +13,24 @@ internal static class LineTest
     private static readonly JsonWriterOptions Json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Reads to the end of the input.</summary>
-    public static void Run(Stream input, EventTranslator translator, TextWriter output, bool json)
+    public static void Run(Stream input, EventTranslator translator, string app, TextWriter output, bool json)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        using var reader = new LogReader(input, translator, app: app);
+        var (draft, builder) = (reader.Draft, new BatchBuilder());
         var number = 0;
-        LineInput.Read(input, translator, draft, () =>
+        while (reader.Read())
         {
+            draft.ParserName ??= HeaderParserOf(draft);
             builder.Reset();
             builder.TryAdd(draft);
             if (!BatchReader.TryOpen(builder.Build(), out var batch, out var reason)) throw new InvalidDataException(reason);
             Print(batch[0], ++number, output, json);
-        });
+        }
     }
+
+    // Without a parser for the message, the version in the event is that of this one.
+    private static EventWord HeaderParserOf(EventDraft draft) =>
+        EventWord.Of(EventText.Decode(EventWords.Of(draft.Parser == EventParser.Input ? EventParser.Raw : draft.Parser)));
 
     private static void Print(in EventView view, int number, TextWriter output, bool json)
     {
@@ -36,7 +42,9 @@ internal static class LineTest
 
         using var text = new MemoryStream();
         using (var writer = new Utf8JsonWriter(text, Json)) EventJson.Write(writer, view, new("test", 1, 1, number - 1));
-        output.WriteLine(Encoding.UTF8.GetString(text.ToArray()));
+        var line = Encoding.UTF8.GetString(text.ToArray());
+        // The JSON of an event leaves out an empty list. Scripts that read this command rely on the field.
+        output.WriteLine(view.Flags == EventFlags.None ? line[..^1] + ",\"tags\":[]}" : line);
     }
 
     /// <summary>Returns the kind of source and what was found in the message; the line itself if nothing was.</summary>

@@ -1,3 +1,4 @@
+using System.Text;
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Framing;
@@ -13,13 +14,14 @@ namespace Massif.Cli;
 /// When the log was written at the latest, nanoseconds since 1970 UTC: times without a year are from the year before it. Null if it is
 /// still being written.
 /// </param>
-internal sealed class LogReader(Stream input, EventTranslator translator, long? writtenUntil = null) : IDisposable
+/// <param name="app">The program whose own log it is, as <c>app</c> of a files input; empty if the lines can have a syslog header.</param>
+internal sealed class LogReader(Stream input, EventTranslator translator, long? writtenUntil = null, string app = "") : IDisposable
 {
     private readonly byte[] _buffer = new byte[256 * 1024];
     private readonly SyslogFraming _framing = new(EventDraft.RawBytesMax, overTls: false);
     private readonly ParserFailures _failures = new();
     private readonly AuditRecords _audit = new();
-    private MessageFacts _known = new() { MayHaveHeader = true };
+    private MessageFacts _known = new() { MayHaveHeader = app.Length == 0, App = Encoding.UTF8.GetBytes(app) };
     private bool _ended;
 
     /// <summary>Gets the event of the last line.</summary>

@@ -24,7 +24,7 @@ public sealed class EventTranslator(ParserList parsers)
             .Where(one => one.Parser.FirstCharacters?.Contains((char)first, StringComparison.Ordinal) != false)
             .ToArray())];
 
-    private readonly MessageParserIndex _messages = new(parsers.Messages, isOwnLog: false);
+    private readonly MessageParserIndex _messages = new(parsers.Messages, isOwnLog: false, parsers.AssumedApplication);
     private readonly MessageParserIndex _ownLogs = new(parsers.Messages, isOwnLog: true);
 
     /// <summary>Gets the translator with the standard parsers.</summary>

@@ -16,12 +16,14 @@ internal sealed class MessageParserIndex
     private readonly Dictionary<string, NamedParser[][]> _byName = new(StringComparer.Ordinal);
     private readonly Dictionary<string, NamedParser[][]>.AlternateLookup<ReadOnlySpan<char>> _lookup;
     private readonly NamedParser[][] _forAll;
+    private readonly NamedParser[][] _forUnnamed;
     private readonly int _longest;
 
     /// <summary>Creates an index.</summary>
     /// <param name="parsers">The parsers.</param>
     /// <param name="isOwnLog">Whether it is for the own log of a program, where no header stands before a line.</param>
-    public MessageParserIndex(IReadOnlyList<Versioned<IMessageParser>> parsers, bool isOwnLog)
+    /// <param name="assumed">The application whose parsers get the messages that name none; null for none.</param>
+    public MessageParserIndex(IReadOnlyList<Versioned<IMessageParser>> parsers, bool isOwnLog, string? assumed = null)
     {
         var programs = parsers.SelectMany(one => isOwnLog ? one.Programs : []).ToHashSet(StringComparer.Ordinal);
         var names = parsers.SelectMany(one => one.Parser.Applications).Concat(programs).ToHashSet(StringComparer.Ordinal);
@@ -29,6 +31,7 @@ internal sealed class MessageParserIndex
         foreach (var name in names) _byName.Add(name, Index(For(name), name));
         _lookup = _byName.GetAlternateLookup<ReadOnlySpan<char>>();
         _forAll = Index(For(null), null);
+        _forUnnamed = assumed is null ? _forAll : _byName.GetValueOrDefault(assumed, _forAll);
         _longest = names.Max(name => (int?)name.Length) ?? 0;
 
         (Versioned<IMessageParser>, NamedParser)[] For(string? app) =>
@@ -38,7 +41,8 @@ internal sealed class MessageParserIndex
     /// <summary>Returns the parsers for a message of an application, in order.</summary>
     public NamedParser[] For(ReadOnlySpan<byte> app, byte first)
     {
-        if (app.IsEmpty || app.Length > _longest) return _forAll[first];
+        if (app.IsEmpty) return _forUnnamed[first];
+        if (app.Length > _longest) return _forAll[first];
         Span<char> name = stackalloc char[_longest];
         var length = Encoding.Latin1.GetChars(app, name);
         return (_lookup.TryGetValue(name[..length], out var known) ? known : _forAll)[first];

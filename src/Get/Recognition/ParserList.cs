@@ -32,6 +32,9 @@ public readonly record struct Versioned<T>(T Parser, byte Version)
 /// <param name="Messages">The parsers for the message after the header.</param>
 public sealed record ParserList(IReadOnlyList<Versioned<IHeaderParser>> Headers, IReadOnlyList<Versioned<IMessageParser>> Messages)
 {
+    /// <summary>Gets the application whose parsers get the messages that name none; null if only those for all messages get them.</summary>
+    public string? AssumedApplication { get; init; }
+
     /// <summary>Gets the standard parsers. To add one, add a file or folder in <c>Parsers</c> and a line here.</summary>
     public static ParserList Standard { get; } = new(
         [

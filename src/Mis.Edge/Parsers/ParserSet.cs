@@ -108,12 +108,14 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
         .Concat([(Datasets.Generic.Text, []), (Datasets.Sshd.Text, OfSshd), (Datasets.Pam.Text, OfSshd), ("auditd", OfAuditd)]);
 
     /// <summary>Returns a set that has no other parser for messages; null if there is none with this name.</summary>
+    /// <remarks>The parser also gets the messages that name no application, whichever applications it is for.</remarks>
     public ParserSet? Only(string name)
     {
         var messages = ParserList.Standard.Messages.Concat(Files.Select(one => one.Parser)).Where(one => one.Name!.Text == name).ToList();
-        return messages.Count == 0
-            ? null
-            : new([.. Files.Where(one => one.Parser.Name!.Text == name)], new(ParserList.Standard with { Messages = messages }));
+        if (messages.Count == 0) return null;
+        var application = messages.SelectMany(one => one.Parser.Applications).FirstOrDefault();
+        var parsers = ParserList.Standard with { Messages = messages, AssumedApplication = application };
+        return new([.. Files.Where(one => one.Parser.Name!.Text == name)], new(parsers));
     }
 
     /// <summary>Returns the set of these parsers, after those that are part of the program's code.</summary>

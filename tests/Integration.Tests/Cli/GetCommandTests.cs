@@ -6,6 +6,40 @@ namespace Massif.Integration.Tests.Cli;
 /// <summary>The commands for the parsers of an edge.</summary>
 public sealed class GetCommandTests
 {
+    private const string Request = "1.2.3.4 - - [10/Oct/2025:13:55:36 -0700] \"GET /a?x=1 HTTP/1.1\" 200 2326 \"-\" \"curl/8\"";
+    private const string Login = "Failed password for root from 203.0.113.7 port 5 ssh2";
+
+    [Theory]
+    [InlineData("nginx.access", Request)]
+    [InlineData("sshd", Login)]
+    public async Task The_chosen_parser_reads_lines_that_name_no_application(string parser, string message)
+    {
+        var events = await TestAsync([message, $"<13>Oct 10 13:55:36 web-1 other[7]: {message}"], "--parser", parser);
+
+        Assert.Equal([parser, "generic"], Texts(events, "event.dataset"));
+        Assert.False(events[0].TryGetProperty("process.name", out _));
+    }
+
+    [Fact]
+    public async Task The_own_log_of_a_program_has_its_parsers_and_no_headers()
+    {
+        var events = await TestAsync([Request, $"<38>Oct 10 13:55:36 web-1 sshd[7]: {Login}"], "--app", "nginx");
+
+        Assert.Equal(["nginx.access", "generic"], Texts(events, "event.dataset"));
+        Assert.Equal(["nginx.access", "raw"], Texts(events, "massif.parser.name"));
+        Assert.Equal(["nginx", "nginx"], Texts(events, "process.name"));
+    }
+
+    [Fact]
+    public async Task Every_object_has_tags_and_the_name_of_a_parser()
+    {
+        const string Header = "<38>1 2025-10-10T10:00:00Z web-1 sshd - - - ";
+        var events = await TestAsync([Header + Login, Header + "hello", "", "<13>Oct 10 13:55:36 web-1 shop: hello", "hello"]);
+
+        Assert.Equal(["sshd", "rfc5424", "rfc3164", "raw"], Texts(events, "massif.parser.name"));
+        Assert.Equal([true, true, false, false], events.Select(one => one.GetProperty("tags").GetArrayLength() == 0));
+    }
+
     [Fact]
     public async Task The_list_has_the_parsers_in_code_too()
     {
@@ -14,5 +48,18 @@ public sealed class GetCommandTests
         Assert.Equal(
             ParserSet.Standard.Names,
             lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line).GetProperty("parser").GetString()));
+    }
+
+    private static IEnumerable<string> Texts(List<JsonElement> events, string field) =>
+        events.Select(one => one.GetProperty(field).GetString()!);
+
+    /// <summary>Runs the program itself, because it reads standard input.</summary>
+    private static async Task<List<JsonElement>> TestAsync(string[] lines, params string[] options)
+    {
+        var program = Path.Combine(AppContext.BaseDirectory, "massif.dll");
+        const string Line = "dotnet \"$0\" get test --json \"${@:2}\" <<< \"$1\"";
+        var result = await Shell.RunAsync("bash", ["-c", Line, program, string.Join('\n', lines), .. options]);
+        Assert.Equal((0, ""), (result.Code, result.Error));
+        return [.. result.Output.TrimEnd('\n').Split('\n').Select(line => JsonSerializer.Deserialize<JsonElement>(line))];
     }
 }
