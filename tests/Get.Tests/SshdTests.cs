@@ -123,6 +123,43 @@ public sealed class SshdTests
         Assert.Equal(("root", address), (translated[EventField.UserName], translated[EventField.SourceAddress]));
     }
 
+    [Theory]
+    [InlineData("Did not receive identification string from {0}", null)]
+    [InlineData("Did not receive identification string from {0} port 5", "5")]
+    [InlineData("Unable to negotiate with {0} port 5: no matching cipher found. Their offer: {1} [preauth]", "5")]
+    [InlineData("fatal: Unable to negotiate with {0}: no matching cipher found. Their offer: {1} [preauth]", null)]
+    [InlineData("banner exchange: Connection from {0} port 5: invalid format", "5")]
+    [InlineData("Address {0} maps to {1}, but this does not map back to the address - POSSIBLE BREAK-IN ATTEMPT!", null)]
+    [InlineData("reverse mapping checking getaddrinfo for {1} [{0}] failed - POSSIBLE BREAK-IN ATTEMPT!", null)]
+    [InlineData("reverse mapping checking getaddrinfo for {1} [{0}] failed.", null)]
+    public void The_line_of_a_scanner_has_its_real_address_and_is_no_attempt(string message, string? port)
+    {
+        string[] texts = ["x.example.org", "10.0.0.1 port 22: x", "10.0.0.1 maps to x", "x [10.0.0.1] failed - POSSIBLE BREAK-IN ATTEMPT!"];
+        foreach (var address in new[] { "203.0.113.66", "2001:db8::" })
+        {
+            foreach (var text in texts)
+            {
+                var line = Translated.FromSshd(string.Format(null, message, address, text));
+
+                Assert.Equal(("sshd", address), (line[EventField.Dataset], line[EventField.SourceAddress]));
+                Assert.Equal(port, line[EventField.SourcePort]);
+                Assert.Equal((null, null, null), (line[EventField.Action], line[EventField.Outcome], line[EventField.SourceHost]));
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("reverse mapping checking getaddrinfo for {0} [10.0.0.1] failed - POSSIBLE BREAK-IN ATTEMPT!")] // sshd has cut it here.
+    [InlineData("reverse mapping checking getaddrinfo for 10.0.0.1 failed - POSSIBLE BREAK-IN ATTEMPT!")]
+    [InlineData("Unable to negotiate with invalid user 10.0.0.1 port 22: 203.0.113.66 port 5: no matching cipher found.")]
+    [InlineData("Did not receive identification string from UNKNOWN port 65535")]
+    public void The_line_of_a_scanner_without_a_sure_address_has_none(string message)
+    {
+        var line = Translated.FromSshd(string.Format(null, message, new string('a', 412)));
+
+        Assert.Equal((null, null, null), (line[EventField.SourceAddress], line[EventField.SourcePort], line[EventField.SourceHost]));
+    }
+
     [Fact]
     public void A_forged_name_in_PAM_blames_nobody_else()
     {

@@ -49,6 +49,7 @@ internal sealed class SshdParser : IMessageParser
             (byte)'m' => TryReadError(text, draft),
             _ => false,
         };
+        known = known || ScannerLines.TryRead(StripPreauth(message), draft);
         if (known) draft.Dataset = Datasets.Sshd;
         return known;
     }
@@ -251,7 +252,8 @@ internal sealed class SshdParser : IMessageParser
     private static ReadOnlySpan<byte> StripPreauth(ReadOnlySpan<byte> text) =>
         text.EndsWith(" [preauth]"u8) ? text[..^" [preauth]"u8.Length] : text;
 
-    private static bool TryTake(ref ReadOnlySpan<byte> text, ReadOnlySpan<byte> words)
+    /// <summary>Removes the words from the start of a text, if they are there.</summary>
+    internal static bool TryTake(ref ReadOnlySpan<byte> text, ReadOnlySpan<byte> words)
     {
         if (!text.StartsWith(words)) return false;
         text = text[words.Length..];
