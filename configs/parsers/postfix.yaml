@@ -1,8 +1,9 @@
 # Postfix: connections, logins, refused and delivered mail. Texts of Postfix 2.8 to 3.12 (smtpd.c, smtpd_sasl_glue.c, log_adhoc.c, ...).
 # Its programs log as postfix/smtpd, postfix/smtp and so on. labels.queue_id leads from one event of a mail to the others.
 # The client's address in brackets comes before everything that the client can choose.
+# Postfix writes "unknown" for a client without a name, and for the address of one that has already left.
 parser: postfix
-version: 2
+version: 3
 dataset: postfix
 applications: [smtpd, postscreen, smtp, lmtp, local, virtual, pipe, error, discard, cleanup, qmgr, pickup, bounce, anvil]
 set:
@@ -17,33 +18,41 @@ tables:
 messages:
   # Logins with SASL.
   - text:
-      - 'warning: <source.domain word>[<source.ip>]<_>: SASL <labels.method word> authentication failed: <event.reason>,
-        sasl_username=<user.name>'
-      - 'warning: <source.domain word>[<source.ip>]: SASL <labels.method word> authentication failed:<event.reason>'
-      - 'warning: <source.domain word>[<source.ip>]:<source.port>: SASL <labels.method word> authentication failed:<event.reason>'
+      - 'warning: <source.domain word unless unknown>[<source.ip unless unknown>]<_>: SASL <labels.method word> authentication failed:
+        <event.reason>, sasl_username=<user.name>'
+      - 'warning: <source.domain word unless unknown>[<source.ip unless unknown>]: SASL <labels.method word> authentication
+        failed:<event.reason>'
+      - 'warning: <source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>: SASL <labels.method word> authentication
+        failed:<event.reason>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '<labels.queue_id word>: client=<source.domain word>[<source.ip>], sasl_method=<labels.method word>, sasl_username=<user.name>'
-      - '<labels.queue_id word>: client=<source.domain word>[<source.ip>]:<source.port>, sasl_method=<labels.method word>,
+      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>], sasl_method=<labels.method word>,
         sasl_username=<user.name>'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>,
+        sasl_method=<labels.method word>, sasl_username=<user.name>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   - text:
-      - '<labels.queue_id word>: client=<source.domain word>[<source.ip>]'
-      - '<labels.queue_id word>: client=<source.domain word>[<source.ip>]:<source.port>'
-      - '<labels.queue_id word>: client=<source.domain word>[<source.ip>], <_>'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>]'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>], <_>'
     set: {event.action: mail_received}
   # What the server refused.
   - text:
-      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word>[<source.ip>]: <event.reason>;
-        from=<<<email.from.address>> to=<<<email.to.address>> proto=<_> helo=<<<labels.helo>>'
-      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word>[<source.ip>]: <event.reason>;
-        from=<<<email.from.address>> proto=<_> helo=<<<labels.helo>>'
-      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word>[<source.ip>]: <event.reason>; proto=<_>'
-      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word>[<source.ip>]: <event.reason>'
-      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word>[<source.ip>]:<source.port>: <event.reason>'
-      - '<labels.queue_id word>: milter-reject: <labels.command word> from <source.domain word>[<source.ip>]<_>: <event.reason>;
-        from=<<<email.from.address>> to=<<<email.to.address>> proto=<_> helo=<<<labels.helo>>'
-      - '<labels.queue_id word>: milter-reject: <labels.command word> from <source.domain word>[<source.ip>]<_>: <event.reason>'
+      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]:
+        <event.reason>; from=<<<email.from.address>> to=<<<email.to.address>> proto=<_> helo=<<<labels.helo>>'
+      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]:
+        <event.reason>; from=<<<email.from.address>> proto=<_> helo=<<<labels.helo>>'
+      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]:
+        <event.reason>; proto=<_>'
+      - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]:
+        <event.reason>'
+      - '<labels.queue_id word>: reject: <labels.command word> from
+        <source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>: <event.reason>'
+      - '<labels.queue_id word>: milter-reject: <labels.command word> from
+        <source.domain word unless unknown>[<source.ip unless unknown>]<_>: <event.reason>; from=<<<email.from.address>>
+        to=<<<email.to.address>> proto=<_> helo=<<<labels.helo>>'
+      - '<labels.queue_id word>: milter-reject: <labels.command word> from
+        <source.domain word unless unknown>[<source.ip unless unknown>]<_>: <event.reason>'
       # postscreen
       - 'NOQUEUE: reject: <labels.command word> from [<source.ip>]:<source.port>: <event.reason>; from=<<<email.from.address>>,
         to=<<<email.to.address>>, proto=<_>, helo=<<<labels.helo>>'
@@ -52,7 +61,8 @@ messages:
   # Headers and bodies come from the sender and stand before the address, so it is left out. The event with "client=" has it.
   - text: '<labels.queue_id word>: reject: <event.reason>'
     set: {event.action: denied, event.outcome: failure}
-  - text: 'warning: <event.reason without [ without :> rate limit exceeded: <_ word> from <source.domain word>[<source.ip>]<_> for service <_>'
+  - text: 'warning: <event.reason without [ without :> rate limit exceeded: <_ word> from
+        <source.domain word unless unknown>[<source.ip unless unknown>]<_> for service <_>'
     set: {event.action: rate_limited, event.outcome: failure}
   # Delivery. The reason is the answer of the other server.
   - text:
@@ -79,24 +89,25 @@ messages:
     set: {event.action: mail_received}
   # Connections.
   - text:
-      - 'connect from <source.domain word>[<source.ip>]'
-      - 'connect from <source.domain word>[<source.ip>]:<source.port>'
+      - 'connect from <source.domain word unless unknown>[<source.ip unless unknown>]'
+      - 'connect from <source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>'
       - 'CONNECT from [<source.ip>]:<source.port> to [<destination.ip>]:<destination.port>'
     set: {event.category: network, event.action: connected}
   - text:
-      - 'disconnect from <source.domain word>[<source.ip>]'
-      - 'disconnect from <source.domain word>[<source.ip>] <labels.commands>'
-      - 'disconnect from <source.domain word>[<source.ip>]:<source.port> <labels.commands>'
-      - 'lost connection after <labels.command word> from <source.domain word>[<source.ip>]<_>'
-      - 'NOQUEUE: lost connection after <labels.command word> from <source.domain word>[<source.ip>]<_>'
-      - 'timeout after <labels.command word> from <source.domain word>[<source.ip>]<_>'
-      - 'too many errors after <labels.command word> from <source.domain word>[<source.ip>]<_>'
+      - 'disconnect from <source.domain word unless unknown>[<source.ip unless unknown>]'
+      - 'disconnect from <source.domain word unless unknown>[<source.ip unless unknown>] <labels.commands>'
+      - 'disconnect from <source.domain word unless unknown>[<source.ip unless unknown>]:<source.port> <labels.commands>'
+      - 'lost connection after <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]<_>'
+      - 'NOQUEUE: lost connection after <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]<_>'
+      - 'timeout after <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]<_>'
+      - 'too many errors after <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]<_>'
       - 'DISCONNECT [<source.ip>]:<source.port>'
     set: {event.category: network, event.action: disconnected}
   - text:
-      - 'SSL_accept error from <source.domain word>[<source.ip>]<_>: <event.reason>'
-      - 'improper command pipelining after <labels.command word> from <source.domain word>[<source.ip>]<event.reason>'
-      - 'warning: non-SMTP command from <source.domain word>[<source.ip>]<_>: <event.reason>'
+      - 'SSL_accept error from <source.domain word unless unknown>[<source.ip unless unknown>]<_>: <event.reason>'
+      - 'improper command pipelining after <labels.command word> from
+        <source.domain word unless unknown>[<source.ip unless unknown>]<event.reason>'
+      - 'warning: non-SMTP command from <source.domain word unless unknown>[<source.ip unless unknown>]<_>: <event.reason>'
       - 'PREGREET <_> after <_> from [<source.ip>]:<source.port>: <event.reason>'
       - 'DNSBL rank <labels.rank word> for [<source.ip>]:<source.port>'
       - 'HANGUP after <_ word> from [<source.ip>]:<source.port> in <event.reason>'
@@ -108,7 +119,7 @@ messages:
       - 'warning: hostname <labels.hostname word> does not resolve to address <source.ip>: <event.reason>'
       - 'warning: hostname <labels.hostname word> does not resolve to address <source.ip>'
     set: {event.category: network}
-  - text: 'warning: Illegal address syntax from <source.domain word>[<source.ip>] in <event.reason>'
+  - text: 'warning: Illegal address syntax from <source.domain word unless unknown>[<source.ip unless unknown>] in <event.reason>'
     set: {event.category: network, event.action: protocol_error}
   - text:
       - 'warning: <event.reason>'
@@ -121,6 +132,7 @@ examples:
       event.action: login
       event.outcome: failure
       source.ip: 203.0.113.9
+      source.domain: ''
       labels.method: LOGIN
   - line: '<20>Dec  1 10:00:00 mail-1 postfix/submission/smtpd[2101]: warning: unknown[203.0.113.9]: SASL PLAIN authentication failed: authentication failure, sasl_username=alice@example.org'
     fields: {event.action: login, event.outcome: failure, source.ip: 203.0.113.9, user.name: alice@example.org}
@@ -155,6 +167,10 @@ examples:
     fields: {email.message_id: 20261201100000.4YxZ1b2Cz3@mail-1.example.org}
   - line: '<22>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: disconnect from unknown[2001:db8::9] ehlo=1 auth=0/1 quit=1 commands=2/3'
     fields: {event.action: disconnected, source.ip: '2001:db8::9', labels.commands: ehlo=1 auth=0/1 quit=1 commands=2/3}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: disconnect from unknown.example.org[192.0.2.7] quit=1 commands=1'
+    fields: {event.action: disconnected, source.ip: 192.0.2.7, source.domain: unknown.example.org}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: lost connection after CONNECT from unknown[unknown]'
+    fields: {event.action: disconnected, source.ip: '', source.domain: ''}
   # A name in HELO, and a header, that pretend to be another client.
   - line: '<22>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: NOQUEUE: reject: RCPT from unknown[203.0.113.9]: 554 5.7.1 <b@example.net>: Relay access denied; from=<a@example.com> to=<b@example.net> proto=ESMTP helo=<x from y[10.0.0.1]: 554 z; from=<c@d> to=<e@f> proto=ESMTP helo=<g>'
     fields: {source.ip: 203.0.113.9, email.from.address: a@example.com, email.to.address: b@example.net}

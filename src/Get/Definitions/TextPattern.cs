@@ -10,8 +10,8 @@ namespace Massif.Get.Definitions;
 /// </summary>
 /// <remarks>
 /// A value ends where the next text begins, at the first place where the rest fits too; with <c>last</c> at the last one. With
-/// <c>without TEXT</c> it never contains this text. Spaces around a value are not part of it, and <c>-</c> means that there is none. The
-/// search for the places has a <see cref="LimitFor"/>, so no message takes long.
+/// <c>without TEXT</c> it never contains this text. Spaces around a value are not part of it, and <c>-</c> means that there is none, as
+/// does the text behind <c>unless</c>. The search for the places has a <see cref="LimitFor"/>, so no message takes long.
 /// </remarks>
 public sealed class TextPattern
 {
@@ -114,7 +114,7 @@ public sealed class TextPattern
         {
             if (_parts[i].Targets.Length == 0) continue;
             var value = Trim(message[found[i].From..found[i].To]);
-            if (IsMissing(value)) continue;
+            if (IsMissing(value) || value.SequenceEqual(_parts[i].Unless)) continue;
             foreach (var target in _parts[i].Targets) target.Set(value, context, draft);
         }
     }
@@ -132,7 +132,9 @@ public sealed class TextPattern
         text = text.Trim();
         if (text == Pairs) return new([]) { IsPairs = true, IsValue = true };
         var words = text.Split(" without ", StringSplitOptions.TrimEntries);
-        text = words[0];
+        var halves = words[0].Split(" unless ", 2, StringSplitOptions.TrimEntries);
+        text = halves[0];
+        var unless = halves.Length > 1 ? Encoding.UTF8.GetBytes(halves[1]) : [];
         var without = Array.ConvertAll(words[1..], Encoding.UTF8.GetBytes);
         var isLast = text.EndsWith(" last", StringComparison.Ordinal);
         var isWord = text.EndsWith(" word", StringComparison.Ordinal);
@@ -144,7 +146,7 @@ public sealed class TextPattern
             targets.Add(target);
         }
 
-        return new([]) { Targets = [.. targets], IsValue = true, IsLast = isLast, IsWord = isWord, Without = without };
+        return new([]) { Targets = [.. targets], IsValue = true, IsLast = isLast, IsWord = isWord, Without = without, Unless = unless };
     }
 
     private static ReadOnlySpan<byte> Trim(ReadOnlySpan<byte> value)
@@ -229,6 +231,8 @@ public sealed class TextPattern
         public bool IsWord { get; init; }
 
         public byte[][] Without { get; init; } = [];
+
+        public byte[] Unless { get; init; } = [];
 
         /// <summary>Returns the length of the longest beginning of a text that has none of <see cref="Without"/>.</summary>
         public int Longest(ReadOnlySpan<byte> text, ref int left)
