@@ -16,13 +16,13 @@ public sealed class InputGateTests
     [Fact]
     public async Task As_many_readers_as_an_inbox_holds_have_a_buffer_and_the_next_waits_for_one_to_leave()
     {
-        var readers = Enumerable.Range(0, 9).Select(i => _gate.Enter(16 * i).AsTask()).ToArray(); // All use the same inbox.
+        var readers = Enumerable.Range(0, 5).Select(i => _gate.Enter(16 * i).AsTask()).ToArray(); // All use the same inbox.
         var other = _gate.Enter(1).AsTask();
-        Assert.All(readers[..8], reader => Assert.True(reader.IsCompletedSuccessfully));
-        Assert.False(readers[8].IsCompleted);
+        Assert.All(readers[..4], reader => Assert.True(reader.IsCompletedSuccessfully));
+        Assert.False(readers[4].IsCompleted);
         Assert.True(other.IsCompletedSuccessfully);
         _gate.Leave(0);
-        await readers[8].WaitAsync(Wait.Hang);
+        await readers[4].WaitAsync(Wait.Hang);
     }
 
     [Fact]
