@@ -12,9 +12,8 @@ public sealed class HostHandle<TInput>
 {
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _gate = new();
-    private readonly Queue<object> _early = new(); // Limited by the inboxes.
+    private readonly LateActor _actor = new();
     private Inbox<TInput>[] _inboxes = [];
-    private volatile IActorRef? _actor;
     private bool _closed;
 
     /// <summary>
@@ -50,30 +49,10 @@ public sealed class HostHandle<TInput>
             .WithDispatcher(ActorSettings.HostDispatcher)
             .WithMailbox(ActorSettings.HostMailbox);
 
-    internal void Tell(object message)
-    {
-        if (_actor is { } actor)
-        {
-            actor.Tell(message, ActorRefs.NoSender);
-            return;
-        }
-
-        lock (_gate)
-        {
-            if (_actor is null) _early.Enqueue(message);
-            else _actor.Tell(message, ActorRefs.NoSender);
-        }
-    }
+    internal void Tell(object message) => _actor.Tell(message);
 
     /// <summary>Sets the actor and sends it the inputs that waited.</summary>
-    internal void Attach(IActorRef actor)
-    {
-        lock (_gate)
-        {
-            while (_early.TryDequeue(out var message)) actor.Tell(message, ActorRefs.NoSender);
-            _actor = actor;
-        }
-    }
+    internal void Attach(IActorRef actor) => _actor.Attach(actor);
 
     /// <summary>Closes all inboxes, including those that are added later.</summary>
     internal void Close()

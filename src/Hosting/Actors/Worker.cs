@@ -8,45 +8,21 @@ namespace Massif.Hosting;
 public sealed class Worker<TWork>
     where TWork : class
 {
-    private volatile IActorRef? _actor;
-    private readonly Queue<TWork> _early = [];
-    private readonly Lock _gate = new();
+    private readonly LateActor _actor = new();
 
     internal Worker()
     {
     }
 
     /// <summary>Gives it a piece of work, without waiting. After the node has stopped, nothing happens.</summary>
-    public void Tell(TWork work)
-    {
-        if (_actor is { } actor)
-        {
-            actor.Tell(work, ActorRefs.NoSender);
-            return;
-        }
-
-        lock (_gate)
-        {
-            if (_actor is null) _early.Enqueue(work);
-            else _actor.Tell(work, ActorRefs.NoSender);
-        }
-    }
+    public void Tell(TWork work) => _actor.Tell(work);
 
     /// <summary>Returns the properties of its actor.</summary>
-    internal Props Around(Action<TWork> work) => Props.Create(() => new WorkerActor(this, work));
+    internal Props Around(Action<TWork> work) => Props.Create(() => new WorkerActor(_actor, work));
 
-    private void Attach(IActorRef actor)
+    private sealed class WorkerActor(LateActor address, Action<TWork> work) : UntypedActor
     {
-        lock (_gate)
-        {
-            while (_early.TryDequeue(out var work)) actor.Tell(work, ActorRefs.NoSender);
-            _actor = actor;
-        }
-    }
-
-    private sealed class WorkerActor(Worker<TWork> worker, Action<TWork> work) : UntypedActor
-    {
-        protected override void PreStart() => worker.Attach(Self);
+        protected override void PreStart() => address.Attach(Self);
 
         protected override void OnReceive(object message) => work((TWork)message);
     }
