@@ -54,6 +54,8 @@ internal sealed class RecordingSink : IInputSink
         if (OnChunk is { } wait) await wait(connectionId);
     }
 
+    public byte[] LendBuffer() => new byte[64 * 1024];
+
     public ValueTask Closed(long connectionId, CloseReason reason)
     {
         _closed.Writer.TryWrite((connectionId, reason));

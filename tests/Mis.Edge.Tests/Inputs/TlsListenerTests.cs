@@ -55,6 +55,29 @@ public sealed class TlsListenerTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Records_that_wait_become_one_chunk_and_an_incomplete_one_does_not_delay_them()
+    {
+        var mayRead = new TaskCompletionSource();
+        _sink.OnEnter = _ => mayRead.Task;
+        Start(clientCa: false);
+        var socket = await ConnectPlainAsync();
+        var wire = new HeldStream(socket);
+        var sender = await ConnectAsync(null, over: wire);
+        var sent = new byte[48_000];
+        new Random(3).NextBytes(sent);
+        wire.Held = new();
+        foreach (var record in sent.Chunk(4_000)) await sender.WriteAsync(record);
+        var bytes = wire.Held.ToArray();
+        await socket.SendAsync(bytes.AsMemory(..^10)); // On loopback the bytes have arrived when this returns.
+        mayRead.SetResult();
+        var (connection, chunk) = await _sink.NextChunk();
+        Assert.Equal(sent[..44_000], chunk);
+        await Wait.UntilAsync(() => _sink.Entered == 0);
+        await socket.SendAsync(bytes.AsMemory(^10..));
+        Assert.Equal(sent[44_000..], await _sink.Bytes(connection, 4_000));
+    }
+
+    [Fact]
     public async Task A_sender_without_a_certificate_is_served_unless_the_listener_wants_one()
     {
         Start(clientCa: false);
@@ -136,9 +159,9 @@ public sealed class TlsListenerTests : IAsyncDisposable
         return socket;
     }
 
-    private async Task<SslStream> ConnectAsync(string? certificate, SslProtocols version = SslProtocols.None)
+    private async Task<SslStream> ConnectAsync(string? certificate, SslProtocols version = SslProtocols.None, Stream? over = null)
     {
-        var tls = new SslStream(new NetworkStream(await ConnectPlainAsync()));
+        var tls = new SslStream(over ?? new NetworkStream(await ConnectPlainAsync()));
         _senders.Add(tls);
         var options = new SslClientAuthenticationOptions
         {
@@ -154,5 +177,14 @@ public sealed class TlsListenerTests : IAsyncDisposable
 
         await tls.AuthenticateAsClientAsync(options).WaitAsync(Wait.Hang);
         return tls;
+    }
+
+    /// <summary>A connection that can keep what is written, so that a test decides which part of it is sent.</summary>
+    private sealed class HeldStream(Socket socket) : NetworkStream(socket)
+    {
+        public MemoryStream? Held { get; set; }
+
+        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
+            Held?.WriteAsync(buffer, cancellationToken) ?? base.WriteAsync(buffer, cancellationToken);
     }
 }

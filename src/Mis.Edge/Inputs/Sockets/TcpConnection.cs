@@ -23,6 +23,7 @@ internal sealed class TcpConnection
     private readonly CancellationTokenSource _closed = new(); // Not disposed: it has no timer, and a late answer may still use it.
     private Stream _stream = Stream.Null;
     private IReplies? _replies;
+    private Task<int>? _startedWait; // For the next bytes; null if none is open.
     private bool _isTls;
     private long _heardAt;
     private int _closeReason = None;
@@ -144,7 +145,9 @@ internal sealed class TcpConnection
     private async ValueTask<CloseReason?> ReadNextAsync(IInputSink sink, Action<int> received)
     {
         // Waits without a buffer, so that silent connections use no buffer memory.
-        if (await ReceiveAsync(Memory<byte>.Empty) == Ended) return CloseReason.Broken;
+        var wait = _startedWait is { } started ? new(started) : ReceiveAsync(Memory<byte>.Empty);
+        _startedWait = null;
+        if (await wait == Ended) return CloseReason.Broken;
         _waitsForSink = true;
         ReadOnlyMemory<byte> chunk;
         await sink.Enter(Id);
@@ -152,7 +155,8 @@ internal sealed class TcpConnection
         try
         {
             var size = NextBytes();
-            var lent = size > ChunkBytes / 2 && _replies is null ? sink.LendBuffer() : null; // Replies read the bytes after the sink.
+            var mayBeLarge = _isTls || size > ChunkBytes / 2;
+            var lent = mayBeLarge && _replies is null ? sink.LendBuffer() : null; // Replies read the bytes after the sink.
             var buffer = lent ?? GC.AllocateUninitializedArray<byte>(size);
             var reading = ReceiveAsync(buffer);
             if (!reading.IsCompleted)
@@ -164,6 +168,7 @@ internal sealed class TcpConnection
 
             var count = await reading;
             if (count <= 0) return count == Ended ? CloseReason.Broken : CloseReason.ByPeer;
+            if (_isTls && lent is not null) count = await AddRecordsAsync(lent, count);
             chunk = buffer.AsMemory(0, count);
             if (!_hasSent && !_isTls && ConnectionStart.IsTls(chunk.Span)) return CloseReason.UnexpectedTls;
             _hasSent = _waitsForSink = true;
@@ -181,6 +186,23 @@ internal sealed class TcpConnection
         Interlocked.Exchange(ref _heardAt, _time.GetTimestamp());
         _waitsForSink = false;
         return null;
+    }
+
+    /// <summary>Adds the TLS records that have arrived already, because a read returns few. Returns the new number of bytes.</summary>
+    private async ValueTask<int> AddRecordsAsync(byte[] buffer, int count)
+    {
+        while (count <= buffer.Length - TlsRecordBytes)
+        {
+            // An empty read ends when a whole record is there. If it has to wait, or the stream ends, the next chunk begins with that.
+            _startedWait = ReceiveAsync(Memory<byte>.Empty).AsTask();
+            if (!_startedWait.IsCompleted || await _startedWait == Ended) break;
+            var more = await ReceiveAsync(buffer.AsMemory(count));
+            _startedWait = more == Ended ? Task.FromResult(Ended) : null;
+            if (more <= 0) break;
+            count += more;
+        }
+
+        return count;
     }
 
     private async ValueTask<int> ReceiveAsync(Memory<byte> buffer)
