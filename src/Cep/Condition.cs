@@ -25,6 +25,9 @@ internal abstract class Condition
 
     /// <summary>Returns a condition that reads only the header, and is true whenever this one is.</summary>
     public virtual Condition OfHeader() => ReadsOnlyHeader ? this : new AllOf([]);
+
+    /// <summary>Returns what is left to test if <see cref="OfHeader"/> is true; null if nothing is.</summary>
+    public virtual Condition? BeyondHeader() => ReadsOnlyHeader ? null : this;
 }
 
 internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
@@ -39,6 +42,9 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
     public override Needles? Needles => Needles.Best(parts.Select(part => part.Needles));
 
     public override Condition OfHeader() => new AllOf([.. parts.Select(part => part.OfHeader())]);
+
+    public override Condition? BeyondHeader() =>
+        ReadsOnlyHeader ? null : new AllOf([.. parts.Select(part => part.BeyondHeader()).OfType<Condition>()]);
 
     public override bool Holds(in EventView view)
     {

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Numerics;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 
 namespace Massif.Events;
 
@@ -131,7 +132,7 @@ internal sealed class HeaderTable
     public ushort NumberOf(ReadOnlySpan<byte> header)
     {
         var place = PlaceOf(header);
-        for (; _places[place] != 0; place = (place + 1) % Places)
+        for (; _places[place] != 0; place = (place + 1) & (Places - 1))
         {
             var number = _places[place] - 1;
             if (header.SequenceEqual(_bytes.AsSpan(number * EventFormat.HeaderLength, EventFormat.HeaderLength))) return (ushort)number;
@@ -150,14 +151,12 @@ internal sealed class HeaderTable
 
     private static int PlaceOf(ReadOnlySpan<byte> header)
     {
-        // Each product is independent of the others, so the processor computes several at once.
-        var (hash, factor) = (0UL, 0x9E37_79B9_7F4A_7C15UL); // Knuth: golden ratio.
-        foreach (var part in MemoryMarshal.Cast<byte, ulong>(header))
-        {
-            hash += BitOperations.RotateLeft(part * factor, 29);
-            factor += 0x9E37_79B9_7F4A_7C14UL; // Stays odd.
-        }
-
-        return (int)((hash >> 32) % Places);
+        // Eight parts of four bytes are multiplied at once, each by an odd factor of its own. The golden ratio mixes their sum (Knuth).
+        var factors = Vector256.CreateSequence(0x9E37_79B1u, 0x85EB_CA76);
+        var sum = Vector256<uint>.Zero;
+        for (var at = sizeof(ulong); at < EventFormat.HeaderLength; at += Vector256<byte>.Count)
+            sum = (sum ^ (sum >>> 15) ^ Vector256.Create(header[at..]).AsUInt32()) * factors;
+        var hash = (BinaryPrimitives.ReadUInt64LittleEndian(header) + Vector256.Sum(sum ^ (sum >>> 15))) * 0x9E37_79B9_7F4A_7C15;
+        return (int)(hash >> (64 - BitOperations.Log2(Places)));
     }
 }

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace Massif.Events;
 
@@ -22,8 +22,8 @@ public sealed partial class EventDraft
     /// <summary>Most bytes of an event in addition to its raw line.</summary>
     internal const int ValueBytesMax = ExtraBytesMax + EventChannel.NameBytesMax + AttributeBytesMax;
 
-    private readonly uint[] _first = new uint[64];
-    private readonly uint[] _second = new uint[64];
+    private ByField _first;
+    private ByField _second;
     private byte[] _area = new byte[ExtraBytesMax + 4096];
     private byte[] _attributes = new byte[512];
     private int _rawLength;
@@ -109,15 +109,7 @@ public sealed partial class EventDraft
     public ulong WholeMask =>
         _mask | (_channel.IsEmpty ? 0 : EventFormat.ChannelFields) | (_attributesLength > 0 ? EventFormat.AttributeFields : 0);
 
-    /// <summary>Gets the length of what <see cref="WriteFields"/> writes.</summary>
-    internal int FieldsLength =>
-        (BitOperations.PopCount(WholeMask) * (IsWide ? 8 : 4)) + ValuesLength;
-
-    private int ValuesLength => AreaLength - _rawLength;
-
     private int AreaLength => _areaLength + _channel.Length + _attributesLength;
-
-    private bool IsWide => AreaLength > ushort.MaxValue;
 
     /// <summary>Clears the draft and copies the bytes of the next event into it.</summary>
     public void Reset(ReadOnlySpan<byte> raw)
@@ -152,12 +144,10 @@ public sealed partial class EventDraft
     /// </summary>
     public void SetText(EventField field, ReadOnlySpan<byte> text)
     {
-        if (FieldNames.KindOf(field) != FieldKind.Text || (int)field >= (int)EventField.Channel)
-            throw new ArgumentException($"{field} is not a text field.", nameof(field));
-
+        if (!IsIn(EventFormat.TextFields, field)) RefuseField(field, "a text field");
         if (text.IsEmpty) SetBytes(field, 0, 0);
         else if (!Raw.Overlaps(text, out var offset)) Append(field, text);
-        else if (FieldBytesWith(field, text.Length) <= EventFormat.FieldBytesMax(AreaLength)) SetBytes(field, offset, text.Length);
+        else if (MayShare(field, text.Length)) SetBytes(field, offset, text.Length);
         else Flags |= EventFlags.FieldOverLimit;
     }
 
@@ -171,9 +161,7 @@ public sealed partial class EventDraft
     /// <summary>Sets an address field.</summary>
     public void SetAddress(EventField field, IpAddress address)
     {
-        if (FieldNames.KindOf(field) != FieldKind.Address)
-            throw new ArgumentException($"{field} is not an address field.", nameof(field));
-
+        if (!IsIn(EventFormat.AddressFields, field)) RefuseField(field, "an address field");
         Span<byte> bytes = stackalloc byte[16];
         Append(field, bytes[..address.Write(bytes)]);
     }
@@ -181,9 +169,7 @@ public sealed partial class EventDraft
     /// <summary>Sets a number field of the table, such as a port.</summary>
     public void SetNumber(EventField field, uint number)
     {
-        if (FieldNames.KindOf(field) != FieldKind.Number || (int)field >= 64)
-            throw new ArgumentException($"{field} is not a number field of the table.", nameof(field));
-
+        if (!IsIn(EventFormat.NumberFields, field)) RefuseField(field, "a number field of the table");
         SetEntry(field, number & 0xFFFF, number >> 16);
     }
 
@@ -209,76 +195,6 @@ public sealed partial class EventDraft
         AddAttribute(AttributeReader.NumberKind, name, bytes);
     }
 
-    /// <summary>Writes what other events may have too.</summary>
-    internal void WriteHeader(Span<byte> header)
-    {
-        var shape = (IsWide ? EventFormat.Wide : 0) | (Time.HasValue ? EventFormat.HasTime : 0)
-            | (ErrorMicros.HasValue ? EventFormat.HasError : 0) | (TimeOffsetMinutes.HasValue ? EventFormat.HasOffset : 0);
-        BinaryPrimitives.WriteUInt64LittleEndian(header[EventFormat.FlagsAt..], (ulong)Flags);
-        BinaryPrimitives.WriteUInt64LittleEndian(header[EventFormat.MaskAt..], WholeMask);
-        BinaryPrimitives.WriteUInt32LittleEndian(header[EventFormat.ErrorAt..], ErrorMicros.GetValueOrDefault());
-        BinaryPrimitives.WriteUInt32LittleEndian(header[EventFormat.CountAt..], Math.Max(1, Count));
-        BinaryPrimitives.WriteUInt16LittleEndian(header[EventFormat.ValuesLengthAt..], (ushort)ValuesLength);
-        BinaryPrimitives.WriteUInt16LittleEndian(header[EventFormat.RawLengthHighAt..], (ushort)(_rawLength >> 16));
-        BinaryPrimitives.WriteInt16LittleEndian(header[EventFormat.OffsetMinutesAt..], TimeOffsetMinutes.GetValueOrDefault());
-        header[EventFormat.PriAt] = (byte)Math.Clamp((Facility * 8) + Severity, 0, EventFormat.PriMax);
-        header[EventFormat.ShapeAt] = (byte)shape;
-        header[EventFormat.QualityAt] = (byte)((byte)Quality | ((byte)Transport << 4));
-        header[EventFormat.CategoryAt] = (byte)Category;
-        header[EventFormat.OutcomeAt] = (byte)Outcome;
-        header[EventFormat.ParserAt] = (byte)Parser;
-        header[EventFormat.ParserVersionAt] = ParserVersion;
-        header[EventFormat.ConfidenceAt] = Math.Min((byte)100, ConfidencePercent);
-        header.Slice(EventFormat.ReservedAt, 2).Clear();
-        WriteWord(header[EventFormat.ActionAt..], Action);
-        WriteWord(header[EventFormat.DatasetAt..], Dataset);
-        WriteWord(header[EventFormat.ParserNameAt..], ParserName);
-    }
-
-    /// <summary>Writes the table of the fields and the values, exactly <see cref="FieldsLength"/> bytes.</summary>
-    internal void WriteFields(Span<byte> destination)
-    {
-        var wide = IsWide;
-        var at = 0;
-        for (var rest = _mask; rest != 0; rest &= rest - 1)
-        {
-            var field = BitOperations.TrailingZeroCount(rest);
-            var isNumber = (rest & (~rest + 1) & EventFormat.NumberFields) != 0;
-            WriteEntry(destination, ref at, wide, isNumber ? _first[field] : Encoded(_first[field]), _second[field]);
-        }
-
-        // The channel and the attributes have the highest bits of the mask, so their entries are the last ones, as their values are.
-        var attributesAt = _areaLength + _channel.Length;
-        if (!_channel.IsEmpty) WriteEntry(destination, ref at, wide, Encoded((uint)_areaLength), (uint)_channel.Length);
-        if (_attributesLength > 0) WriteEntry(destination, ref at, wide, Encoded((uint)attributesAt), (uint)_attributesLength);
-        _area.AsSpan(_rawLength, _areaLength - _rawLength).CopyTo(destination[at..]);
-        _channel.Span.CopyTo(destination[(at + _areaLength - _rawLength)..]);
-        _attributes.AsSpan(0, _attributesLength).CopyTo(destination[(at + attributesAt - _rawLength)..]);
-    }
-
-    private static void WriteWord(Span<byte> header, EventWord? word)
-    {
-        if (word is null) header[..EventWord.LengthMax].Clear();
-        else word.Padded.CopyTo(header);
-    }
-
-    // Here the values follow the raw line; in the binary form they come first, so that their places do not depend on its length.
-    private uint Encoded(uint offset) => offset >= _rawLength ? offset - (uint)_rawLength : offset + (uint)ValuesLength;
-
-    private static void WriteEntry(Span<byte> destination, ref int at, bool wide, uint first, uint second)
-    {
-        if (wide)
-        {
-            BinaryPrimitives.WriteUInt32LittleEndian(destination[at..], first);
-            BinaryPrimitives.WriteUInt32LittleEndian(destination[(at + 4)..], second);
-            at += 8;
-            return;
-        }
-
-        BinaryPrimitives.WriteUInt32LittleEndian(destination[at..], first | (second << 16));
-        at += 4;
-    }
-
     /// <summary>
     /// Makes room for a raw line and all text that may be appended. If the buffer grew later, the spans of parsers would not be parts of
     /// the raw line any more, and an event would depend on the lines that this draft had before.
@@ -287,6 +203,14 @@ public sealed partial class EventDraft
     {
         if (_area.Length < rawLength + ExtraBytesMax) _area = GC.AllocateUninitializedArray<byte>(rawLength + ExtraBytesMax + 4096);
     }
+
+    private static bool IsIn(ulong fields, EventField field) => (uint)field < 64 && ((fields >> (int)field) & 1) != 0;
+
+    // Apart, because every call of a method that builds a message has to clear the room for it.
+    private static void RefuseField(EventField field, string what) => throw new ArgumentException($"{field} is not {what}.", nameof(field));
+
+    private bool MayShare(EventField field, int length) =>
+        _fieldBytes + length <= 2 * _rawLength || FieldBytesWith(field, length) <= EventFormat.FieldBytesMax(AreaLength);
 
     private int FieldBytesWith(EventField field, int length) =>
         _fieldBytes + length - (Has(field) ? (int)_second[(int)field] : 0);
@@ -334,5 +258,12 @@ public sealed partial class EventDraft
         value.CopyTo(destination[(AttributeReader.HeadLength + name.Length)..]);
         _attributesLength += length;
         _fieldBytes += length;
+    }
+
+    /// <summary>One half of the entry of each field of the table.</summary>
+    [InlineArray(64)]
+    private struct ByField
+    {
+        private uint _half;
     }
 }

@@ -68,6 +68,7 @@ internal static class EventFormat
     public const ulong AttributeFields = 1UL << (int)EventField.Attributes;
     public const ulong ChannelFields = 1UL << (int)EventField.Channel;
     private const ulong AllFields = ((1UL << ((int)EventField.ContainerImage + 1)) - 1) | ChannelFields | AttributeFields;
+    public const ulong TextFields = AllFields & ~(NumberFields | AddressFields | TimeFields | ChannelFields | AttributeFields);
 
     /// <summary>Bytes that the fields of an event may have beyond twice its area: short lines may have several equal fields.</summary>
     private const int FieldBytesSpare = 256;

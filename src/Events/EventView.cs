@@ -112,6 +112,11 @@ public readonly ref struct EventView
     /// <summary>Gets the encoded header.</summary>
     public ReadOnlySpan<byte> HeaderBytes => _header;
 
+    /// <summary>
+    /// Gets a number that differs between events if a word of a closed list differs, or if only one of them has a value of its time.
+    /// </summary>
+    public ulong HeaderWords => BinaryPrimitives.ReadUInt64LittleEndian(_header[EventFormat.PriAt..]);
+
     /// <summary>Gets the encoded fields.</summary>
     internal ReadOnlySpan<byte> FieldBytes => _fields;
 

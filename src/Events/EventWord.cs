@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Numerics;
+using System.Runtime.Intrinsics;
 using System.Text;
 
 namespace Massif.Events;
@@ -21,6 +23,8 @@ public sealed class EventWord
     {
         Text = text;
         Encoding.ASCII.GetBytes(text, _padded);
+        Padded = Vector256.Create(_padded);
+        foreach (var one in _padded) Hash = BitOperations.Crc32C(Hash, one);
     }
 
     /// <summary>Gets the word.</summary>
@@ -29,8 +33,11 @@ public sealed class EventWord
     /// <summary>Gets the word as UTF-8.</summary>
     public ReadOnlySpan<byte> Utf8 => _padded.AsSpan(0, Text.Length);
 
+    /// <summary>Gets a hash of the word, for tables that are used for every event.</summary>
+    public uint Hash { get; }
+
     /// <summary>Gets the bytes in the header of an event: the word, followed by zeros.</summary>
-    internal ReadOnlySpan<byte> Padded => _padded;
+    internal Vector256<byte> Padded { get; }
 
     /// <summary>Creates a word. False if the text is none.</summary>
     public static bool TryCreate(string text, [NotNullWhen(true)] out EventWord? word)

@@ -13,7 +13,7 @@ namespace Massif.Mis.Edge;
 /// </content>
 public sealed partial class EdgeHost
 {
-    private readonly EncodedEvent _event = new();
+    private readonly EncodedEvent _event = new(); // The event of the draft.
     private readonly AuditRecords _audit = new();
     private readonly WaitingMessages? _waiting; // Null without access points.
     private readonly Telemetry.Counters.Counter _parsedAhead;
@@ -59,8 +59,7 @@ public sealed partial class EdgeHost
             else if (_waiting.TryAdd(message, flags, isCut, receipt, isSameReceipt, _sources.Parsers.Translator)) return;
         }
 
-        Translate(message, flags, receipt);
-        PassEvent(isCut, receipt, isInDraft: true);
+        PassEvent(Translate(message, flags, receipt), isCut, receipt);
     }
 
     /// <summary>Takes the events that an access point has made by now, and makes the others.</summary>
@@ -71,45 +70,49 @@ public sealed partial class EdgeHost
             if (number == read && (read = bundle.ParsedCount) == number) bundle.TakeBack();
             ref readonly var message = ref bundle[number];
             ref readonly var receipt = ref bundle.ReceiptOf(message);
-            var isParsed = number < read && !_sources.Failures.LeavesOutAny && bundle.TryGetEvent(number, _event);
-            if (!isParsed) Translate(bundle.BytesOf(message), message.Flags, receipt);
-            else if (AuditRecords.Completes(_event.Dataset)) CompleteAudit(receipt);
-            if (isParsed) _parsedAhead.Add();
-            PassEvent(message.IsCut, receipt, isInDraft: !isParsed);
+            var parsed = number < read && !_sources.Failures.LeavesOutAny ? bundle.EventOf(number) : null;
+            if (parsed is not null) _parsedAhead.Add();
+            var one = parsed is null ? Translate(bundle.BytesOf(message), message.Flags, receipt)
+                : AuditRecords.Completes(parsed.Dataset) ? CompleteAudit(parsed, receipt)
+                : parsed;
+            PassEvent(one, message.IsCut, receipt);
         }
     }
 
-    private void Translate(ReadOnlySpan<byte> message, EventFlags flags, in Receipt receipt)
+    private EncodedEvent Translate(ReadOnlySpan<byte> message, EventFlags flags, in Receipt receipt)
     {
         _sources.Translate(message, receipt.Context, _draft, flags);
         _draft.Time ??= receipt.DefaultTime;
         _event.Set(_draft);
+        return _event;
     }
 
-    private void CompleteAudit(in Receipt receipt)
+    private EncodedEvent CompleteAudit(EncodedEvent parsed, in Receipt receipt)
     {
-        _event.CopyTo(_draft);
+        parsed.CopyTo(_draft);
         _audit.Complete(_draft, receipt.Context.PeerAddress);
         _event.Set(_draft);
+        return _event;
     }
 
-    /// <summary>Passes on the present event. It needs a draft only if there are steps, which can change it.</summary>
-    private void PassEvent(bool isCut, in Receipt receipt, bool isInDraft)
+    /// <summary>Passes on an event. It needs a draft only if there are steps, which can change it.</summary>
+    private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt)
     {
         ref readonly var now = ref receipt.Now;
         var trusted = receipt.Context.Trusted;
         var input = _inputs[receipt.Input];
         input.Count(isCut);
         _events.Add();
-        var source = _sources.Take(_event, input.Number, receipt.Context, now.Now);
-        _probes?.Take(_event, now.Now);
+        var view = one.View;
+        var source = _sources.Take(one, view, input.Number, receipt.Context, now.Now);
+        _probes?.Take(one, view, now.Now);
         if (_pipeline is null && _commands.Settings.Pipeline is null)
         {
-            _streams.Bulk.Add(_event.View, trusted.Nanoseconds, now);
+            _streams.Bulk.Add(view, trusted.Nanoseconds, now);
         }
         else
         {
-            if (!isInDraft) _event.CopyTo(_draft);
+            if (one != _event) one.CopyTo(_draft);
             var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source };
             var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
             if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);

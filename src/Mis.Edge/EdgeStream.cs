@@ -36,26 +36,14 @@ internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in Cl
     /// <param name="now">The time.</param>
     public void Add(EventDraft draft, long trusted, in ClockReading now)
     {
-        if (!_batch.TryAdd(draft))
-        {
-            Close(trusted, now);
-            var added = _batch.TryAdd(draft);
-            Invariant.Holds(added); // Every event fits into an empty batch.
-        }
-
+        while (!_batch.TryAdd(draft)) MakeRoom(trusted, now);
         _due ??= now.Now.PlusMilliseconds(delayMilliseconds);
     }
 
     /// <summary>Adds an event that is encoded already, as <see cref="Add(EventDraft, long, in ClockReading)"/> adds a draft.</summary>
     public void Add(in EventView view, long trusted, in ClockReading now)
     {
-        if (!_batch.TryAdd(view))
-        {
-            Close(trusted, now);
-            var added = _batch.TryAdd(view);
-            Invariant.Holds(added);
-        }
-
+        while (!_batch.TryAdd(view)) MakeRoom(trusted, now);
         _due ??= now.Now.PlusMilliseconds(delayMilliseconds);
     }
 
@@ -74,5 +62,11 @@ internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in Cl
         var length = PackedBatch.Pack(_written.AsSpan(0, _batch.Bytes), _packed);
         Source.Publish(_packed.AsSpan(0, length), _batch.Bytes, now with { WallNanoseconds = trusted });
         _batch.Reset();
+    }
+
+    private void MakeRoom(long trusted, in ClockReading now)
+    {
+        Invariant.Holds(_batch.Count > 0); // Every event fits into an empty batch.
+        Close(trusted, now);
     }
 }

@@ -73,6 +73,7 @@ public sealed class PredicateTests
         Assert.True(BatchReader.TryOpen(payload, out var batch, out _));
         Assert.Equal(expected, condition.Holds(batch[0]));
         Assert.True(condition.OfHeader().Holds(batch[0]) || !expected, "the header excludes an event that the condition matches");
+        Assert.Equal(expected, condition.OfHeader().Holds(batch[0]) && condition.BeyondHeader()?.Holds(batch[0]) != false);
     }
 
     [Theory]

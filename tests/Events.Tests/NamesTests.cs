@@ -3,6 +3,20 @@ namespace Massif.Events.Tests;
 public sealed class NamesTests
 {
     [Fact]
+    public void A_draft_takes_for_each_field_of_the_table_only_values_of_its_kind()
+    {
+        var draft = new EventDraft();
+        draft.Reset("line"u8);
+        foreach (var field in Enum.GetValues<EventField>())
+        {
+            var kind = field < EventField.Channel ? FieldNames.KindOf(field) : (FieldKind?)null;
+            Assert.Equal(kind == FieldKind.Text, Record.Exception(() => draft.SetText(field, "x"u8)) is null);
+            Assert.Equal(kind == FieldKind.Number, Record.Exception(() => draft.SetNumber(field, 1)) is null);
+            Assert.Equal(kind == FieldKind.Address, Record.Exception(() => draft.SetAddress(field, default)) is null);
+        }
+    }
+
+    [Fact]
     public void Every_flag_has_the_name_that_finds_it()
     {
         var flags = Enum.GetValues<EventFlags>().Where(flag => flag != EventFlags.None).ToList();

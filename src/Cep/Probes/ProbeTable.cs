@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Massif.Events;
 
 namespace Massif.Cep.Probes;
@@ -9,7 +8,9 @@ namespace Massif.Cep.Probes;
 /// <param name="bytesMax">Most memory of the keys, in bytes.</param>
 public sealed class ProbeTable(Probe probe, long bytesMax)
 {
-    private readonly Dictionary<byte[], ProbeKey> _keys = new(new KeyComparer());
+    private readonly Dictionary<byte[], ProbeKey>.AlternateLookup<ReadOnlySpan<byte>> _keys =
+        new Dictionary<byte[], ProbeKey>(new KeyComparer()).GetAlternateLookup<ReadOnlySpan<byte>>();
+
     private readonly LinkedList<ProbeKey> _byUse = []; // The one that is idle longest first.
     private readonly ProbeDeadlines _deadlines = new();
     private readonly Queue<ProbeAlert> _alerts = [];
@@ -18,7 +19,7 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
     private long _bytes;
 
     /// <summary>Gets the number of keys that are not in the first state, or count events there.</summary>
-    public int Count => _keys.Count;
+    public int Count => _keys.Dictionary.Count;
 
     /// <summary>Gets whether <see cref="TryRead"/> returns an alert.</summary>
     public bool HasAlerts => _alerts.Count > 0;
@@ -33,23 +34,21 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
     public long? NextDeadline => _deadlines.Next;
 
     /// <summary>Processes one event.</summary>
+    /// <param name="number">Which of the events of the probe it is (<see cref="PossibleEvents"/>).</param>
     /// <param name="view">The event.</param>
     /// <param name="now">The time. If it is earlier than before, no time has passed.</param>
     /// <param name="copy">Returns the event as an alert may show it; called only if it is needed.</param>
-    public void Take(in EventView view, long now, Func<EncodedEvent> copy)
+    public void Take(int number, in EventView view, long now, Func<EncodedEvent> copy)
     {
         ArgumentNullException.ThrowIfNull(copy);
-        var number = 0;
-        while (number < probe.Events.Length && !probe.Events[number].Holds(view)) number++;
-        if (number == probe.Events.Length) return;
         var length = KeyReader.Read(view, probe.Key.AsSpan(), _name);
         if (length < 0) return;
         _now = Math.Max(_now, now);
         var name = _name.AsSpan(0, length);
-        if (TryGet(name, out var key) && key.Deadline <= _now)
+        if (_keys.TryGetValue(name, out var key) && key.Deadline <= _now)
         {
             Expire(key);
-            TryGet(name, out key);
+            _keys.TryGetValue(name, out key);
         }
 
         if (key is not null) Touch(key);
@@ -180,13 +179,10 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
         _bytes += last.Length;
     }
 
-    private bool TryGet(ReadOnlySpan<byte> name, [NotNullWhen(true)] out ProbeKey? key) =>
-        _keys.GetAlternateLookup<ReadOnlySpan<byte>>().TryGetValue(name, out key);
-
     private ProbeKey Add(ReadOnlySpan<byte> name)
     {
         var key = new ProbeKey(name.ToArray());
-        _keys.Add(key.Name, key);
+        _keys.Dictionary.Add(key.Name, key);
         key.Use = _byUse.AddLast(key);
         _bytes += key.Bytes;
         return key;

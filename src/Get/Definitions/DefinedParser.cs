@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
@@ -31,7 +32,7 @@ public sealed class DefinedParser : IMessageParser
     private readonly MessageForm[] _forms;
     private readonly FieldValues _values;
     private readonly byte[]? _contains;
-    private readonly int[][] _byFirst; // The numbers of the forms for each first byte of a message.
+    private readonly FormStart[][] _byFirst; // The forms for each first byte of a message.
 
     /// <summary>Creates a parser.</summary>
     /// <param name="name">Its name; events carry it.</param>
@@ -51,8 +52,9 @@ public sealed class DefinedParser : IMessageParser
         ArgumentNullException.ThrowIfNull(forms);
         (Name, Dataset, Applications, _values, _forms) = (name, dataset, applications, values, [.. forms]);
         _contains = string.IsNullOrEmpty(contains) ? null : Encoding.UTF8.GetBytes(contains);
+        FormStart[] starts = [.. forms.Select((form, number) => FormStart.Of(number, form.Text.Start))];
         _byFirst = [.. Enumerable.Range(0, 256).Select(
-            first => Enumerable.Range(0, forms.Count).Where(i => forms[i].MayBegin((byte)first)).ToArray())];
+            first => Array.FindAll(starts, start => forms[start.Number].MayBegin((byte)first)))];
     }
 
     /// <summary>Gets its name.</summary>
@@ -76,8 +78,10 @@ public sealed class DefinedParser : IMessageParser
         if (_contains is not null && message.IndexOf(_contains) < 0) return false;
         var left = TextPattern.LimitFor(message.Length);
         var givenUp = 0UL; // One bit for each form. Those after the 64th share bits with earlier ones.
-        foreach (var i in _byFirst[message.IsEmpty ? 0 : message[0]])
+        var firstBytes = FormStart.FirstBytes(message);
+        foreach (var (i, bytes, mask) in _byFirst[message.IsEmpty ? 0 : message[0]])
         {
+            if ((firstBytes & mask) != bytes) continue;
             if (!message.StartsWith(_forms[i].Text.Start) || message.Length < _forms[i].BytesMin) continue;
             // So that no message can use up what the later forms need.
             var share = Math.Max(left / (_forms.Length - i), TextPattern.LimitMin);
@@ -126,5 +130,19 @@ public sealed class DefinedParser : IMessageParser
         var taker = new PairTaker(form.Targets, null, context, draft);
         form.Form.Read(pairs, ref taker);
         return true;
+    }
+
+    /// <summary>The first four bytes of the text with which a form begins. They rule out most forms without a look at them.</summary>
+    private readonly record struct FormStart(int Number, uint Bytes, uint Mask)
+    {
+        public static FormStart Of(int number, ReadOnlySpan<byte> start) =>
+            new(number, FirstBytes(start), (uint)((1UL << (8 * Math.Min(start.Length, sizeof(uint)))) - 1));
+
+        public static uint FirstBytes(ReadOnlySpan<byte> text)
+        {
+            if (BinaryPrimitives.TryReadUInt32LittleEndian(text, out var bytes)) return bytes;
+            for (var i = 0; i < text.Length; i++) bytes |= (uint)text[i] << (8 * i);
+            return bytes;
+        }
     }
 }

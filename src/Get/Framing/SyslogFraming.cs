@@ -116,6 +116,7 @@ public sealed class SyslogFraming(int limit, bool overTls) : IMessageFraming
 
     private Step StartFrame()
     {
+        if (Buffered is [> (byte)'9', ..]) return Decide(default); // A PRI or a letter: neither a delimiter, a space nor a length.
         if (!StripDelimiters() || Buffered.Length == 0) return Step.NeedMore;
 
         // Some firewalls send LF SP between messages, so the space seems to belong to the next message. If the spaces fill a whole

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
@@ -5,7 +6,7 @@ using Massif.Get.Parsers;
 namespace Massif.Get.Recognition;
 
 /// <summary>A parser with its name and version, which are stored in its events.</summary>
-internal sealed record NamedParser(IMessageParser Parser, EventWord? Name, byte Version);
+internal readonly record struct NamedParser(IMessageParser Parser, EventWord? Name, byte Version);
 
 /// <summary>
 /// Finds the parsers for a message by its application and first character, so that an event need not try all of them, however many
@@ -13,11 +14,9 @@ internal sealed record NamedParser(IMessageParser Parser, EventWord? Name, byte 
 /// </summary>
 internal sealed class MessageParserIndex
 {
-    private readonly Dictionary<string, NamedParser[][]> _byName = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, NamedParser[][]>.AlternateLookup<ReadOnlySpan<char>> _lookup;
+    private readonly (byte[]? Name, NamedParser[][] Parsers)[] _byName; // At the hash of the name, or in the next free place.
     private readonly NamedParser[][] _forAll;
     private readonly NamedParser[][] _forUnnamed;
-    private readonly int _longest;
 
     /// <summary>Creates an index.</summary>
     /// <param name="parsers">The parsers.</param>
@@ -28,24 +27,31 @@ internal sealed class MessageParserIndex
         var programs = parsers.SelectMany(one => isOwnLog ? one.Programs : []).ToHashSet(StringComparer.Ordinal);
         var names = parsers.SelectMany(one => one.Parser.Applications).Concat(programs).ToHashSet(StringComparer.Ordinal);
         var named = parsers.Select(one => (one, new NamedParser(one.Parser, one.Name, one.Version))).ToArray();
-        foreach (var name in names) _byName.Add(name, Index(For(name), name));
-        _lookup = _byName.GetAlternateLookup<ReadOnlySpan<char>>();
         _forAll = Index(For(null), null);
-        _forUnnamed = assumed is null ? _forAll : _byName.GetValueOrDefault(assumed, _forAll);
-        _longest = names.Max(name => (int?)name.Length) ?? 0;
+        _byName = new (byte[]?, NamedParser[][])[BitOperations.RoundUpToPowerOf2(4 * (uint)names.Count + 1)];
+        foreach (var name in names.Where(name => name.Length > 0))
+        {
+            var bytes = Encoding.UTF8.GetBytes(name);
+            _byName[PlaceOf(bytes)] = (bytes, Index(For(name), name));
+        }
+
+        _forUnnamed = string.IsNullOrEmpty(assumed) ? _forAll : _byName[PlaceOf(Encoding.UTF8.GetBytes(assumed))].Parsers ?? _forAll;
 
         (Versioned<IMessageParser>, NamedParser)[] For(string? app) =>
             Array.FindAll(named, pair => !isOwnLog || ReadsLogOf(pair.one, app, app is not null && programs.Contains(app)));
     }
 
     /// <summary>Returns the parsers for a message of an application, in order.</summary>
-    public NamedParser[] For(ReadOnlySpan<byte> app, byte first)
+    public NamedParser[] For(ReadOnlySpan<byte> app, byte first) =>
+        (app.IsEmpty ? _forUnnamed : _byName[PlaceOf(app)].Parsers ?? _forAll)[first];
+
+    /// <summary>Returns the place of a name, or a free one. Senders add no names, so the hash need not be hard to guess.</summary>
+    private int PlaceOf(ReadOnlySpan<byte> name)
     {
-        if (app.IsEmpty) return _forUnnamed[first];
-        if (app.Length > _longest) return _forAll[first];
-        Span<char> name = stackalloc char[_longest];
-        var length = Encoding.Latin1.GetChars(app, name);
-        return (_lookup.TryGetValue(name[..length], out var known) ? known : _forAll)[first];
+        var (some, last) = ((uint)(name[0] | (name[name.Length / 2] << 8) | (name[^1] << 16)), _byName.Length - 1);
+        var place = (int)BitOperations.Crc32C((uint)name.Length, some) & last;
+        while (_byName[place].Name is { } other && !name.SequenceEqual(other)) place = (place + 1) & last;
+        return place;
     }
 
     // Some programs write the line breaks of an outsider as they are. The line behind one must not pass for that of another program.

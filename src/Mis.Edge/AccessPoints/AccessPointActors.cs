@@ -5,7 +5,7 @@ namespace Massif.Mis.Edge.AccessPoints;
 /// <summary>The access points of a running edge: an actor for each. They get the bundles in turn.</summary>
 internal sealed class AccessPointActors : IAccessPoints
 {
-    private const int Most = 4; // The host has a third of the work, so it could not take the events of more.
+    private const int Most = 4; // Every event also passes the host, which limits what more could add.
 
     private readonly Worker<MessageBundle>[] _workers;
     private int _next;

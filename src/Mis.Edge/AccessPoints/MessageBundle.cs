@@ -38,7 +38,7 @@ internal readonly record struct BundleMessage(int At, int Length, EventFlags Fla
 /// </remarks>
 public sealed class MessageBundle
 {
-    /// <summary>Most messages. An access point that sleeps is woken once for a bundle, which costs as much as ten messages.</summary>
+    /// <summary>Most messages. They share the cost of waking an access point.</summary>
     public const int MessagesMax = 256;
 
     /// <summary>Most bytes of all messages: 48 KiB.</summary>
@@ -125,12 +125,8 @@ public sealed class MessageBundle
 
     internal void TakeBack() => _isTakenBack = true;
 
-    /// <summary>Copies the event of a message below <see cref="ParsedCount"/>. False if it was left to the host.</summary>
-    internal bool TryGetEvent(int number, EncodedEvent copy)
-    {
-        if (_hasEvent[number]) _events.CopyTo(number, copy);
-        return _hasEvent[number];
-    }
+    /// <summary>Returns the event of a message below <see cref="ParsedCount"/>; null if it was left to the host.</summary>
+    internal EncodedEvent? EventOf(int number) => _hasEvent[number] ? _events[number] : null;
 
     /// <summary>Stores the event of a message; null leaves the message to the host. False if there is no room for more.</summary>
     internal bool SetEvent(int number, EventDraft? draft)

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-using Massif.Cep;
 using Massif.Cep.Probes;
 using Massif.Events;
 using Massif.Mis.Edge.Pipeline;
@@ -21,7 +19,7 @@ public sealed class EdgeProbes
     private const int HeadersMax = 4_096;
 
     private readonly RunningProbe[] _probes;
-    private readonly Dictionary<Header, RunningProbe[]> _byHeader = []; // Most events do not matter to most probes.
+    private readonly Dictionary<Header, (RunningProbe, PossibleEvents)[]> _byHeader = []; // Most events do not matter to most probes.
     private readonly EventPipeline? _changes; // The steps that change what alerts show; null if there are none.
     private readonly EncodedEvent _encoded = new();
     private readonly EventDraft _shown = new();
@@ -67,24 +65,24 @@ public sealed class EdgeProbes
     public void Take(EventDraft draft, Instant now)
     {
         _encoded.Set(draft);
-        Take(_encoded, now);
+        Take(_encoded, _encoded.View, now);
     }
 
-    /// <summary>Processes one event of an input that is encoded already.</summary>
-    public void Take(EncodedEvent one, Instant now)
+    /// <summary>Processes one event of an input that is encoded already, with its view.</summary>
+    public void Take(EncodedEvent one, in EventView view, Instant now)
     {
         ArgumentNullException.ThrowIfNull(one);
-        var view = one.View;
         var header = Header.Of(one, view);
-        if (!_byHeader.TryGetValue(header, out var probes)) probes = ChooseProbes(header, one);
+        if (!_byHeader.TryGetValue(header, out var probes)) probes = ChooseProbes(header, view);
         if (probes.Length == 0) return;
         (_seen, _copy) = (one, null);
         var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
-        foreach (var probe in probes)
+        foreach (var (probe, events) in probes)
         {
+            if (events.NumberOf(view) is not { } number) continue;
             // Replayed events come faster than their times say. So their time-outs are found with the next event of the key.
-            if (isReplayed) probe.Replayed.Take(view, view.EventTime, _show);
-            else probe.Live.Take(view, now.Nanoseconds, _show);
+            if (isReplayed) probe.Replayed.Take(number, view, view.EventTime, _show);
+            else probe.Live.Take(number, view, now.Nanoseconds, _show);
             _mayHaveAlerts |= probe.HasNews;
         }
     }
@@ -111,12 +109,13 @@ public sealed class EdgeProbes
         return false;
     }
 
-    private RunningProbe[] ChooseProbes(in Header header, EncodedEvent one)
+    private (RunningProbe, PossibleEvents)[] ChooseProbes(in Header header, in EventView view)
     {
         if (_byHeader.Count == HeadersMax) _byHeader.Clear(); // Senders choose some of the values.
-        RunningProbe[] probes = [.. _probes.Where(probe => probe.MayMatch(one))];
-        _byHeader.Add(header, probes);
-        return probes;
+        var chosen = new List<(RunningProbe, PossibleEvents)>();
+        foreach (var probe in _probes)
+            if (probe.Events.With(view) is { IsEmpty: false } events) chosen.Add((probe, events));
+        return _byHeader[header] = [.. chosen];
     }
 
     private EncodedEvent Show()
@@ -132,23 +131,20 @@ public sealed class EdgeProbes
 
     /// <summary>Everything on which conditions of headers depend. Parsers create their words once, so references are enough.</summary>
     private readonly record struct Header(
-        EventWord? Action, EventWord Dataset, EventWord? ParserName, EventFlags Flags, ulong Fields, ulong Bytes)
+        EventWord? Action, EventWord Dataset, EventWord? ParserName, EventFlags Flags, ulong Fields, ulong Words)
     {
-        public static Header Of(EncodedEvent one, in EventView view) => new(
-            one.Action,
-            one.Dataset,
-            one.ParserName,
-            view.Flags,
-            view.Mask,
-            (byte)view.Category | ((ulong)(byte)view.Outcome << 8) | ((ulong)(byte)view.Severity << 16)
-                | ((ulong)(byte)view.Parser << 24) | ((ulong)(byte)view.Quality << 32) | ((ulong)(byte)view.Transport << 40));
+        public static Header Of(EncodedEvent one, in EventView view) =>
+            new(one.Action, one.Dataset, one.ParserName, view.Flags, view.Mask, view.HeaderWords);
+
+        public bool Equals(Header other) => Flags == other.Flags && Fields == other.Fields && Words == other.Words
+            && ReferenceEquals(Action, other.Action) && ReferenceEquals(Dataset, other.Dataset)
+            && ReferenceEquals(ParserName, other.ParserName);
 
         /// <summary>Says less than all values, but is needed for every event.</summary>
         public override int GetHashCode()
         {
-            var (action, dataset) = ((uint)RuntimeHelpers.GetHashCode(Action), (uint)RuntimeHelpers.GetHashCode(Dataset));
-            var words = Bytes ^ Fields ^ ((ulong)Flags << 20) ^ ((ulong)action << 32) ^ dataset;
-            return (int)((words * 0x9E37_79B9_7F4A_7C15) >> 32); // Knuth: golden ratio.
+            var all = Words ^ Fields ^ ((ulong)Flags << 20) ^ ((ulong)(Action?.Hash ?? 0) << 32) ^ Dataset.Hash;
+            return (int)((all * 0x9E37_79B9_7F4A_7C15) >> 32); // Knuth: golden ratio.
         }
     }
 
@@ -159,7 +155,7 @@ public sealed class EdgeProbes
         private readonly Counters.Counter _suppressed = counters.Of($"massif_probe_suppressed_alerts_total{{probe=\"{probe.Name}\"}}");
         private readonly Counters.Counter _forgotten = counters.Of($"massif_probe_forgotten_keys_total{{probe=\"{probe.Name}\"}}");
 
-        private readonly EventFilter[] _headers = [.. probe.Events.Select(one => one.OfHeader())];
+        public PossibleEvents Events { get; } = new(probe);
 
         public ProbeTable Live { get; } = new(probe, LiveBytesMax);
 
@@ -168,8 +164,6 @@ public sealed class EdgeProbes
         /// <summary>Gets whether <see cref="TryRead"/> has something to do.</summary>
         public bool HasNews => Live.HasAlerts || Replayed.HasAlerts
             || _suppressed.Value != Live.Suppressed + Replayed.Suppressed || _forgotten.Value != Live.Forgotten + Replayed.Forgotten;
-
-        public bool MayMatch(EncodedEvent one) => Array.Exists(_headers, header => header.Holds(one.View));
 
         public bool TryRead(out ProbeAlert alert)
         {

@@ -83,10 +83,9 @@ public sealed class SourceWatch
     }
 
     /// <summary>Adds an event to its source, and returns the source.</summary>
-    internal Source Take(EncodedEvent one, int input, in ReceiveContext context, Instant now)
+    internal Source Take(EncodedEvent one, in EventView view, int input, in ReceiveContext context, Instant now)
     {
         NextCheck ??= now.PlusMilliseconds(PauseMilliseconds);
-        var view = one.View;
         var key = new SourceKey(
             input,
             context.PeerAddress.GetValueOrDefault(),

@@ -14,6 +14,7 @@ public sealed class ProbeTableTests
     private const long Second = 1_000_000_000;
 
     private readonly EventDraft _draft = new();
+    private PossibleEvents? _events;
 
     [Fact]
     public void A_key_raises_one_alert_and_the_next_one_after_its_pause()
@@ -95,7 +96,7 @@ public sealed class ProbeTableTests
         Assert.False(deadlines.TryTake(2_000_000, out _));
     }
 
-    private static ProbeTable Open(string states, long bytesMax = 1_000_000)
+    private ProbeTable Open(string states, long bytesMax = 1_000_000)
     {
         var errors = new ConfigErrors();
         var text = $$"""
@@ -112,7 +113,8 @@ public sealed class ProbeTableTests
             """;
         var probe = ProbeFile.Parse("door.yaml", text, errors);
         Assert.Empty(errors.Items);
-        return new(probe!.Probe, bytesMax);
+        _events = new(probe!.Probe);
+        return new(probe.Probe, bytesMax);
     }
 
     private static List<string> Alerts(ProbeTable table)
@@ -133,6 +135,6 @@ public sealed class ProbeTableTests
         ParserSet.Standard.Translator.Translate(line, new ReceiveContext(), _draft);
         var seen = new EncodedEvent();
         seen.Set(_draft);
-        table.Take(seen.View, second * Second, () => seen);
+        if (_events!.NumberOf(seen.View) is { } number) table.Take(number, seen.View, second * Second, () => seen);
     }
 }

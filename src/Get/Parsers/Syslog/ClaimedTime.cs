@@ -82,18 +82,18 @@ internal struct CivilTime
     // Low-Level Date Algorithms", days_from_civil).
     private static long DaysSince1970(int year, int month, int day)
     {
-        var y = month <= 2 ? year - 1 : year;
-        var era = y / 400;
-        var yearOfEra = y - (era * 400);
-        var dayOfYear = (((153 * (month > 2 ? month - 3 : month + 9)) + 2) / 5) + day - 1;
-        var dayOfEra = (yearOfEra * 365) + (yearOfEra / 4) - (yearOfEra / 100) + dayOfYear;
-        return (era * 146_097L) + dayOfEra - 719_468;
+        var y = (uint)(month <= 2 ? year - 1 : year); // Division without a sign is faster.
+        var dayOfYear = (((153 * (uint)(month > 2 ? month - 3 : month + 9)) + 2) / 5) + (uint)day - 1;
+        return (y * 365) + (y / 4) - (y / 100) + (y / 400) + dayOfYear - 719_468L;
     }
 }
 
 /// <summary>Reads the digits of timestamps.</summary>
 internal static class Digits
 {
+    /// <summary>Gets the nanoseconds of the last digit of a fraction, by the number of its digits.</summary>
+    private static ReadOnlySpan<int> Scales => [0, 100_000_000, 10_000_000, 1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
+
     /// <summary>Returns two digits as a number, or -1.</summary>
     public static int Two(ReadOnlySpan<byte> text, int at)
     {
@@ -121,7 +121,8 @@ internal static class Digits
     public static int Fraction(ReadOnlySpan<byte> digits)
     {
         var value = 0;
-        for (var i = 0; i < 9; i++) value = (value * 10) + (i < digits.Length ? digits[i] - '0' : 0);
-        return value;
+        digits = digits[..Math.Min(digits.Length, 9)];
+        foreach (var digit in digits) value = (value * 10) + digit - '0';
+        return value * Scales[digits.Length];
     }
 }

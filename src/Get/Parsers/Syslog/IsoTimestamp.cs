@@ -1,3 +1,4 @@
+using System.Runtime.Intrinsics;
 using Massif.Events;
 
 namespace Massif.Get.Parsers.Syslog;
@@ -15,14 +16,15 @@ internal static class IsoTimestamp
     {
         if (!HasShape(text)) return default;
 
+        var fixedPart = text[..SecondsEnd]; // With a constant length, the places below need no checks.
         var time = new CivilTime
         {
-            Year = Digits.Four(text, 0),
-            Month = Digits.Two(text, 5),
-            Day = Digits.Two(text, 8),
-            Hour = Digits.Two(text, 11),
-            Minute = Digits.Two(text, 14),
-            Second = Digits.Two(text, 17),
+            Year = (Two(fixedPart, 0) * 100) + Two(fixedPart, 2),
+            Month = Two(fixedPart, 5),
+            Day = Two(fixedPart, 8),
+            Hour = Two(fixedPart, 11),
+            Minute = Two(fixedPart, 14),
+            Second = Two(fixedPart, 17),
         };
         var flags = text[10] == 't' ? EventFlags.TimestampLowercase : EventFlags.None;
         var at = SecondsEnd;
@@ -84,12 +86,15 @@ internal static class IsoTimestamp
         return null;
     }
 
-    private static bool HasShape(ReadOnlySpan<byte> text) =>
-        text.Length >= SecondsEnd
-        && text[4] == '-' && text[7] == '-' && text[13] == ':' && text[16] == ':'
-        && text[10] is (byte)'T' or (byte)'t' or (byte)' '
-        && Digits.Four(text, 0) >= 0 && Digits.Two(text, 5) >= 0 && Digits.Two(text, 8) >= 0
-        && Digits.Two(text, 11) >= 0 && Digits.Two(text, 14) >= 0 && Digits.Two(text, 17) >= 0;
+    private static bool HasShape(ReadOnlySpan<byte> text)
+    {
+        if (text.Length < SecondsEnd) return false;
+        var (lowest, highest) = (Vector128.Create("0000-00-00 00:00"u8), Vector128.Create("9999-99-99t99:99"u8));
+        return Vector128.LessThanOrEqualAll(Vector128.Create(text) - lowest, highest - lowest)
+            && text[10] is (byte)'T' or (byte)'t' or (byte)' ' && text[16] == ':' && Digits.Two(text, 17) >= 0;
+    }
+
+    private static int Two(ReadOnlySpan<byte> digits, int at) => (digits[at] * 10) + digits[at + 1] - (11 * '0');
 }
 
 /// <summary>Offsets from UTC as numbers.</summary>
