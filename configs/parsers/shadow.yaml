@@ -1,7 +1,7 @@
 # Accounts, groups and passwords that changed. Texts of shadow-utils 4.5 to 4.19.
 # user.name is who changed something, if the program says it; destination.user.name is the account that was changed.
 parser: shadow
-version: 1
+version: 2
 dataset: shadow
 applications:
   - useradd
@@ -24,8 +24,8 @@ set:
   event.category: iam
 messages:
   - text:
-      - 'new user: name=<destination.user.name>, UID=<labels.uid>, GID=<labels.gid>, home=<labels.home>, shell=<labels.shell>, from=<labels.tty>'
-      - 'new user: name=<destination.user.name>, UID=<labels.uid>, GID=<labels.gid>, home=<labels.home>, shell=<labels.shell>'
+      - 'new user: name=<destination.user.name>, UID=<labels.new_uid>, GID=<labels.gid>, home=<labels.home>, shell=<labels.shell>, from=<labels.tty>'
+      - 'new user: name=<destination.user.name>, UID=<labels.new_uid>, GID=<labels.gid>, home=<labels.home>, shell=<labels.shell>'
     set: {event.action: user_added, event.outcome: success}
   - text: "failed adding user '<destination.user.name>', <event.reason>"
     set: {event.action: user_added, event.outcome: failure}
@@ -90,11 +90,11 @@ examples:
       event.action: user_added
       event.outcome: success
       destination.user.name: mallory
-      labels.uid: 0
+      labels.new_uid: 0
       labels.shell: /bin/bash
       labels.tty: /dev/pts/0
   - line: '<86>Dec  1 10:00:00 web-1 useradd[700]: new user: name=mallory, UID=1002, GID=1002, home=/home/mallory, shell=/bin/bash'
-    fields: {event.action: user_added, destination.user.name: mallory, labels.uid: 1002, labels.shell: /bin/bash}
+    fields: {event.action: user_added, destination.user.name: mallory, labels.new_uid: 1002, labels.shell: /bin/bash}
   - line: "<86>Dec  1 10:00:00 web-1 useradd[700]: failed adding user 'alice', exit code: 9"
     fields: {event.action: user_added, event.outcome: failure, destination.user.name: alice, event.reason: 'exit code: 9'}
   - line: "<86>Dec  1 10:00:00 web-1 userdel[701]: delete user 'mallory'"

@@ -28,14 +28,14 @@ rules:
         alarms: []
 
   - id: second-root-account
-    version: 1
+    version: 2
     title: An account with the rights of root was made
     description: >-
       An account with the number 0 is root under another name, which is a common back door. Lock the account, then find out who made it.
     severity: critical
     attack: [T1136.001, T1098]
     where: >-
-      (event.action == user_added and event.outcome == success and labels.uid == 0)
+      (event.action == user_added and event.outcome == success and labels.new_uid == 0)
       or (event.action == user_changed and labels.property == UID and labels.new == 0)
     key: [host.name, destination.user.name]
     examples:

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Numerics;
 
 namespace Massif.Events;
@@ -6,28 +5,6 @@ namespace Massif.Events;
 /// <content>Changes values that are already there.</content>
 public sealed partial class EventDraft
 {
-    /// <summary>Sets a text attribute, and removes others with this name; names are 1..255 bytes.</summary>
-    public void SetAttribute(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
-    {
-        for (var at = 0; at < _attributesLength;)
-        {
-            var one = _attributes.AsSpan(at, _attributesLength - at);
-            var length = AttributeReader.HeadLength + one[1] + BinaryPrimitives.ReadUInt16LittleEndian(one[2..]);
-            if (!one.Slice(AttributeReader.HeadLength, one[1]).SequenceEqual(name))
-            {
-                at += length;
-                continue;
-            }
-
-            one[length..].CopyTo(one);
-            _attributesLength -= length;
-            _fieldBytes -= length;
-        }
-
-        AddAttribute(name, value);
-        KeepFieldLimit();
-    }
-
     /// <summary>
     /// Leaves out the longest texts while the fields share too many bytes. An event that became shorter may have fewer of them.
     /// </summary>

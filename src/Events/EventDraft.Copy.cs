@@ -23,6 +23,7 @@ public sealed partial class EventDraft
         if (_attributes.Length < attributes.Length) _attributes = new byte[attributes.Length];
         attributes.CopyTo(_attributes);
         _attributesLength = attributes.Length;
+        _index.Forget();
         var texts = values[..^(_channel.Length + attributes.Length)];
         texts.CopyTo(_area.AsSpan(_rawLength));
         _areaLength = _rawLength + texts.Length;

@@ -8,7 +8,7 @@ namespace Massif.Events;
 public sealed partial class EventDraft
 {
     private const string LabelPrefix = "labels.";
-    private const int MarkLengthMax = 1024;
+    private const int MarkBytesMax = 1024;
 
     // Each label is searched for in each value that the line does not have, and a sender can choose many labels and a long value.
     private const int SearchedBytesMax = 1024 * 1024;
@@ -102,7 +102,7 @@ public sealed partial class EventDraft
         var whole = replacements.Excepted.Has(field) ? text.ToArray() : replacements.Find(text);
         if (line is null || !view.Raw.Overlaps(text, out var at))
         {
-            SetText(field, whole ?? replacements.Replace(text).Bytes);
+            SetText(field, whole ?? ReplaceIn(text, replacements, view));
             return;
         }
 
@@ -125,30 +125,48 @@ public sealed partial class EventDraft
                 continue;
             }
 
-            var text = replacements.Excepted.Has(one.Name) ? null : NewTextOf(one, replacements, missing, ref searched);
-            if (text is not null && !replacements.Named.Has(one.Name)) labels.Add(LabelPrefix + EventText.Decode(one.Name));
+            var text = replacements.Excepted.Has(one.Name) ? null : NewTextOf(one, replacements, missing, view, ref searched);
+            var isNamed = replacements.Named.Has(one.Name) || replacements.Named.Has(LabelNames.First(one.Name));
+            if (text is not null && !isNamed) labels.Add(LabelPrefix + EventText.Decode(one.Name));
             texts.Enqueue(text);
         }
 
         _attributesLength = 0;
         if (changed.Count + labels.Count > 0)
         {
-            // First, so that other attributes cannot take its room.
-            var mark = string.Join(' ', changed.Concat(labels).Distinct());
-            AddAttribute(MarkName, Encoding.UTF8.GetBytes(mark[..Math.Min(mark.Length, MarkLengthMax)]));
+            var mark = Encoding.UTF8.GetBytes(string.Join(' ', changed.Concat(labels).Distinct()));
+            CopyAttribute(AttributeReader.TextKind, MarkName, CutText.Of(mark, MarkBytesMax));
         }
 
+        // Texts that grow must not take the room of later attributes, which can be those of the edge.
+        var free = Math.Max(0, AttributeBytesMax - view.AttributeBytes.Length);
         for (var one = view.Attributes; one.MoveNext();)
         {
             if (one.Name.SequenceEqual(MarkName)) continue;
-            if (texts.Dequeue() is { } text) AddAttribute(one.Name, text);
-            else if (one.IsNumber) AddAttribute(one.Name, one.Number);
-            else AddAttribute(one.Name, one.Value);
+            if (texts.Dequeue() is not { } text)
+            {
+                CopyAttribute(one.IsNumber ? AttributeReader.NumberKind : AttributeReader.TextKind, one.Name, one.Value);
+                continue;
+            }
+
+            var fitting = CutText.Of(text, one.Value.Length + free);
+            if (fitting.Length < text.Length) Flags |= EventFlags.FieldOverLimit;
+            free -= fitting.Length - one.Value.Length;
+            CopyAttribute(AttributeReader.TextKind, one.Name, fitting);
         }
     }
 
+    /// <summary>Replaces the values in a text. One that was cut loses its end, which can be the beginning of a value.</summary>
+    private static byte[] ReplaceIn(ReadOnlySpan<byte> text, Replacements replacements, in EventView view)
+    {
+        var replaced = replacements.Replace(text).Bytes;
+        if (!CutText.IsCut(replaced, view.Flags)) return replaced;
+        return CutText.Of(replaced, Math.Max(CutText.Mark.Length, replaced.Length - replacements.LongestBytes)).ToArray();
+    }
+
     /// <summary>Returns what takes the place of the value of an attribute; null if it stays.</summary>
-    private static byte[]? NewTextOf(AttributeReader one, Replacements replacements, List<byte[]> missing, ref int searched)
+    private static byte[]? NewTextOf(
+        AttributeReader one, Replacements replacements, List<byte[]> missing, in EventView view, ref int searched)
     {
         if (one.IsNumber) return replacements.Find(Encoding.ASCII.GetBytes(one.Number.ToString(CultureInfo.InvariantCulture)));
         if (replacements.Find(one.Value) is { } whole) return whole;
@@ -158,7 +176,7 @@ public sealed partial class EventDraft
             if (searched > SearchedBytesMax || ValueParts.IsPart(one.Value, value)) return Replacements.Withheld;
         }
 
-        var text = replacements.Replace(one.Value).Bytes;
+        var text = ReplaceIn(one.Value, replacements, view);
         return one.Value.SequenceEqual(text) ? null : text;
     }
 

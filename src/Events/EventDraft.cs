@@ -13,14 +13,14 @@ public sealed partial class EventDraft
     /// <summary>Longest raw line, in bytes; a longer one is cut and flagged. This keeps every event below the limit of a batch.</summary>
     public const int RawBytesMax = 128 * 1024;
 
-    /// <summary>Most text in addition to the raw line, in bytes. Fields that do not fit are left out, and the event is flagged.</summary>
-    public const int ExtraBytesMax = 32 * 1024;
-
-    /// <summary>Most bytes of attributes. Attributes that do not fit are left out, and the event is flagged.</summary>
-    public const int AttributeBytesMax = 16 * 1024;
+    /// <summary>Most text in addition to the raw line, in bytes. A text that does not fit is cut, and the event is flagged.</summary>
+    public const int ExtraBytesMax = 28 * 1024;
 
     /// <summary>Most bytes of an event in addition to its raw line.</summary>
-    internal const int ValueBytesMax = ExtraBytesMax + EventChannel.NameBytesMax + AttributeBytesMax;
+    internal const int ValueBytesMax = ExtraBytesMax + EventChannel.NameBytesMax + AllAttributeBytesMax;
+
+    private const int TextBytesMax = ExtraBytesMax - 128; // The rest is for addresses and times, which cannot be cut.
+    private const int TextBytesSpare = 4 * 1024;
 
     private readonly uint[] _first = new uint[64];
     private readonly uint[] _second = new uint[64];
@@ -147,8 +147,8 @@ public sealed partial class EventDraft
         Has(field) ? _area.AsSpan((int)_first[(int)field], (int)_second[(int)field]) : [];
 
     /// <summary>
-    /// Sets a text field. A span of <see cref="Raw"/> is not copied; when the fields would share too many bytes of it, the field is left
-    /// out and flagged.
+    /// Sets a text field. A span of <see cref="Raw"/> is copied only when the fields would share too many bytes of it. A copy that
+    /// is too long is cut and flagged.
     /// </summary>
     public void SetText(EventField field, ReadOnlySpan<byte> text)
     {
@@ -156,9 +156,9 @@ public sealed partial class EventDraft
             throw new ArgumentException($"{field} is not a text field.", nameof(field));
 
         if (text.IsEmpty) SetBytes(field, 0, 0);
-        else if (!Raw.Overlaps(text, out var offset)) Append(field, text);
+        else if (!Raw.Overlaps(text, out var offset)) AppendText(field, text);
         else if (FieldBytesWith(field, text.Length) <= EventFormat.FieldBytesMax(AreaLength)) SetBytes(field, offset, text.Length);
-        else Flags |= EventFlags.FieldOverLimit;
+        else AppendText(field, text);
     }
 
     /// <summary>Gets the attributes; valid until the next change.</summary>
@@ -195,18 +195,6 @@ public sealed partial class EventDraft
         Append(EventField.TimeFirst, bytes);
         BinaryPrimitives.WriteInt64LittleEndian(bytes, last);
         Append(EventField.TimeLast, bytes);
-    }
-
-    /// <summary>Adds a text attribute; names are 1..255 bytes.</summary>
-    public void AddAttribute(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value) =>
-        AddAttribute(AttributeReader.TextKind, name, value);
-
-    /// <summary>Adds a number attribute; names are 1..255 bytes.</summary>
-    public void AddAttribute(ReadOnlySpan<byte> name, long value)
-    {
-        Span<byte> bytes = stackalloc byte[8];
-        BinaryPrimitives.WriteInt64LittleEndian(bytes, value);
-        AddAttribute(AttributeReader.NumberKind, name, bytes);
     }
 
     /// <summary>Writes what other events may have too.</summary>
@@ -303,6 +291,23 @@ public sealed partial class EventDraft
         _mask |= 1UL << (int)field;
     }
 
+    /// <summary>Returns how many of the bytes that are left one value may take. Long values leave room for short ones.</summary>
+    private static int ShareOf(int left, int spare) => left < 0 ? left : Math.Max(left - spare, left / 4);
+
+    private void AppendText(EventField field, ReadOnlySpan<byte> text)
+    {
+        var most = ShareOf(TextBytesMax - (_areaLength - _rawLength), TextBytesSpare);
+        if (text.Length > most)
+        {
+            Flags |= EventFlags.FieldOverLimit;
+            // The message that is already there has all of this one.
+            if (most <= CutText.Mark.Length || (field == EventField.Message && Has(field))) return;
+            text = CutText.Of(text, most);
+        }
+
+        Append(field, text);
+    }
+
     private void Append(EventField field, ReadOnlySpan<byte> bytes)
     {
         if (_areaLength - _rawLength + bytes.Length > ExtraBytesMax)
@@ -314,25 +319,5 @@ public sealed partial class EventDraft
         bytes.CopyTo(_area.AsSpan(_areaLength));
         SetBytes(field, _areaLength, bytes.Length); // Always within the limit of all fields, because the area grows too.
         _areaLength += bytes.Length;
-    }
-
-    private void AddAttribute(byte kind, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
-    {
-        var length = AttributeReader.HeadLength + name.Length + value.Length;
-        if (name.Length is 0 or > byte.MaxValue || _attributesLength + length > AttributeBytesMax)
-        {
-            Flags |= EventFlags.FieldOverLimit;
-            return;
-        }
-
-        if (_attributesLength + length > _attributes.Length) Array.Resize(ref _attributes, _attributes.Length + length + 512);
-        var destination = _attributes.AsSpan(_attributesLength, length);
-        destination[0] = kind;
-        destination[1] = (byte)name.Length;
-        BinaryPrimitives.WriteUInt16LittleEndian(destination[2..], (ushort)value.Length);
-        name.CopyTo(destination[AttributeReader.HeadLength..]);
-        value.CopyTo(destination[(AttributeReader.HeadLength + name.Length)..]);
-        _attributesLength += length;
-        _fieldBytes += length;
     }
 }

@@ -89,7 +89,7 @@ public enum EventFlags : ulong
     /// <summary>The message ends inside its RFC 5424 header.</summary>
     TruncatedHeader = 1UL << 24,
 
-    /// <summary>A field is longer than its standard allows.</summary>
+    /// <summary>A field is longer than its standard allows, or a value was cut or left out because the event has no room for it.</summary>
     FieldOverLimit = 1UL << 25,
 
     /// <summary>A version of the syslog protocol other than 1.</summary>

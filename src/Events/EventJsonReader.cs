@@ -66,15 +66,19 @@ public static class EventJsonReader
     {
         if ((int)field >= (int)EventField.Channel) return; // The line itself, and what follows from other fields.
         var kind = FieldNames.KindOf(field);
-        if (kind == FieldKind.Text) draft.SetText(field, Bytes(value));
+        if (kind == FieldKind.Text) draft.SetText(field, InLine(Bytes(value), draft));
         else if (kind == FieldKind.Number) draft.SetNumber(field, value.GetUInt32());
         else if (kind == FieldKind.Address && IpAddress.TryParse(value.GetString()!, out var address)) draft.SetAddress(field, address);
     }
 
+    // A part of the line needs no room in the event, so it is never cut.
+    private static ReadOnlySpan<byte> InLine(ReadOnlySpan<byte> text, EventDraft draft) =>
+        draft.Raw.IndexOf(text) is >= 0 and var at ? draft.Raw.Slice(at, text.Length) : text;
+
     private static void AddLabel(byte[] name, JsonElement value, EventDraft draft)
     {
         if (value.ValueKind == JsonValueKind.Number) draft.AddAttribute(name, value.GetInt64());
-        else draft.AddAttribute(name, Bytes(value));
+        else draft.CopyAttribute(AttributeReader.TextKind, name, Bytes(value));
     }
 
     /// <summary>Returns the elements as RFC 5424 writes them (section 6.3).</summary>

@@ -27,6 +27,9 @@ public sealed class Replacements
     /// <summary>Gets what takes the place of a whole text that may still have a value.</summary>
     internal static byte[] Withheld { get; } = "(withheld)"u8.ToArray();
 
+    /// <summary>Gets the bytes of the longest value.</summary>
+    internal int LongestBytes => _entries.Select(entry => entry.Text.Length).DefaultIfEmpty().Max();
+
     /// <summary>Removes all.</summary>
     public void Clear() => _entries.Clear();
 

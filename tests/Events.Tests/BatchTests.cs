@@ -158,7 +158,7 @@ public sealed class BatchTests
         var builder = new BatchBuilder();
         Samples.FillPlain(draft, new string('x', 1_000_000));
         for (var i = 0; i < 100; i++) draft.SetText(EventField.UserName, new byte[1024]);
-        for (var i = 0; i < 100; i++) draft.AddAttribute("name"u8, new byte[1024]);
+        for (var i = 0; i < 100; i++) draft.SetAttribute([(byte)('!' + i)], new byte[1024]);
 
         Assert.True(builder.TryAdd(draft));
         var bytes = builder.Build();

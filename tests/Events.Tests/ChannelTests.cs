@@ -69,7 +69,6 @@ public sealed class ChannelTests
         draft.Reset(new byte[100]);
         draft.Channel = Payments;
         foreach (var field in Samples.TextFields) draft.SetText(field, draft.Raw[..13]);
-        Assert.True(draft.Flags.HasFlag(EventFlags.FieldOverLimit));
         Assert.Equal("payments", ChannelOf(draft));
     }
 

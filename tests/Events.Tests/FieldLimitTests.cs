@@ -46,19 +46,39 @@ public sealed class FieldLimitTests
     }
 
     [Fact]
-    public void A_field_that_would_share_too_many_bytes_is_left_out_and_flagged()
+    public void A_field_that_would_share_too_many_bytes_is_copied()
     {
         var draft = new EventDraft();
         draft.Reset(new byte[10_000]);
         foreach (var field in Samples.TextFields[..2]) draft.SetText(field, draft.Raw);
-        Assert.Equal(EventFlags.None, draft.Flags);
+        Assert.InRange(draft.EncodedLength, 10_000, 11_000);
         draft.SetText(Samples.TextFields[2], draft.Raw);
-        Assert.Equal(EventFlags.FieldOverLimit, draft.Flags);
-        Assert.False(draft.Has(Samples.TextFields[2]));
+        Assert.InRange(draft.EncodedLength, 20_000, 21_000);
+        Assert.Equal((10_000, EventFlags.None), (draft.Text(Samples.TextFields[2]).Length, draft.Flags));
+    }
 
-        draft.SetText(Samples.TextFields[0], []); // What a field no longer has, others may have.
-        draft.SetText(Samples.TextFields[2], draft.Raw);
-        Assert.True(draft.Has(Samples.TextFields[2]));
+    [Fact]
+    public void Long_texts_are_cut_and_leave_room_for_short_ones_and_for_addresses()
+    {
+        var draft = new EventDraft();
+        draft.Reset("x"u8);
+        for (var i = 0; i < 10; i++) draft.SetText(EventField.ProcessCommandLine, new byte[40_000]);
+        draft.SetText(EventField.UserName, "alice"u8);
+        Assert.Equal("alice"u8, draft.Text(EventField.UserName));
+        Assert.True(CutText.IsCut(draft.Text(EventField.ProcessCommandLine), draft.Flags));
+        for (var i = 0; i < 1_000; i++) draft.SetText(EventField.Host, "a"u8);
+        draft.SetAddress(EventField.SourceAddress, Samples.Address("2001:db8::1"));
+        Assert.True(draft.Has(EventField.SourceAddress));
+    }
+
+    [Fact]
+    public void A_whole_message_is_not_replaced_by_a_cut_one()
+    {
+        var draft = new EventDraft();
+        draft.Reset(new byte[50_000]);
+        draft.SetText(EventField.Message, draft.Raw);
+        draft.SetText(EventField.Message, new byte[40_000]);
+        Assert.Equal((50_000, EventFlags.FieldOverLimit), (draft.Text(EventField.Message).Length, draft.Flags));
     }
 
     [Fact]

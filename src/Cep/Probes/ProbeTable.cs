@@ -14,6 +14,10 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
     private readonly ProbeDeadlines _deadlines = new();
     private readonly Queue<ProbeAlert> _alerts = [];
     private readonly byte[] _name = new byte[KeyReader.BytesMax];
+    private EventDraft? _draft;
+    private Func<EncodedEvent>? _keep; // Keep, as a delegate that is created once.
+    private Func<EncodedEvent>? _copy; // Returns the present event.
+    private EncodedEvent? _kept; // Of the present event; null before a key needs it.
     private long _now = long.MinValue;
     private long _bytes;
 
@@ -62,7 +66,9 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
         else if (step.Next != state)
         {
             key ??= Add(name);
-            if (IsReached(key, step, view, copy)) Enter(key, step.Next, copy);
+            (_copy, _kept) = (copy, null);
+            _keep ??= Keep;
+            if (IsReached(key, step, view, _keep)) Enter(key, step.Next, _keep);
         }
 
         while (_bytes > bytesMax && _byUse.First is { } idle)
@@ -81,6 +87,8 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
 
     /// <summary>Returns the next alert.</summary>
     public bool TryRead(out ProbeAlert alert) => _alerts.TryDequeue(out alert);
+
+    private EncodedEvent Keep() => _kept ??= KeptEvent.Of(_copy!(), ref _draft);
 
     /// <summary>Counts an event that leads on only after some others, and returns whether it is the last of them.</summary>
     private bool IsReached(ProbeKey key, ProbeStep step, in EventView view, Func<EncodedEvent> copy)

@@ -75,10 +75,15 @@ public sealed record MessageFacts
         return bytes;
     }
 
-    /// <summary>Adds the facts to an event whose header was read, if there was one.</summary>
+    /// <summary>Adds the labels to an event before its text is read, so that the text cannot take their names or their room.</summary>
+    internal void AddLabelsTo(EventDraft draft)
+    {
+        for (var i = 0; i < Labels.Count; i++) draft.AddAttribute(Labels[i].Name.Span, Labels[i].Value.Span);
+    }
+
+    /// <summary>Adds the other facts to an event whose header was read, if there was one.</summary>
     internal void AddTo(EventDraft draft)
     {
-        foreach (var label in Labels) draft.AddAttribute(label.Name.Span, label.Value.Span);
         Set(EventField.PeerSubject, PeerSubject, draft);
         if (draft.Parser != EventParser.Raw)
         {

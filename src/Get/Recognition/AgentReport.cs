@@ -56,7 +56,7 @@ public static class AgentReport
         SeverityWarning,
         [ValueOf(Lost, "unknown"u8), .. places.Select(one => ValueOf(LabelPrefix + EventText.Decode(one.Name.Span), one.Value.Span))]);
 
-    /// <summary>Returns the report of an alert. Fields that do not fit are left out.</summary>
+    /// <summary>Returns the report of an alert. Long values are cut, so that they leave room for later ones.</summary>
     /// <param name="machine">The name of the agent's machine.</param>
     /// <param name="alert">The event that the probes have made.</param>
     public static AgentFacts OfAlert(ReadOnlyMemory<byte> machine, in EventView alert)
@@ -69,13 +69,13 @@ public static class AgentReport
         ];
         for (var labels = alert.Attributes; labels.MoveNext();)
             if (EventText.Decode(labels.Name) is var name && Lines.Contains(name)) values.Add(ValueOf(LabelPrefix + name, labels.Value));
-        var (left, isCut) = (ValueBytesMax - values.Sum(one => one.Value.Length), false);
+        var (left, isCut) = (ValueBytesMax - values.Sum(one => one.Value.Length), alert.Flags.HasFlag(EventFlags.FieldOverLimit));
         foreach (var field in Fields)
         {
             if (!alert.Has(field)) continue;
             var value = ValueOf(field, alert);
-            isCut |= value.Value.Length > left;
-            if (value.Value.Length > left) continue;
+            if (value.Value.Length > left / 2)
+                (value, isCut) = (value with { Value = CutText.Of(value.Value.Span, left / 2).ToArray() }, true);
             left -= value.Value.Length;
             values.Add(value);
         }

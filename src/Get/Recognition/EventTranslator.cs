@@ -42,6 +42,7 @@ public sealed class EventTranslator(ParserList parsers)
         draft.Flags |= frameFlags;
         draft.ParserVersion = RawVersion;
         SetSeen(draft, context);
+        context.Known?.AddLabelsTo(draft);
         if (!Utf8.IsValid(draft.Raw)) draft.Flags |= EventFlags.InvalidUtf8;
 
         var text = draft.Raw[..SyslogTrailer.Strip(draft.Raw)];
@@ -67,6 +68,7 @@ public sealed class EventTranslator(ParserList parsers)
         message = message.TrimStart((byte)' '); // rsyslog puts a space before the MSG of RFC 5424; it stays in the event's message.
         ReadMessage(message, context, draft);
         if (isInRecord) draft.SetText(EventField.Message, record);
+        if (context.Known is not null) draft.RenameAttributesLikeFields();
         context.Audit?.Complete(draft, context.PeerAddress);
         context.Years?.Take(draft);
     }

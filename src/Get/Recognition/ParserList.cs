@@ -46,6 +46,6 @@ public sealed record ParserList(IReadOnlyList<Versioned<IHeaderParser>> Headers,
         [
             new(new SshdParser(), Version: 3) { Name = Datasets.Sshd },
             new(new PamParser(), Version: 1) { Name = Datasets.Pam },
-            new(new JsonLogParser(), Version: 1) { Name = EventWord.Of("json"), IsLast = true },
+            new(new JsonLogParser(), Version: 2) { Name = EventWord.Of("json"), IsLast = true },
         ]);
 }

@@ -40,8 +40,11 @@ public readonly record struct AgentFacts(MessageFacts Facts, int OffsetMinutes =
 /// </remarks>
 public static class AgentMessage
 {
-    /// <summary>Most bytes of labels. What does not fit is left out.</summary>
-    private const int LabelBytesMax = 6 * 1024;
+    /// <summary>
+    /// Most bytes of labels as they are written. The fields of a record always fit, even the shortest ones with escapes. With
+    /// <see cref="MessageFacts.Text"/> they stay below the 64 KiB that an edge takes by default.
+    /// </summary>
+    private const int LabelBytesMax = 44 * 1024;
 
     private const int HostBytesMax = 255; // RFC 5424 section 6.
     private const int AppBytesMax = 48;
@@ -83,7 +86,7 @@ public static class AgentMessage
         WriteTimes(to, known);
         if (known.IsCut) WriteParameter(to, "cut"u8, "yes"u8);
         if (!facts.Origin.IsEmpty) WriteParameter(to, "origin"u8, facts.Origin.Span);
-        WriteLabels(to, facts.Labels);
+        if (!WriteLabels(to, facts.Labels) && !known.IsCut) WriteParameter(to, "cut"u8, "yes"u8);
         foreach (var (name, value) in known.Report ?? []) WriteParameter(to, "report"u8, [.. name.Span, (byte)'=', .. value.Span]);
         to.Write("] "u8);
         to.Write(text);
@@ -200,26 +203,27 @@ public static class AgentMessage
         return fits;
     }
 
-    private static void WriteLabels(IBufferWriter<byte> to, IReadOnlyList<MessageLabel> labels)
+    /// <summary>Writes the labels. Returns false if one was left out.</summary>
+    private static bool WriteLabels(IBufferWriter<byte> to, IReadOnlyList<MessageLabel> labels)
     {
-        var left = LabelBytesMax;
+        var (left, isWhole) = (LabelBytesMax, true);
         foreach (var label in labels)
         {
             var name = label.Name.Span;
-            var value = label.Value.Span;
-            left -= (2 * (name.Length + value.Length)) + 20;
-            if (left < 0) return;
+            var value = label.Value.Span[..Math.Min(label.Value.Length, EventDraft.AttributeBytesMax)]; // The edge cuts it further.
             var isName = name.Length <= NameBytesMax && !name.ContainsAnyExceptInRange((byte)33, (byte)126) && !name.ContainsAny("=]\""u8);
-            if (isName)
-            {
-                WriteParameter(to, [(byte)'_', .. name], value);
-                continue;
-            }
-
-            WriteParameter(to, "name"u8, name);
-            WriteParameter(to, "value"u8, value);
+            var length = WrittenLength(value) + (isName ? name.Length + " _=''".Length : WrittenLength(name) + " name='' value=''".Length);
+            isWhole &= length <= left;
+            if (length > left) continue;
+            left -= length;
+            if (!isName) WriteParameter(to, "name"u8, name);
+            WriteParameter(to, isName ? [(byte)'_', .. name] : "value"u8, value);
         }
+
+        return isWhole;
     }
+
+    private static int WrittenLength(ReadOnlySpan<byte> value) => value.Length + value.CountAny(Escaped);
 
     private static void WriteParameter(IBufferWriter<byte> to, ReadOnlySpan<byte> name, long value)
     {

@@ -48,7 +48,7 @@ internal sealed class RecordFields(MessageFacts given)
             return;
         }
 
-        _labels.Add(new(name.ToArray(), value.ToArray()));
+        _labels.Add(new(IsReserved(name) ? LabelNames.Further(name, 2) : name.ToArray(), value.ToArray()));
         _bytes += BytesOf(_labels[^1]);
     }
 
@@ -73,6 +73,10 @@ internal sealed class RecordFields(MessageFacts given)
         };
         return !ReferenceEquals(before, _facts);
     }
+
+    /// <summary>Only an agent or an edge sets these labels. It also means something if they are missing.</summary>
+    private static bool IsReserved(ReadOnlySpan<byte> name) =>
+        name.SequenceEqual("sender"u8) || name.SequenceEqual("sender_subject"u8) || name.SequenceEqual("claimed_host"u8);
 
     private static bool IsName(ReadOnlySpan<byte> value) => value.Length is > 0 and <= NameBytesMax;
 

@@ -175,7 +175,7 @@ internal sealed class AgentHost : IInputHost
         var text = state.Limit(input, out var isCut);
         var (known, subject) = (input.Known, input.Known?.PeerSubject ?? default);
         var facts = FactsOf(input.Peer, subject.IsEmpty ? null : Encoding.UTF8.GetString(subject.Span));
-        if (known is not null) facts = known with { PeerSubject = default, Labels = [.. known.Labels, .. facts.Labels] };
+        if (known is not null) facts = known with { PeerSubject = default, Labels = [.. facts.Labels, .. known.Labels] };
         Add(state, text, facts, isCut, now);
     }
 

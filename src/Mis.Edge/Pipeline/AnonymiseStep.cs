@@ -57,10 +57,10 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             else Add(view.Text(field), isParsed && IsFromLine(field));
         }
 
-        foreach (var label in named.Labels)
+        for (var one = view.Attributes; named.Labels.Count > 0 && one.MoveNext();)
         {
-            var attributes = view.Attributes;
-            if (attributes.Find(label) && !attributes.IsNumber) Add(attributes.Value, isFromLine: false);
+            if (one.IsNumber || !(named.Has(one.Name) || named.Has(LabelNames.First(one.Name)))) continue;
+            Add(one.Value, isFromLine: CutText.IsCut(one.Value, view.Flags)); // The line can have the rest of a value that was cut.
         }
 
         if (_replacements.IsEmpty) return StepResult.Passed;

@@ -14,6 +14,8 @@ internal sealed partial class LabelStep(IReadOnlyList<(byte[] Name, byte[] Value
     private const int LabelsMax = 16;
     private const int ValueCharactersMax = 256;
 
+    private IReadOnlyList<(byte[] Name, byte[] Value)> Labels => labels;
+
     public static Func<PipelineStep> Read(YamlMap entry)
     {
         var labels = new List<(byte[] Name, byte[] Value)>();
@@ -36,6 +38,12 @@ internal sealed partial class LabelStep(IReadOnlyList<(byte[] Name, byte[] Value
 
         return () => new LabelStep(labels);
     }
+
+    /// <summary>Returns the room that the labels of these steps need in one event, in bytes.</summary>
+    public static int BytesOf(IEnumerable<LabelStep> steps) => steps
+        .SelectMany(step => step.Labels)
+        .GroupBy(label => Encoding.UTF8.GetString(label.Name))
+        .Sum(same => same.Max(label => EventDraft.AttributeHeadBytes + label.Name.Length + label.Value.Length));
 
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
     {

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
+using Massif.Events;
 
 namespace Massif.Mis.Edge.Pipeline;
 
@@ -25,7 +26,11 @@ public static class PipelineSteps
     public static IReadOnlyList<StepOptions> Read(YamlMap section)
     {
         ArgumentNullException.ThrowIfNull(section);
-        return [.. section.Maps("pipeline", 0, StepsMax).Select(ReadStep).OfType<StepOptions>()];
+        StepOptions[] steps = [.. section.Maps("pipeline", 0, StepsMax).Select(ReadStep).OfType<StepOptions>()];
+        var bytes = LabelStep.BytesOf(steps.Where(step => step.Kind == LabelStep.Key).Select(step => (LabelStep)step.Create()));
+        if (bytes > EventDraft.PipelineLabelBytesMax)
+            section.Error("pipeline", $"its labels need {bytes} bytes in an event", $"at most {EventDraft.PipelineLabelBytesMax}");
+        return steps;
     }
 
     private static StepOptions? ReadStep(YamlMap entry)

@@ -29,7 +29,7 @@ internal sealed class AlertEvent(string edge)
         var last = alert.Last.View;
         draft.Reset(Encoding.UTF8.GetBytes($"massif {edge}: {probe.Title}"));
         (draft.TimeObserved, draft.Quality, draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
-        draft.Flags |= last.Flags & EventFlags.Replayed;
+        draft.Flags |= last.Flags & (EventFlags.Replayed | EventFlags.FieldOverLimit);
         if ((last.Flags & EventFlags.Replayed) != 0) draft.Time = last.EventTime; // The event time of replayed events.
         if (trusted.ClockStep) draft.Flags |= EventFlags.ClockStep;
         (draft.Facility, draft.Severity) = (FacilitySecurity, probe.Severity);
@@ -54,9 +54,5 @@ internal sealed class AlertEvent(string edge)
         else to.SetText(field, from.Text(field));
     }
 
-    private static ReadOnlySpan<byte> LineOf(in EventView view)
-    {
-        var line = view.Raw.TrimEnd("\r\n"u8);
-        return line[..Math.Min(line.Length, LineBytesMax)];
-    }
+    private static ReadOnlySpan<byte> LineOf(in EventView view) => CutText.Of(view.Raw.TrimEnd("\r\n"u8), LineBytesMax);
 }

@@ -145,7 +145,7 @@ public sealed class AgentHostTests
     }
 
     [Fact]
-    public void An_alert_with_a_very_long_value_arrives_without_it()
+    public void An_alert_with_a_very_long_value_arrives_with_its_beginning()
     {
         using var both = new AgentAndEdge("probes: [service-stopped]");
         both.Read(Stopped[(Stopped.IndexOf(": ", StringComparison.Ordinal) + 2)..], new()
@@ -157,7 +157,8 @@ public sealed class AgentHostTests
         both.Pass(300_000);
         var alert = Assert.Single(both.Deliver(), IsAlert);
         Assert.Equal(("service-stopped", "auditd.service"), (Of(alert, "rule.name"), Of(alert, "service.name")));
-        Assert.Null(Of(alert, "log.syslog.procid"));
+        Assert.Matches("^\"+…$", Of(alert, "log.syslog.procid"));
+        Assert.Contains("truncated", Of(alert, "tags"), StringComparison.Ordinal);
     }
 
     [Theory]

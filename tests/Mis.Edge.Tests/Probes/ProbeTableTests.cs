@@ -45,6 +45,20 @@ public sealed class ProbeTableTests
     }
 
     [Fact]
+    public void Long_events_of_other_keys_do_not_push_out_a_key()
+    {
+        var table = Open("shut: {allow: {badge: open}}\n  open: {allow: {badge: open}, after: {seconds: 10}}", 8 * 1024 * 1024);
+        var padded = "badge " + new string('é', 32_000);
+        for (var i = 0; i < 2_000; i++) Take(table, padded, 0, host: $"h{i}");
+        Assert.Equal(0, table.Forgotten);
+        table.Advance(10 * Second);
+        Assert.True(table.TryRead(out var alert));
+        Assert.Same(alert.First, alert.Last);
+        Assert.Matches("^h[0-9]+$", Encoding.UTF8.GetString(alert.Last.View.Text(EventField.Host)));
+        Assert.Matches("^<13>Dec .* badge é+…$", Encoding.UTF8.GetString(alert.Last.View.Raw));
+    }
+
+    [Fact]
     public void Events_count_only_within_the_time_of_the_state()
     {
         var table = Open(

@@ -41,6 +41,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
         var length = Fill(file, position.Offset - start);
         if (length < start || FilePosition.MarkOf(_buffer.AsSpan(0, start)) != position.Mark) return ReadResult.OtherContents;
 
+        if (length == _buffer.Length) end = FileEnd.Open; // The end of the buffer is not that of the file.
         var (at, skips) = (start, position.Skips);
         try
         {

@@ -31,6 +31,9 @@ internal readonly record struct FilePart(int Length, int End, bool Skips);
 /// <param name="lines">Which lines belong together; null if each is a message.</param>
 internal sealed class MessageCutter(int bytesMax, LineRule? lines)
 {
+    // A message with more blank lines than this beyond its limit is too long. Otherwise one that never ends could fill the buffer.
+    private const int BlankBytesMax = 4 * 1024;
+
     /// <summary>Finds the next part.</summary>
     /// <param name="bytes">The bytes that were read.</param>
     /// <param name="at">Where the part begins; there may be earlier bytes before it.</param>
@@ -45,7 +48,7 @@ internal sealed class MessageCutter(int bytesMax, LineRule? lines)
         if (skips) return TrySkip(bytes, at, end, out part);
 
         var next = EndOfMessage(bytes, at, end, out var known);
-        if (next < 0 && WithoutLineBreaks(bytes[at..known]).Length > bytesMax)
+        if (next < 0 && LengthOf(bytes[at..known]) > bytesMax)
         {
             part = new(bytesMax + 1, at + bytesMax + 1, Skips: true);
             return true;
@@ -53,9 +56,13 @@ internal sealed class MessageCutter(int bytesMax, LineRule? lines)
 
         if (next < 0 && !IsComplete(bytes[at..], end)) return false;
         if (next < 0) next = bytes.Length;
-        part = new(Math.Min(WithoutLineBreaks(bytes[at..next]).Length, bytesMax + 1), next, Skips: false);
+        part = new(LengthOf(bytes[at..next]), next, Skips: false);
         return true;
     }
+
+    /// <summary>Returns the bytes of a message without the line breaks at its end; one more than the limit if it is too long.</summary>
+    private int LengthOf(ReadOnlySpan<byte> message) =>
+        message.Length > bytesMax + BlankBytesMax ? bytesMax + 1 : Math.Min(WithoutLineBreaks(message).Length, bytesMax + 1);
 
     private static ReadOnlySpan<byte> WithoutLineBreaks(ReadOnlySpan<byte> message)
     {

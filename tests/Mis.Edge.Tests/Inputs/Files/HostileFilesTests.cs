@@ -19,6 +19,19 @@ public sealed class HostileFilesTests : IDisposable
     }
 
     [Fact]
+    public async Task The_end_of_the_buffer_does_not_end_a_line_of_a_rotated_file()
+    {
+        var lines = Enumerable.Repeat(new string('a', 9_999), 40).ToList();
+        await File.WriteAllLinesAsync(At("a.log"), lines);
+        using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity);
+        Assert.True(file.TryOpen(file.Path));
+        var reader = new FileReader(new("logs") { Paths = [] }, new(0, _sink, TimeProvider.System));
+        Assert.Equal(ReadResult.More, await reader.ReadAsync(file, FileEnd.Final, CancellationToken.None));
+        Assert.Equal(ReadResult.AtEnd, await reader.ReadAsync(file, FileEnd.Final, CancellationToken.None));
+        Assert.Equal(lines, _sink.Texts);
+    }
+
+    [Fact]
     public async Task A_locked_file_is_read()
     {
         Run("echo one > a.log");

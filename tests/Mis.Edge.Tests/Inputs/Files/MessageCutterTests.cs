@@ -24,6 +24,19 @@ public sealed class MessageCutterTests
     }
 
     [Theory]
+    [InlineData("\n")]
+    [InlineData("\r\n")]
+    public void Blank_lines_without_end_do_not_hold_up_the_next_message(string blank)
+    {
+        var bytes = Encoding.UTF8.GetBytes("1 a" + string.Concat(Enumerable.Repeat(blank, FileReader.BufferBytes)) + "2 b\n3 c\n");
+        var cutter = new MessageCutter(BytesMax, LineRule.Of("[0-9]"));
+        Assert.True(cutter.TryTake(bytes.AsSpan(0, FileReader.BufferBytes), 0, skips: false, FileEnd.Open, out _));
+        var messages = Cut(cutter, bytes, [FileReader.BufferBytes, bytes.Length]);
+        Assert.Equal(["1 a", "2 b"], messages.Select(message => message.TrimEnd()));
+        Assert.Equal(messages, Cut(cutter, bytes, [bytes.Length]));
+    }
+
+    [Theory]
     [InlineData(FileEnd.Open, "1 a")]
     [InlineData(FileEnd.Quiet, "1 a|2 c\nd")]
     [InlineData(FileEnd.Final, "1 a|2 c\nd")]
