@@ -13,14 +13,14 @@ public sealed partial class EventDraft
     /// <summary>Longest raw line, in bytes; a longer one is cut and flagged. This keeps every event below the limit of a batch.</summary>
     public const int RawBytesMax = 128 * 1024;
 
-    /// <summary>Most text in addition to the raw line, in bytes. Fields that do not fit are left out, and the event is flagged.</summary>
-    public const int ExtraBytesMax = 32 * 1024;
-
-    /// <summary>Most bytes of attributes. Attributes that do not fit are left out, and the event is flagged.</summary>
-    public const int AttributeBytesMax = 16 * 1024;
+    /// <summary>Most text in addition to the raw line, in bytes. A text that does not fit is cut, and the event is flagged.</summary>
+    public const int ExtraBytesMax = 28 * 1024;
 
     /// <summary>Most bytes of an event in addition to its raw line.</summary>
-    internal const int ValueBytesMax = ExtraBytesMax + EventChannel.NameBytesMax + AttributeBytesMax;
+    internal const int ValueBytesMax = ExtraBytesMax + EventChannel.NameBytesMax + AllAttributeBytesMax;
+
+    private const int TextBytesMax = ExtraBytesMax - 128; // The rest is for addresses and times, which cannot be cut.
+    private const int TextBytesSpare = 4 * 1024;
 
     private ByField _first;
     private ByField _second;
@@ -139,16 +139,15 @@ public sealed partial class EventDraft
         Has(field) ? _area.AsSpan((int)_first[(int)field], (int)_second[(int)field]) : [];
 
     /// <summary>
-    /// Sets a text field. A span of <see cref="Raw"/> is not copied; when the fields would share too many bytes of it, the field is left
-    /// out and flagged.
+    /// Sets a text field. A span of <see cref="Raw"/> is copied only when the fields would share too many bytes of it. A copy that
+    /// is too long is cut and flagged.
     /// </summary>
     public void SetText(EventField field, ReadOnlySpan<byte> text)
     {
         if (!IsIn(EventFormat.TextFields, field)) RefuseField(field, "a text field");
         if (text.IsEmpty) SetBytes(field, 0, 0);
-        else if (!Raw.Overlaps(text, out var offset)) Append(field, text);
-        else if (MayShare(field, text.Length)) SetBytes(field, offset, text.Length);
-        else Flags |= EventFlags.FieldOverLimit;
+        else if (Raw.Overlaps(text, out var offset) && MayShare(field, text.Length)) SetBytes(field, offset, text.Length);
+        else AppendText(field, text);
     }
 
     /// <summary>Gets the attributes; valid until the next change.</summary>
@@ -183,18 +182,6 @@ public sealed partial class EventDraft
         Append(EventField.TimeLast, bytes);
     }
 
-    /// <summary>Adds a text attribute; names are 1..255 bytes.</summary>
-    public void AddAttribute(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value) =>
-        AddAttribute(AttributeReader.TextKind, name, value);
-
-    /// <summary>Adds a number attribute; names are 1..255 bytes.</summary>
-    public void AddAttribute(ReadOnlySpan<byte> name, long value)
-    {
-        Span<byte> bytes = stackalloc byte[8];
-        BinaryPrimitives.WriteInt64LittleEndian(bytes, value);
-        AddAttribute(AttributeReader.NumberKind, name, bytes);
-    }
-
     /// <summary>
     /// Makes room for a raw line and all text that may be appended. If the buffer grew later, the spans of parsers would not be parts of
     /// the raw line any more, and an event would depend on the lines that this draft had before.
@@ -209,6 +196,7 @@ public sealed partial class EventDraft
     // Apart, because every call of a method that builds a message has to clear the room for it.
     private static void RefuseField(EventField field, string what) => throw new ArgumentException($"{field} is not {what}.", nameof(field));
 
+    // The first comparison is enough for nearly all events, and cheaper.
     private bool MayShare(EventField field, int length) =>
         _fieldBytes + length <= 2 * _rawLength || FieldBytesWith(field, length) <= EventFormat.FieldBytesMax(AreaLength);
 
@@ -227,6 +215,23 @@ public sealed partial class EventDraft
         _mask |= 1UL << (int)field;
     }
 
+    /// <summary>Returns how many of the bytes that are left one value may take. Long values leave room for short ones.</summary>
+    private static int ShareOf(int left, int spare) => left < 0 ? left : Math.Max(left - spare, left / 4);
+
+    private void AppendText(EventField field, ReadOnlySpan<byte> text)
+    {
+        var most = ShareOf(TextBytesMax - (_areaLength - _rawLength), TextBytesSpare);
+        if (text.Length > most)
+        {
+            Flags |= EventFlags.FieldOverLimit;
+            // The message that is already there has all of this one.
+            if (most <= CutText.Mark.Length || (field == EventField.Message && Has(field))) return;
+            text = CutText.Of(text, most);
+        }
+
+        Append(field, text);
+    }
+
     private void Append(EventField field, ReadOnlySpan<byte> bytes)
     {
         if (_areaLength - _rawLength + bytes.Length > ExtraBytesMax)
@@ -238,26 +243,6 @@ public sealed partial class EventDraft
         bytes.CopyTo(_area.AsSpan(_areaLength));
         SetBytes(field, _areaLength, bytes.Length); // Always within the limit of all fields, because the area grows too.
         _areaLength += bytes.Length;
-    }
-
-    private void AddAttribute(byte kind, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
-    {
-        var length = AttributeReader.HeadLength + name.Length + value.Length;
-        if (name.Length is 0 or > byte.MaxValue || _attributesLength + length > AttributeBytesMax)
-        {
-            Flags |= EventFlags.FieldOverLimit;
-            return;
-        }
-
-        if (_attributesLength + length > _attributes.Length) Array.Resize(ref _attributes, _attributes.Length + length + 512);
-        var destination = _attributes.AsSpan(_attributesLength, length);
-        destination[0] = kind;
-        destination[1] = (byte)name.Length;
-        BinaryPrimitives.WriteUInt16LittleEndian(destination[2..], (ushort)value.Length);
-        name.CopyTo(destination[AttributeReader.HeadLength..]);
-        value.CopyTo(destination[(AttributeReader.HeadLength + name.Length)..]);
-        _attributesLength += length;
-        _fieldBytes += length;
     }
 
     /// <summary>One half of the entry of each field of the table.</summary>
