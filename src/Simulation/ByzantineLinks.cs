@@ -59,8 +59,8 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
                 _inner.TrySend(to, VoterFrame.Build(to.Value % 2 == 0 ? VoterState.Votes : VoterState.VotesLost)),
             FrameType.StartAnswer when Uses(Tactics.FalseStarts) => _prng.Chance(30) || _inner.TrySend(to, WithoutEarlierStart(frame)),
             FrameType.Payload when Uses(Tactics.WithholdPayloads) && _prng.Chance(60) => true,
-            FrameType.Payload or FrameType.CheckpointOffer or FrameType.CheckpointPart when Uses(Tactics.ChangePayloads) =>
-                _inner.TrySend(to, WithOneByteChanged(frame)),
+            FrameType.Payload or FrameType.CheckpointOffer or FrameType.CheckpointPart or FrameType.Digests
+                when Uses(Tactics.ChangePayloads) => _inner.TrySend(to, WithOneByteChanged(frame)),
             FrameType.Envelope when Uses(Tactics.ForgeSourceStatus) => SendForgedSourceStatus(to, frame),
             FrameType.OrderProposal when _world.Administration?.Stale is { } stale => _inner.TrySend(to, Proposed(frame, stale)),
             _ => _inner.TrySend(to, frame),

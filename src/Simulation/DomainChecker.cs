@@ -21,7 +21,6 @@ internal sealed class DomainChecker(DomainWorld world)
     private readonly Dictionary<int, StreamIncarnation> _incarnationOfEdge = [];
     private readonly List<StreamTip> _tips = [];
     private readonly Dictionary<Digest, ReplicaSet> _wrongMacs = [];
-    private readonly SkipChecker _skips = new(world.Plan.Constants.RtoMaxMilliseconds * VirtualTime.Millisecond);
 
     /// <summary>Gets how many deliveries correct replicas made together.</summary>
     public long Deliveries { get; private set; }
@@ -204,7 +203,6 @@ internal sealed class DomainChecker(DomainWorld world)
                 applied >= tip.Delivered || core.AwaitsStart,
                 "Fifo",
                 $"{core.Name} delivered {tip.Incarnation}#{tip.Delivered} and applied {applied}");
-            if (progress.Applied < applied) _skips.Rose(core.Replica, tip.Incarnation, world.Time.Now);
             while (progress.Applied < applied)
                 Delivered(core, new(core.Domain.Epoch, tip.Incarnation.Stream, tip.Incarnation.Number, ++progress.Applied));
             var handedOn = replica.Order.Core.HandedOn(tip.Incarnation);
@@ -386,8 +384,7 @@ internal sealed class DomainChecker(DomainWorld world)
         if (world.Trace.IsRead) world.Trace.Write($"{core.Name} delivers {instance}");
         if (!core.Host!.Replica.TryRead(instance.Incarnation, instance.Seq, out var batch))
         {
-            if (!world.Plan.Has(NodeFaults.Retention))
-                _skips.Unreadable(core.Replica, instance, core.Host.Replica.Transfer.Gaps, core.Domain.Quorums, world.Plan.Byzantine.Count);
+            Demand.That(world.Plan.Has(NodeFaults.Retention), "HoldsWhatItSays", $"{core.Name} delivered {instance} and cannot read it");
             if (_published.TryGetValue(instance, out var lost)) Agreed(instance, lost);
             return;
         }

@@ -74,6 +74,9 @@ internal static class Names
 
     public static Digest Digest(string text) => new(text[0], 0, 0, 0);
 
+    /// <summary>Returns one digest for each letter.</summary>
+    public static Digest[] Digests(string text) => [.. text.Select(letter => Digest($"{letter}"))];
+
     public static StreamIncarnation IncarnationOf(string? text)
     {
         if (string.IsNullOrEmpty(text)) return Incarnation;

@@ -64,6 +64,15 @@ internal sealed partial class ReplicaRig : IBroadcastEffects, ITransferEffects
     void ITransferEffects.SendStatePart(ReplicaId to, in InstanceId checkpoint, in Digest state, int offset) =>
         Say($"send {ReplicaSet.Of(to)} Part {Names.Of(checkpoint)} {Names.Of(state)} from {offset}");
 
+    void ITransferEffects.SendDigestsQuestion(ReplicaId to, in InstanceId first, int count) =>
+        Say($"send {ReplicaSet.Of(to)} Question for {count} digests from {Names.Of(first)}");
+
+    void ITransferEffects.SendDigests(ReplicaId to, in InstanceId first, int count) =>
+        Say($"send {ReplicaSet.Of(to)} {count} Digests from {Names.Of(first)}");
+
+    void ITransferEffects.AccuseOfWrongDigests(ReplicaId who, in InstanceId last, in Digest chain, in Digest claimed) =>
+        Say($"evidence WrongDigests {ReplicaSet.Of(who)} {Names.Of(last)}");
+
     void ITransferEffects.MakeCheckpoint(in InstanceId last, in Digest chain) => Say($"MakeCheckpoint {Names.Of(last)}");
 
     long ITransferEffects.LogJump(in InstanceId last, in Digest chain)

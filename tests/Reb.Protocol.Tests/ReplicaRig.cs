@@ -88,13 +88,19 @@ internal sealed partial class ReplicaRig : IRig, IStateSink
                 return _core.OnFetch(Names.Replica(words[1]), Names.Instance(words[2]), Names.Digest(words[3]), _time.Now, this);
             case "query": return _core.OnCheckpointQuery(Names.Replica(words[1]), Names.Instance(words[2]), _time.Now, this);
             case "offer":
+                var chain = Names.Digests(words.Text("chain") ?? "").Aggregate(default(Digest), (before, next) => before.Chain(next));
                 var offer = new CheckpointOffer(
-                    Names.Instance(words[2]).Seq, default, Names.Digest(words[3]), (int)words.Get("length", 100));
+                    Names.Instance(words[2]).Seq, chain, Names.Digest(words[3]), (int)words.Get("length", 100));
                 return _core.OnCheckpointOffer(Names.Replica(words[1]), Names.Incarnation, offer, _time.Now, this);
             case "fetch-state":
                 return _core.OnCheckpointFetch(
                     Names.Replica(words[1]), Names.Instance(words[2]), Names.Digest(words[3]), (int)words.Get("from", 0),
                     _time.Now, this);
+            case "question":
+                return _core.OnDigestsQuestion(
+                    Names.Replica(words[1]), Names.Instance(words[2]), (int)words.Get("count", 16), _time.Now, this);
+            case "digests":
+                return _core.OnDigests(Names.Replica(words[1]), Names.Instance(words[2]), Names.Digests(words[3]), _time.Now, this);
             case "part": return Part(words);
             case "payload":
                 return _core.OnPayload(

@@ -65,6 +65,18 @@ internal sealed class SilentEffects : IBroadcastEffects, ITransferEffects, IStar
     {
     }
 
+    public void SendDigestsQuestion(ReplicaId to, in InstanceId first, int count)
+    {
+    }
+
+    public void SendDigests(ReplicaId to, in InstanceId first, int count)
+    {
+    }
+
+    public void AccuseOfWrongDigests(ReplicaId who, in InstanceId last, in Digest chain, in Digest claimed)
+    {
+    }
+
     public void MakeCheckpoint(in InstanceId last, in Digest chain)
     {
     }

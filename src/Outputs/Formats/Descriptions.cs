@@ -48,6 +48,7 @@ internal static class Descriptions
             "echo_equivocation" or "ready_equivocation" => "sent two votes that contradict each other",
             "wrong_payload" => "sent another batch than the one that was agreed on",
             "wrong_state" => "offered one state and sent another",
+            "wrong_digests" => "named other batches than those that were agreed on",
             _ => $"is faulty ({fault.Kind})",
         };
         var cores = string.Join(", ", fault.ReportedBy);

@@ -29,14 +29,21 @@ internal sealed class FetchServer
     /// </summary>
     public bool Allow(ReplicaId to, in InstanceId instance, int bytes, Instant now)
     {
+        ref var last = ref SlotOf(to.Index, instance);
+        if (last.Instance == instance && now < last.Until) return false;
+        if (!Allow(to, bytes, now)) return false;
+        last = new(instance, now.PlusMilliseconds(_options.RtoMs));
+        return true;
+    }
+
+    /// <summary>The same for a reply that a correct peer may need twice within an RTO: only the byte rate limits it.</summary>
+    public bool Allow(ReplicaId to, int bytes, Instant now)
+    {
         bytes = Math.Min(bytes, _options.FetchBytesPerSecond);
         ref var credit = ref _bytes[to.Index];
         credit.Refill(now);
-        ref var last = ref SlotOf(to.Index, instance);
-        if (last.Instance == instance && now < last.Until) return false;
         if (credit.Left < bytes) return false;
         credit.Left -= bytes;
-        last = new(instance, now.PlusMilliseconds(_options.RtoMs));
         return true;
     }
 

@@ -33,6 +33,7 @@ public sealed partial class ReliableBroadcast
     private readonly Announcer _announcer;
     private readonly Fetcher _fetcher;
     private readonly FetchServer _fetchServer;
+    private readonly ChainCatchUp _catchUp;
     private readonly StateTransfer _transfer;
     private readonly Queue<(long Record, StreamWindow Window, ulong Seq)> _notDurable = [];
     private bool _started;
@@ -48,7 +49,8 @@ public sealed partial class ReliableBroadcast
         _fetchServer = new(quorums.Replicas, options);
         _announcer = new(_peers, _streams, _fetchServer, options);
         _fetcher = new(self, _peers, options);
-        _transfer = new(quorums, _peers, options);
+        _catchUp = new(quorums.Replicas, _peers, options);
+        _transfer = new(quorums, _peers, _catchUp, options);
     }
 
     /// <summary>Gets whether this replica sends no ECHO in this epoch (R13).</summary>
@@ -56,11 +58,16 @@ public sealed partial class ReliableBroadcast
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due; null if there is no deadline.</summary>
     public Instant? NextDeadline => _started
-        ? Instant.Earlier(Instant.Earlier(_announcer.NextDeadline, _fetcher.NextDeadline), _transfer.NextDeadline)
+        ? Instant.Earlier(
+            Instant.Earlier(_announcer.NextDeadline, _fetcher.NextDeadline),
+            Instant.Earlier(_transfer.NextDeadline, _catchUp.NextDeadline))
         : null;
 
     /// <summary>Gets the numbers of objects that this core holds.</summary>
     public Footprint Footprint => _streams.Footprint;
+
+    /// <summary>Gets the cost of reading one page of the journal, in bytes.</summary>
+    private int LookUpBytes => JournalBlockBytes + (_options.CheckpointInterval * JournalEntryBytes);
 
     /// <summary>Returns the largest numbers of objects that this core can hold for this number of streams.</summary>
     public Footprint Bound(int streams) => _streams.Bound(streams);
@@ -190,7 +197,7 @@ public sealed partial class ReliableBroadcast
         var isInJournal = instance.Seq < window.Memory.Floor; // Digest and length are known only after reading.
         var length = 0;
         if (!isInJournal && !IsHeld(window, instance.Seq, digest, out length)) return Verdict.Refused;
-        var cost = isInJournal ? JournalBlockBytes + (_options.CheckpointInterval * JournalEntryBytes) : length; // The amount to read.
+        var cost = isInJournal ? LookUpBytes : length; // The amount to read.
         if (!_fetchServer.Allow(from, instance, cost, now)) return Verdict.Refused;
         var sent = effects.SendPayload(from, instance, digest);
         if (isInJournal) _fetchServer.Charge(from, sent);
@@ -289,7 +296,9 @@ public sealed partial class ReliableBroadcast
     /// </summary>
     public void EndTurn(Instant now, IBroadcastEffects effects)
     {
-        if (_started) _announcer.EndTurn(now, effects);
+        if (!_started) return;
+        _catchUp.EndTurn(now, effects.Transfer);
+        _announcer.EndTurn(now, effects);
     }
 
     /// <summary>Processes expired deadlines. Late and early calls are harmless, because the state is checked first.</summary>
@@ -298,6 +307,7 @@ public sealed partial class ReliableBroadcast
         if (!_started) return;
         _fetcher.OnDeadline(now, effects);
         _transfer.OnDeadline(now, effects.Transfer);
+        _catchUp.OnDeadline(now, effects.Transfer);
         _announcer.OnDeadline(now, effects);
     }
 }

@@ -36,4 +36,7 @@ public enum EvidenceKind : byte
 
     /// <summary>A replica sent a checkpoint state that does not match the hash in its own offer (R11).</summary>
     WrongState,
+
+    /// <summary>A replica sent digests that do not lead to the chained digest of a checkpoint (R11).</summary>
+    WrongDigests,
 }

@@ -18,6 +18,12 @@ public interface ITransferEffects
     /// <summary>Sends a part of the state with this hash, from an offset in bytes.</summary>
     void SendStatePart(ReplicaId to, in InstanceId checkpoint, in Digest state, int offset);
 
+    /// <summary>Requests the digests of <paramref name="count"/> delivered batches from <paramref name="first"/> on.</summary>
+    void SendDigestsQuestion(ReplicaId to, in InstanceId first, int count);
+
+    /// <summary>Sends these digests. The batches are delivered, and retention has not deleted them.</summary>
+    void SendDigests(ReplicaId to, in InstanceId first, int count);
+
     /// <summary>Creates and stores a checkpoint after <paramref name="last"/>; <paramref name="chain"/> is the chained digest.</summary>
     void MakeCheckpoint(in InstanceId last, in Digest chain);
 
@@ -30,4 +36,7 @@ public interface ITransferEffects
 
     /// <summary>Records evidence: a replica offered a state and sent bytes that do not match its hash.</summary>
     void AccuseOfWrongState(ReplicaId who, in InstanceId checkpoint, in Digest state);
+
+    /// <summary>Records evidence: the digests of a replica up to <paramref name="last"/> lead to another chained digest.</summary>
+    void AccuseOfWrongDigests(ReplicaId who, in InstanceId last, in Digest chain, in Digest claimed);
 }

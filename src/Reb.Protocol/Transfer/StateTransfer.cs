@@ -28,15 +28,19 @@ public enum ReceivedState : byte
 
 /// <summary>Transfers a checkpoint from the peers when they have deleted the next batches that this replica needs (R7, R11).</summary>
 /// <remarks>
-/// A transfer begins after <see cref="Quorums.OneCorrect"/> GONE above low, so one Byzantine replica cannot start it. One GONE is
-/// sufficient if as many peers are ahead and low has not risen for a long time: the peers that still have the batches may be too few
-/// to decide. A checkpoint that <see cref="Quorums.OneCorrect"/> peers offer identically is that of a correct replica. One time-out
-/// after the first such checkpoint, the lowest one is chosen, because the journals of the peers have the batches after it. The wait
-/// prevents a Byzantine replica from enforcing the newest one by answering first. The state comes in parts of fixed length from one
-/// of the peers that offered it. After a time-out, the next peer continues with the same part. There is at most one transfer per
-/// incarnation.
+/// <para>
+/// A state is loaded only after <see cref="Quorums.OneCorrect"/> GONE above low, so Byzantine replicas alone cannot cause a gap. A
+/// checkpoint that as many peers offer identically is that of a correct replica. One time-out after the first such checkpoint, the
+/// lowest one is chosen, because the journals of the peers have the batches after it. The wait prevents a Byzantine replica from
+/// enforcing the newest one by answering first. The state comes in parts of fixed length from one of the peers that offered it. After
+/// a time-out, the next peer continues with the same part. There is at most one transfer per incarnation.
+/// </para>
+/// <para>
+/// One GONE starts the search too, if enough peers are ahead and low has not risen for a long time: the peers that still have the
+/// batches may be too few to decide. That GONE may be a lie, so the checkpoint only serves <see cref="ChainCatchUp"/>.
+/// </para>
 /// </remarks>
-internal sealed class StateTransfer(Quorums quorums, PeerTable peers, BroadcastOptions options)
+internal sealed class StateTransfer(Quorums quorums, PeerTable peers, ChainCatchUp catchUp, BroadcastOptions options)
 {
     /// <summary>After this many of the longest time-outs without a higher low, votes will not help any more.</summary>
     private const int StillTimeOuts = 5;
@@ -90,6 +94,7 @@ internal sealed class StateTransfer(Quorums quorums, PeerTable peers, BroadcastO
             return Verdict.NotWanted;
         }
 
+        if (IsObsolete(transfer)) return Verdict.NotWanted;
         var expected = Math.Min(CheckpointOffer.PartBytes, transfer.Chosen.Length - transfer.Offset);
         if (offset != transfer.Offset || count != expected) return Verdict.NotWanted; // Parts of one byte would take days.
         transfer.Offset += count;
@@ -141,8 +146,7 @@ internal sealed class StateTransfer(Quorums quorums, PeerTable peers, BroadcastO
         for (var i = _active.Count - 1; i >= 0; i--)
         {
             var transfer = _active[i];
-            if (transfer.Window.Low > transfer.Begun && !IsGone(transfer.Window))
-                _active.RemoveAt(i); // Not needed any more: a peer still had the missing batches.
+            if (IsObsolete(transfer)) _active.RemoveAt(i);
             else if (now < transfer.Due) continue;
             else if (transfer.Target is null) ChooseOrQuery(transfer, now, effects);
             else Ask(transfer, now, effects);
@@ -150,6 +154,9 @@ internal sealed class StateTransfer(Quorums quorums, PeerTable peers, BroadcastO
 
         Schedule();
     }
+
+    /// <summary>Returns whether a transfer is not needed any more, because a peer still had the missing batches.</summary>
+    private bool IsObsolete(Transfer transfer) => transfer.Window.Low > transfer.Begun && !IsGone(transfer.Window);
 
     private bool IsGone(StreamWindow window)
     {
@@ -184,15 +191,20 @@ internal sealed class StateTransfer(Quorums quorums, PeerTable peers, BroadcastO
             if (transfer.WhoOffers(offer).Count >= quorums.OneCorrect) lowest = offer;
         }
 
-        if (lowest is { } chosen)
+        if (lowest is not { } chosen)
+        {
+            transfer.HasChoice = false; // The offers are out of date.
+            Query(transfer, now, effects);
+        }
+        else if (IsGone(transfer.Window))
         {
             (transfer.Chosen, transfer.Namers) = (chosen, transfer.WhoOffers(chosen));
             Ask(transfer, now, effects);
         }
         else
         {
-            transfer.HasChoice = false; // The offers are out of date.
-            Query(transfer, now, effects);
+            _active.Remove(transfer); // While low stands still, the next GONE begins a new search.
+            catchUp.Begin(transfer.Window, chosen, now, effects);
         }
     }
 

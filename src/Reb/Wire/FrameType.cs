@@ -75,6 +75,12 @@ public enum FrameType : byte
     /// <summary>A replica has everything up to the end of the epoch (T13).</summary>
     OrderEnd = 39,
 
+    /// <summary>Requests the digests of consecutive delivered batches (R11).</summary>
+    DigestsQuestion = 40,
+
+    /// <summary>The digests of consecutive delivered batches.</summary>
+    Digests = 41,
+
     /// <summary>Whether a replica can vote, and why not.</summary>
     VoterState = 48,
 

@@ -2,7 +2,7 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Reb.Wire;
 
-/// <summary>The frames with which a replica gets a checkpoint from its peers (R7, R11).</summary>
+/// <summary>The frames with which a replica gets a checkpoint, or the digests before it, from its peers (R7, R11).</summary>
 public static class TransferFrames
 {
     private const int InstanceLength = 23;
@@ -88,5 +88,42 @@ public static class TransferFrames
         offset = (int)Math.Min(reader.UInt32(), int.MaxValue);
         bytes = reader.Bytes(Math.Max(0, body.Length - InstanceLength - sizeof(uint)));
         return reader.OkAndEmpty;
+    }
+
+    /// <summary>Returns the request for the digests of a number of batches, from an instance on.</summary>
+    public static byte[] BuildDigestsQuestion(in InstanceId first, int count)
+    {
+        var frame = ReplicaFrames.New(FrameType.DigestsQuestion, InstanceLength + sizeof(ushort), out var writer);
+        writer.Instance(first);
+        writer.UInt16((ushort)count);
+        return frame;
+    }
+
+    /// <summary>Reads the body of such a request.</summary>
+    public static bool TryReadDigestsQuestion(ReadOnlySpan<byte> body, out InstanceId first, out int count)
+    {
+        var reader = new WireReader(body);
+        first = reader.Instance();
+        count = reader.UInt16();
+        return reader.OkAndEmpty;
+    }
+
+    /// <summary>Returns the digests of batches from an instance on.</summary>
+    public static byte[] BuildDigests(in InstanceId first, ReadOnlySpan<Digest> digests)
+    {
+        var frame = ReplicaFrames.New(FrameType.Digests, InstanceLength + (digests.Length * Digest.Length), out var writer);
+        writer.Instance(first);
+        foreach (var digest in digests) writer.Digest(digest);
+        return frame;
+    }
+
+    /// <summary>Reads the body of such an answer. It has at least one digest, and at most those of the largest window.</summary>
+    public static bool TryReadDigests(ReadOnlySpan<byte> body, out InstanceId first, out Digest[] digests)
+    {
+        var reader = new WireReader(body);
+        first = reader.Instance();
+        digests = new Digest[Math.Min(reader.Rest.Length / Digest.Length, HaveBits.Capacity)];
+        foreach (ref var digest in digests.AsSpan()) digest = reader.Digest();
+        return reader.OkAndEmpty && digests.Length > 0;
     }
 }

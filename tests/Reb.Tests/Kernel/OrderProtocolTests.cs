@@ -1,6 +1,7 @@
 using System.Buffers;
 using Massif.Domain;
 using Massif.Reb.Kernel;
+using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
@@ -100,6 +101,35 @@ public sealed class OrderProtocolTests : IDisposable
         var (here, there) = (_world.Replicas[3]!.Host.Order!.Core, _world.Replicas[0]!.Host.Order!.Core);
         Assert.InRange(here.BatchesHandedOn, there.BatchesHandedOn - 4, there.BatchesHandedOn);
         Assert.Equal(1, _world.Replicas[3]!.Count("massif_order_state_transfers_total"));
+    }
+
+    /// <summary>Replica 0 lets only replica 2 decide a batch, tells the others that it is gone, and falls silent.</summary>
+    [Fact]
+    public void A_false_GONE_and_a_broken_link_make_nobody_skip_a_batch()
+    {
+        _world.HasOrder = static _ => true;
+        _world.StartAll();
+        Publish(3);
+        _world.Pass(500);
+        _world.Cut(HostWorld.Core(1), HostWorld.Core(3));
+        _world.Cut(HostWorld.Core(3), HostWorld.Core(1));
+        var votes = new Vote[VotesFrame.MaxVotes];
+        _world.Loses = (from, to, frame) => from.Value == 0 && Frames.TypeOf(frame) == (byte)FrameType.Votes && (to.Value == 3
+            || (to.Value == 1 && votes.Take(VotesFrame.Read(Frames.BodyOf(frame), votes)).Any(vote => vote.Kind != VoteKind.Echo)));
+        Publish(1);
+        var incarnation = _world.Source!.Host.Incarnation;
+        var gone = ReplicaFrames.BuildGone(new(1, incarnation.Stream, incarnation.Number, 9));
+        Assert.Equal([4UL, 3UL, 4UL, 3UL], _world.Replicas.Select(replica => replica!.Tip().Delivered));
+        for (var i = 0; i < 20; i++, _world.Pass(500))
+            foreach (var victim in (int[])[1, 3]) _world.Replicas[victim]!.Take(HostWorld.Core(0), gone);
+        Assert.All(_world.Replicas, replica => Assert.True(replica!.Host.TryRead(incarnation, 4, out _)));
+
+        _world.Kill(0);
+        _world.Heal();
+        Publish(5);
+        _world.Pass(10_000);
+        Assert.All(_world.Replicas[1..], replica => Assert.Empty(replica!.Host.Gaps));
+        Assert.All(_sequences.Where(one => one.Key.Index > 0), one => Assert.Equal([1UL, 2, 3, 4, 5, 6, 7, 8, 9], one.Value.Seqs));
     }
 
     private void AssertHeard(params string[] faults)

@@ -127,6 +127,25 @@ public sealed class CodecTests
     }
 
     [Fact]
+    public void Pages_of_digests()
+    {
+        var question = Golden.Check("digests-question-v1", TransferFrames.BuildDigestsQuestion(Golden.Instance, 256));
+        Assert.True(TransferFrames.TryReadDigestsQuestion(Frames.BodyOf(question), out var asked, out var count));
+        Assert.Equal((Golden.Instance, 256), (asked, count));
+        Assert.False(TransferFrames.TryReadDigestsQuestion([.. Frames.BodyOf(question), 0], out _, out _));
+
+        var page = Golden.Check("digests-v1", TransferFrames.BuildDigests(Golden.Instance, [Golden.SomeDigest, Golden.OtherDigest]));
+        Assert.True(TransferFrames.TryReadDigests(Frames.BodyOf(page), out var first, out var digests));
+        Assert.Equal(Golden.Instance, first);
+        Assert.Equal([Golden.SomeDigest, Golden.OtherDigest], digests);
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(page)[..^1], out _, out _));
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(page)[..20], out _, out _));
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(TransferFrames.BuildDigests(first, [])), out _, out _));
+        var tooLong = TransferFrames.BuildDigests(first, new Digest[HaveBits.Capacity + 1]);
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(tooLong), out _, out _));
+    }
+
+    [Fact]
     public void Fetch_gone_and_payload()
     {
         var fetch = Golden.Check("fetch-v1", ReplicaFrames.BuildFetch(Golden.Instance, Golden.SomeDigest));

@@ -177,6 +177,10 @@ public sealed partial class BroadcastProtocol : IProtocol
     /// <summary>Gets or sets whether the state is here with which the epoch begins. Without it nothing may be voted on (T13).</summary>
     internal bool MayRun { get; set; } = true;
 
+    /// <summary>Reads the digest of a delivered batch; false if it was never here or retention has deleted it.</summary>
+    internal bool TryGetDigest(StreamIncarnation incarnation, ulong seq, out Digest digest) =>
+        _payloads.TryGetDigest(incarnation, seq, out digest);
+
     /// <summary>A delivered batch was handed on in the one order.</summary>
     internal void Ordered(StreamIncarnation incarnation, ulong seq) =>
         _payloads.Drop(new(_domain.Epoch, incarnation.Stream, incarnation.Number, seq));

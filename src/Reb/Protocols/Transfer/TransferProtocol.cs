@@ -26,7 +26,7 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
     private readonly CheckpointStore _checkpoints;
     private readonly Dictionary<StreamIncarnation, ArrayBufferWriter<byte>> _incoming = [];
     private readonly Queue<StreamGap> _gaps = [];
-    private readonly VerdictCounters _onQuery, _onOffer, _onFetch, _onPart;
+    private readonly VerdictCounters _onQuery, _onOffer, _onFetch, _onPart, _onQuestion, _onDigests;
     private readonly Counters.Counter _transfers;
     private readonly Counters.Counter _notUnderstood;
     private readonly Counters.Counter _skipped;
@@ -41,6 +41,7 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
         _checkpoints = new(kernel.Journal, kernel.Parts.Domain.Protocol.CheckpointInterval);
         (_onQuery, _onOffer) = (kernel.VerdictsOn("checkpoint_query"), kernel.VerdictsOn("checkpoint_offer"));
         (_onFetch, _onPart) = (kernel.VerdictsOn("checkpoint_fetch"), kernel.VerdictsOn("checkpoint_part"));
+        (_onQuestion, _onDigests) = (kernel.VerdictsOn("digests_question"), kernel.VerdictsOn("digests"));
         _transfers = kernel.Parts.Counters.Of("massif_state_transfers_total");
         _notUnderstood = kernel.Parts.Counters.Of("massif_state_transfers_refused_total{reason=\"not_understood\"}");
         _skipped = kernel.Parts.Counters.Of("massif_batches_skipped_total{reason=\"state_transfer\"}");
@@ -55,6 +56,7 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
     public IReadOnlyCollection<byte> FrameTypes =>
     [
         (byte)FrameType.CheckpointQuery, (byte)FrameType.CheckpointOffer, (byte)FrameType.CheckpointFetch, (byte)FrameType.CheckpointPart,
+        (byte)FrameType.DigestsQuestion, (byte)FrameType.Digests,
     ];
 
     /// <inheritdoc />
@@ -85,6 +87,12 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
             case FrameType.CheckpointPart when TransferFrames.TryReadPart(body, out var checkpoint, out var at, out var bytes):
                 _onPart.Count(TakePart(from, checkpoint, at, bytes, now));
                 return true;
+            case FrameType.DigestsQuestion when TransferFrames.TryReadDigestsQuestion(body, out var asked, out var count):
+                _onQuestion.Count(_core.OnDigestsQuestion(from, asked, count, now.Now, _broadcast));
+                return true;
+            case FrameType.Digests when TransferFrames.TryReadDigests(body, out var first, out var digests):
+                _onDigests.Count(_core.OnDigests(from, first, digests, now.Now, _broadcast));
+                return true;
             default: return false;
         }
     }
@@ -114,6 +122,7 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
     {
         ArgumentNullException.ThrowIfNull(bound);
         bound.Add("descriptions of stored checkpoints", _broadcast.IncarnationsMax * CheckpointRetention.Most, CheckpointBytes);
+        bound.Add("chained digests of incarnations that catch up", _broadcast.IncarnationsMax, _core.CatchUpBytesMax);
     }
 
     void ITransferEffects.SendQuery(ReplicaSet to, in InstanceId above)
@@ -141,6 +150,18 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
             _unserved.Add(); // Replaced by a newer one or not durable yet. The peer will query again.
     }
 
+    void ITransferEffects.SendDigestsQuestion(ReplicaId to, in InstanceId first, int count) =>
+        _kernel.Send(to, TransferFrames.BuildDigestsQuestion(first, count));
+
+    void ITransferEffects.SendDigests(ReplicaId to, in InstanceId first, int count)
+    {
+        var digests = new Digest[count];
+        var read = 0;
+        while (read < count && _broadcast.TryGetDigest(first.Incarnation, first.Seq + (ulong)read, out digests[read])) read++;
+        if (read == count) _kernel.Send(to, TransferFrames.BuildDigests(first, digests));
+        else _unserved.Add(); // A page of the journal is damaged. The peer asks the other replicas too.
+    }
+
     void ITransferEffects.MakeCheckpoint(in InstanceId last, in Digest chain)
     {
         var incarnation = last.Incarnation;
@@ -156,6 +177,9 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
 
     void ITransferEffects.AccuseOfWrongState(ReplicaId who, in InstanceId checkpoint, in Digest state) =>
         _kernel.Evidence.Add(nameof(EvidenceKind.WrongState), ReplicaSet.Of(who), checkpoint, state, default);
+
+    void ITransferEffects.AccuseOfWrongDigests(ReplicaId who, in InstanceId last, in Digest chain, in Digest claimed) =>
+        _kernel.Evidence.Add(nameof(EvidenceKind.WrongDigests), ReplicaSet.Of(who), last, chain, claimed);
 
     private Verdict TakePart(ReplicaId from, in InstanceId checkpoint, int offset, ReadOnlySpan<byte> bytes, in ClockReading now)
     {
