@@ -260,7 +260,7 @@ public sealed class CodecTests
     {
         var random = new Random(42);
         byte[][] golden = [.. Directory.GetFiles(Path.Combine(Golden.Folder, "Golden"), "*.bin").Select(File.ReadAllBytes)];
-        Assert.Equal(15, golden.Length);
+        Assert.Equal(17, golden.Length);
         for (var i = 0; i < 200_000; i++)
         {
             var bytes = (byte[])golden[random.Next(golden.Length)].Clone();
@@ -284,6 +284,10 @@ public sealed class CodecTests
         if (ReplicaFrames.TryReadFetch(bytes, out var instance, out var digest))
             Assert.Equal(bytes, Frames.BodyOf(ReplicaFrames.BuildFetch(instance, digest)));
         if (ReplicaFrames.TryReadGone(bytes, out var low)) Assert.Equal(bytes, Frames.BodyOf(ReplicaFrames.BuildGone(low)));
+        if (TransferFrames.TryReadDigestsQuestion(bytes, out var asked, out var wanted))
+            Assert.Equal(bytes, Frames.BodyOf(TransferFrames.BuildDigestsQuestion(asked, wanted)));
+        if (TransferFrames.TryReadDigests(bytes, out var first, out var digests))
+            Assert.Equal(bytes, Frames.BodyOf(TransferFrames.BuildDigests(first, digests)));
         if (StartFrames.TryReadStart(bytes, out var mark, out var signature))
             Assert.Equal(bytes, Frames.BodyOf(StartFrames.BuildStart(mark, signature)));
         if (StartFrames.TryReadAnswer(bytes, out var answered, out var earlier, out var proof))
