@@ -127,6 +127,25 @@ public sealed class CodecTests
     }
 
     [Fact]
+    public void Pages_of_digests()
+    {
+        var question = Golden.Check("digests-question-v1", TransferFrames.BuildDigestsQuestion(Golden.Instance, 256));
+        Assert.True(TransferFrames.TryReadDigestsQuestion(Frames.BodyOf(question), out var asked, out var count));
+        Assert.Equal((Golden.Instance, 256), (asked, count));
+        Assert.False(TransferFrames.TryReadDigestsQuestion([.. Frames.BodyOf(question), 0], out _, out _));
+
+        var page = Golden.Check("digests-v1", TransferFrames.BuildDigests(Golden.Instance, [Golden.SomeDigest, Golden.OtherDigest]));
+        Assert.True(TransferFrames.TryReadDigests(Frames.BodyOf(page), out var first, out var digests));
+        Assert.Equal(Golden.Instance, first);
+        Assert.Equal([Golden.SomeDigest, Golden.OtherDigest], digests);
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(page)[..^1], out _, out _));
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(page)[..20], out _, out _));
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(TransferFrames.BuildDigests(first, [])), out _, out _));
+        var tooLong = TransferFrames.BuildDigests(first, new Digest[HaveBits.Capacity + 1]);
+        Assert.False(TransferFrames.TryReadDigests(Frames.BodyOf(tooLong), out _, out _));
+    }
+
+    [Fact]
     public void Fetch_gone_and_payload()
     {
         var fetch = Golden.Check("fetch-v1", ReplicaFrames.BuildFetch(Golden.Instance, Golden.SomeDigest));
@@ -241,7 +260,7 @@ public sealed class CodecTests
     {
         var random = new Random(42);
         byte[][] golden = [.. Directory.GetFiles(Path.Combine(Golden.Folder, "Golden"), "*.bin").Select(File.ReadAllBytes)];
-        Assert.Equal(15, golden.Length);
+        Assert.Equal(17, golden.Length);
         for (var i = 0; i < 200_000; i++)
         {
             var bytes = (byte[])golden[random.Next(golden.Length)].Clone();
@@ -265,6 +284,10 @@ public sealed class CodecTests
         if (ReplicaFrames.TryReadFetch(bytes, out var instance, out var digest))
             Assert.Equal(bytes, Frames.BodyOf(ReplicaFrames.BuildFetch(instance, digest)));
         if (ReplicaFrames.TryReadGone(bytes, out var low)) Assert.Equal(bytes, Frames.BodyOf(ReplicaFrames.BuildGone(low)));
+        if (TransferFrames.TryReadDigestsQuestion(bytes, out var asked, out var wanted))
+            Assert.Equal(bytes, Frames.BodyOf(TransferFrames.BuildDigestsQuestion(asked, wanted)));
+        if (TransferFrames.TryReadDigests(bytes, out var first, out var digests))
+            Assert.Equal(bytes, Frames.BodyOf(TransferFrames.BuildDigests(first, digests)));
         if (StartFrames.TryReadStart(bytes, out var mark, out var signature))
             Assert.Equal(bytes, Frames.BodyOf(StartFrames.BuildStart(mark, signature)));
         if (StartFrames.TryReadAnswer(bytes, out var answered, out var earlier, out var proof))
