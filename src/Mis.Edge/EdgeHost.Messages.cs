@@ -110,7 +110,7 @@ public sealed partial class EdgeHost
         else
         {
             if (!isInDraft) _event.CopyTo(_draft);
-            var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source };
+            var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source, Input = input.Number };
             var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
             if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
             if (result.GoesOn) Add(trusted, now);

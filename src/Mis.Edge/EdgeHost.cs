@@ -36,6 +36,7 @@ public sealed partial class EdgeHost : IInputHost
     private SourceParts _parts;
     private readonly SenderConnections _connections;
     private readonly Queue<(ulong Bulk, ulong Urgent, long Question)> _questions = []; // The batches never go down.
+    private readonly List<(PipelineMark Mark, long Question)> _positions = []; // They wait for the pipeline; one for each input.
     private readonly InputState[] _inputs;
     private readonly TrustedClock _clock;
     private readonly InternalEvents _internal;
@@ -194,6 +195,7 @@ public sealed partial class EdgeHost : IInputHost
     {
         _waiting?.PassAll();
         Release(now);
+        PassPositions();
         _commands.EndTurn(now);
         ReportCommands(now);
         Accepts = true;
@@ -311,8 +313,28 @@ public sealed partial class EdgeHost : IInputHost
 
     private void Ask(in EdgeInput question, in ClockReading now)
     {
+        if (question.CanWait)
+        {
+            _inputs[question.InputNumber].IsAwaited = false; // Its first position did not wait.
+            _positions.Add((new(question.InputNumber), question.Count));
+            PassPositions();
+            return;
+        }
+
         if (question.InputNumber != EdgeInput.NoInput) ReleaseFor(question, now);
-        _questions.Enqueue((_streams.Bulk.LastBatch, _streams.Urgent?.LastBatch ?? 0, question.Count));
+        AnswerAfterSync(question.Count);
+    }
+
+    private void AnswerAfterSync(long question) => _questions.Enqueue((_streams.Bulk.LastBatch, _streams.Urgent?.LastBatch ?? 0, question));
+
+    private void PassPositions()
+    {
+        for (var i = _positions.Count - 1; i >= 0; i--)
+        {
+            if (_pipeline?.HasPassed(_positions[i].Mark) == false) continue;
+            AnswerAfterSync(_positions[i].Question);
+            _positions.RemoveAt(i);
+        }
     }
 
     private void ReleaseFor(in EdgeInput question, in ClockReading now)

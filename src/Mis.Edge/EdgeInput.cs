@@ -69,6 +69,9 @@ public readonly record struct EdgeInput(
     /// <summary>The <see cref="InputNumber"/> of a <see cref="EdgeInputKind.Durable"/> for which no sender waits.</summary>
     public const int NoInput = -1;
 
+    /// <summary>Gets whether a <see cref="EdgeInputKind.Durable"/> waits until the pipeline releases what it keeps.</summary>
+    public bool CanWait { get; init; }
+
     /// <summary>Gets the buffer of a chunk that is reused after the step; null for none. So hosts copy what they keep of chunks.</summary>
     internal byte[]? LentBuffer { get; init; }
 

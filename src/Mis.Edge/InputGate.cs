@@ -154,6 +154,9 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <inheritdoc />
     public Task MessagesDurable(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input));
 
+    /// <inheritdoc />
+    public Task MessagesDurableLater(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: input) { CanWait = true });
+
     /// <summary>The host answers a question of <see cref="Durable"/> or <see cref="MessagesDurable"/>.</summary>
     public void Answer(long question)
     {

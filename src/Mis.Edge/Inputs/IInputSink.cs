@@ -130,4 +130,12 @@ public interface IInputSink
     /// <param name="input">The number of the input.</param>
     /// <exception cref="OperationCanceledException">The edge has stopped, and the answer is not known.</exception>
     Task MessagesDurable(int input);
+
+    /// <summary>
+    /// Like <see cref="MessagesDurable"/>, but no sender waits. So the pipeline keeps its events until their windows end, or until the
+    /// input calls <see cref="MessagesDurable"/>. An input has at most one such call open.
+    /// </summary>
+    /// <param name="input">The number of the input.</param>
+    /// <exception cref="OperationCanceledException">The edge has stopped, and the answer is not known.</exception>
+    Task MessagesDurableLater(int input) => MessagesDurable(input);
 }

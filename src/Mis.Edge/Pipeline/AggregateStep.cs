@@ -10,10 +10,13 @@ namespace Massif.Mis.Edge.Pipeline;
 /// </summary>
 internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineStep
 {
+    private const int AnyInput = -1;
+
     private readonly EventKey _key = new([.. key, EventField.Channel]); // So that no event says anything about another channel.
     private readonly TimeWindows<Window> _windows = new(1000 * seconds);
     private readonly HashSet<TimeWindow<Window>> _awaited = []; // Windows with an event for which a sender waits.
     private readonly Queue<Repeats> _due = [];
+    private readonly Dictionary<int, Instant> _keptUntil = []; // By input: the latest end of a window that has kept one of its events.
 
     public override long MemoryBytes => TimeWindows<Window>.BytesMax;
 
@@ -29,6 +32,12 @@ internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineSt
         return () => new AggregateStep(seconds, key);
     }
 
+    public override Instant KeptUntil(int input)
+    {
+        var (own, any) = (_keptUntil.GetValueOrDefault(input), _keptUntil.GetValueOrDefault(AnyInput));
+        return own > any ? own : any;
+    }
+
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
     {
         if (!_key.TryGet(view, out var values)) return StepResult.Passed;
@@ -36,7 +45,7 @@ internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineSt
         {
             // Replayed events come faster than their times say, so these are compared too.
             var isLater = Int128.Abs((Int128)view.EventTime - window.Value.Opened) >= 1_000_000_000 * seconds;
-            if (arrival.Now < window.End && !isLater) return Merge(window, draft, view, arrival.IsAwaited);
+            if (arrival.Now < window.End && !isLater) return Merge(window, draft, view, arrival);
             Close(window);
         }
 
@@ -57,7 +66,7 @@ internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineSt
         return true;
     }
 
-    private StepResult Merge(TimeWindow<Window> window, EventDraft draft, in EventView view, bool isAwaited)
+    private StepResult Merge(TimeWindow<Window> window, EventDraft draft, in EventView view, Arrival arrival)
     {
         var isFirst = window.Value.Repeats is null;
         var repeats = window.Value.Repeats ??= new();
@@ -70,7 +79,9 @@ internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineSt
         repeats.Count += view.Count;
         repeats.Start = Math.Min(repeats.Start, view.TimeFirst ?? view.EventTime);
         repeats.End = Math.Max(repeats.End, view.TimeLast ?? view.EventTime);
-        if (isAwaited) _awaited.Add(window);
+        if (arrival.IsAwaited) _awaited.Add(window);
+        var input = arrival.Input ?? AnyInput;
+        if (window.End > _keptUntil.GetValueOrDefault(input)) _keptUntil[input] = window.End;
         return isFirst ? StepResult.Kept : StepResult.Merged;
     }
 

@@ -14,6 +14,19 @@ public readonly record struct PipelineResult(StepResult Result, int Step)
     public bool GoesOn => Step == 0;
 }
 
+/// <summary>Follows the events that an input has passed on until some moment through the steps that can keep them.</summary>
+/// <param name="input">The number of the input.</param>
+public sealed class PipelineMark(int input)
+{
+    internal int Input => input;
+
+    /// <summary>Gets or sets the index of the first step that may still keep one of them.</summary>
+    internal int Stage { get; set; }
+
+    /// <summary>Gets or sets until when this step keeps them; null if it was not asked yet.</summary>
+    internal Instant? Until { get; set; }
+}
+
 /// <summary>The steps between translation and spool, in order. Deterministic: time is an argument. Not thread-safe.</summary>
 public sealed class EventPipeline
 {
@@ -67,6 +80,21 @@ public sealed class EventPipeline
         }
 
         return false;
+    }
+
+    /// <summary>Returns whether no step keeps an event from before the first call with this mark. Later ones do not delay it.</summary>
+    public bool HasPassed(PipelineMark mark)
+    {
+        ArgumentNullException.ThrowIfNull(mark);
+        // A later step can keep what an earlier one releases, so it is asked only then.
+        for (; mark.Stage < _stages.Length; (mark.Stage, mark.Until) = (mark.Stage + 1, null))
+        {
+            var step = _stages[mark.Stage].Step;
+            mark.Until ??= step.KeptUntil(mark.Input);
+            if (step.NextRelease <= mark.Until) return false;
+        }
+
+        return true;
     }
 
     /// <summary>

@@ -32,6 +32,9 @@ public readonly record struct Arrival(Instant Now, bool IsAwaited)
 {
     /// <summary>Gets who sent it; null if it comes from an earlier step.</summary>
     public Source? Source { get; init; }
+
+    /// <summary>Gets the number of its input; null if it comes from an earlier step, and so can be of any input.</summary>
+    public int? Input { get; init; }
 }
 
 /// <summary>Which kept events must go on.</summary>
@@ -61,6 +64,9 @@ public abstract class PipelineStep
 
     /// <summary>Gets when <see cref="TryRelease"/> has an event; null if it keeps none.</summary>
     public virtual Instant? NextRelease => null;
+
+    /// <summary>Returns a time: when <see cref="NextRelease"/> is later, the events of an input that it keeps now have gone on.</summary>
+    public virtual Instant KeptUntil(int input) => default;
 
     /// <summary>Processes one event.</summary>
     /// <param name="draft">The event, which the step may change.</param>

@@ -85,6 +85,58 @@ public sealed class PipelineHostTests : IDisposable
     }
 
     [Fact]
+    public void A_position_waits_for_the_window_of_its_events_and_not_for_later_ones()
+    {
+        var host = Open("pipeline:\n  - aggregate: {seconds: 10, key: [process.name]}");
+        Datagram(host, "line 1");
+        Datagram(host, "line 2");
+        AskForPosition(host, input: 0, question: 1);
+        AskForPosition(host, input: 1, question: 2); // None of its events is kept.
+        Pass(host, 5_000);
+        Assert.Equal([2], Answers(host));
+        Datagram(host, "line 3");
+        for (var i = 0; i < 2; i++) Datagram(host, "later", app: "other");
+        Pass(host, 5);
+        Pass(host, 4_995);
+        Assert.Empty(Answers(host)); // The merged event is in a batch that is still open.
+        Pass(host, 5);
+        Assert.Equal([1], Answers(host));
+        Assert.Equal(["edge started", "line 1", "later", "2 times line 2"], Messages(host));
+    }
+
+    [Fact]
+    public void A_position_waits_for_a_second_step_that_keeps_what_the_first_releases()
+    {
+        var host = Open("pipeline:\n  - aggregate: {seconds: 10, key: [host.name]}\n  - aggregate: {seconds: 30, key: [host.name]}");
+        Datagram(host, "line 1");
+        Datagram(host, "line 2");
+        AskForPosition(host, input: 0, question: 1);
+        foreach (var milliseconds in new[] { 10_000, 5, 19_995 }) Pass(host, milliseconds);
+        Assert.Empty(Answers(host));
+        Pass(host, 5);
+        Assert.Equal([1], Answers(host));
+        Assert.Equal(["edge started", "line 1", "1 times line 2"], Messages(host));
+    }
+
+    [Fact]
+    public void Only_the_last_position_of_its_input_ends_the_wait_of_a_position()
+    {
+        var host = Open("pipeline:\n  - aggregate: {seconds: 10, key: [host.name]}");
+        foreach (var input in new[] { 0, 1 }) host.Step(new(EdgeInputKind.Durable, InputNumber: input), _now);
+        AskForPosition(host, input: 0, question: 0);
+        Datagram(host, "line 1");
+        Datagram(host, "line 2");
+        AskForPosition(host, input: 0, question: 1);
+        host.Step(new(EdgeInputKind.Durable, InputNumber: 1), _now);
+        Pass(host, 5);
+        Assert.Equal([0, 0, 0, 0], Answers(host));
+        host.Step(new(EdgeInputKind.Durable, InputNumber: 0, Count: 2), _now);
+        Pass(host, 5);
+        Assert.Equal([1, 2], Answers(host).Order());
+        Assert.Equal(["edge started", "line 1", "1 times line 2"], Messages(host));
+    }
+
+    [Fact]
     public void A_host_that_stops_keeps_nothing()
     {
         var host = Open("pipeline:\n  - aggregate: {seconds: 10, key: [host.name]}");
@@ -114,9 +166,19 @@ public sealed class PipelineHostTests : IDisposable
         return host;
     }
 
-    private void Datagram(EdgeHost host, string text, int input = 0)
+    private static List<long> Answers(EdgeHost host)
     {
-        var line = Encoding.UTF8.GetBytes($"<13>Nov 14 22:13:20 web-1 app{input}: {text}");
+        var answers = new List<long>();
+        while (host.TryTakeDurable(out var question)) answers.Add(question);
+        return answers;
+    }
+
+    private void AskForPosition(EdgeHost host, int input, long question) =>
+        host.Step(new(EdgeInputKind.Durable, InputNumber: input, Count: question) { CanWait = true }, _now);
+
+    private void Datagram(EdgeHost host, string text, int input = 0, string app = "app")
+    {
+        var line = Encoding.UTF8.GetBytes($"<13>Nov 14 22:13:20 web-1 {app}{input}: {text}");
         host.Step(new(EdgeInputKind.Datagram, InputNumber: input, Bytes: line, Peer: Peer), _now);
     }
 

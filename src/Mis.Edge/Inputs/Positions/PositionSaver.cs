@@ -4,7 +4,8 @@ namespace Massif.Mis.Edge.Inputs.Positions;
 
 /// <summary>
 /// Saves the position of an input after the events before it are durable in the spool. So a crash never skips events. It repeats those
-/// since the last saved position, which are the events of about a quarter of a second.
+/// since the last saved position, which are the events of about a quarter of a second. While the pipeline keeps one of the events, the
+/// position waits for it, and the input reads on.
 /// </summary>
 /// <remarks>The methods are called by one thread at a time, between two messages.</remarks>
 /// <param name="context">The input.</param>
@@ -28,25 +29,27 @@ internal sealed partial class PositionSaver(InputContext context)
     public byte[]? Read() => _file.Read();
 
     /// <summary>Begins to save a position. Everything before it was passed to the sink.</summary>
-    public void Begin(byte[] position)
-    {
-        _began = context.Time.GetTimestamp();
-        _saving = SaveAsync(_saving, position);
-    }
+    public void Begin(byte[] position) => Begin(position, context.Sink.MessagesDurableLater(context.Number));
 
     /// <summary>Saves the last position, because the input ends. If the events are not durable in time, the old one remains.</summary>
     public async Task EndAsync(byte[] position)
     {
-        Begin(position);
+        Begin(position, context.Sink.MessagesDurable(context.Number)); // This also ends the wait of the position before.
         await _saving.WaitAsync(LongestEnd, context.Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private async Task SaveAsync(Task before, byte[] position)
+    private void Begin(byte[] position, Task durable)
+    {
+        _began = context.Time.GetTimestamp();
+        _saving = SaveAsync(_saving, durable, position);
+    }
+
+    private async Task SaveAsync(Task before, Task durable, byte[] position)
     {
         await before;
         try
         {
-            await context.Sink.MessagesDurable(context.Number);
+            await durable;
             _file.Write(position);
             _fails = false;
         }
