@@ -65,18 +65,6 @@ internal sealed class LogReader(Stream input, EventTranslator translator, long? 
             Failures = _failures,
             Audit = _audit,
         };
-        while (true)
-        {
-            try
-            {
-                translator.Translate(frame.Bytes, context, Draft, frame.Flags);
-                _failures.EndLine();
-                return;
-            }
-            catch (ParserFailedException failure)
-            {
-                _failures.Add(failure, context);
-            }
-        }
+        translator.TranslateDespiteFailures(frame.Bytes, context, Draft, frame.Flags);
     }
 }

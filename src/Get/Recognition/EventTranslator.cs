@@ -71,6 +71,26 @@ public sealed class EventTranslator(ParserList parsers)
         context.Years?.Take(draft);
     }
 
+    /// <summary>Like <see cref="Translate"/>, but if a parser has an error, the frame is read again without it.</summary>
+    /// <exception cref="ArgumentException">The context has no <see cref="ReceiveContext.Failures"/>, which get the errors.</exception>
+    public void TranslateDespiteFailures(ReadOnlySpan<byte> frame, in ReceiveContext context, EventDraft draft, EventFlags frameFlags)
+    {
+        var failures = context.Failures ?? throw new ArgumentException("The context has no failures.", nameof(context));
+        for (var hasFailed = false; ; hasFailed = true)
+        {
+            try
+            {
+                Translate(frame, context, draft, frameFlags);
+                if (hasFailed) failures.EndLine();
+                return;
+            }
+            catch (ParserFailedException failure)
+            {
+                failures.Add(failure, context);
+            }
+        }
+    }
+
     /// <summary>Reads the message of a draft whose header was already read.</summary>
     internal void ReadMessage(ReadOnlySpan<byte> message, in ReceiveContext context, EventDraft draft)
     {

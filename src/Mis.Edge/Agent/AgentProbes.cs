@@ -17,7 +17,7 @@ namespace Massif.Mis.Edge.Agent;
 internal sealed class AgentProbes(IReadOnlyList<ProbeOfFile> probes, ParserSet parsers, Counters counters)
 {
     private readonly EdgeProbes _probes = new(probes, [], "agent", counters);
-    private readonly ParserFailures _failures = new();
+    private readonly ParserFailures _failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
     private readonly AuditRecords _audit = new();
     private readonly EventDraft _draft = new();
     private readonly EncodedEvent _alert = new();
@@ -32,17 +32,8 @@ internal sealed class AgentProbes(IReadOnlyList<ProbeOfFile> probes, ParserSet p
     public void Take(ReadOnlySpan<byte> text, in AgentFacts known, in ClockReading now)
     {
         var context = known.ContextAt(new() { Trusted = TimeOf(now), Failures = _failures, Audit = _audit });
-        while (!TryTranslate(text, context, known.IsCut ? EventFlags.Truncated : EventFlags.None))
-        {
-            // The message is read again without the parser that has failed.
-        }
-
-        if (_failures.Any)
-        {
-            _failures.EndLine();
-            _failures.TakeReports(now.Now.Nanoseconds); // This gives a parser that was left out its next try.
-        }
-
+        parsers.Translator.TranslateDespiteFailures(text, context, _draft, known.IsCut ? EventFlags.Truncated : EventFlags.None);
+        if (_failures.Any) _failures.TakeReports(now.Now.Nanoseconds); // This gives a parser that was left out its next try.
         _draft.Time ??= known.ReadAt;
         _probes.Take(_draft, now.Now);
     }
@@ -60,19 +51,4 @@ internal sealed class AgentProbes(IReadOnlyList<ProbeOfFile> probes, ParserSet p
 
     // Only an edge has trusted time.
     private static TrustedTime TimeOf(in ClockReading now) => new(now.WallNanoseconds, null, TimeQuality.Unsync, ClockStep: false);
-
-    private bool TryTranslate(ReadOnlySpan<byte> text, in ReceiveContext context, EventFlags flags)
-    {
-        try
-        {
-            parsers.Translator.Translate(text, context, _draft, flags);
-            return true;
-        }
-        catch (ParserFailedException failure)
-        {
-            _failures.Add(failure, context);
-            counters.Of($"massif_parser_failures_total{{parser=\"{failure.Parser}\"}}").Add();
-            return false;
-        }
-    }
 }

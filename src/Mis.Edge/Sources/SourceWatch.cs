@@ -63,24 +63,8 @@ public sealed class SourceWatch
     }
 
     /// <summary>Fills the draft from one message. If a parser has an error, the message is read without it.</summary>
-    internal void Translate(ReadOnlySpan<byte> message, in ReceiveContext context, EventDraft draft, EventFlags flags)
-    {
-        var hasFailed = false;
-        while (true)
-        {
-            try
-            {
-                Parsers.Translator.Translate(message, context, draft, flags);
-                if (hasFailed) Failures.EndLine();
-                return;
-            }
-            catch (ParserFailedException failure)
-            {
-                hasFailed = true;
-                Failures.Add(failure, context);
-            }
-        }
-    }
+    internal void Translate(ReadOnlySpan<byte> message, in ReceiveContext context, EventDraft draft, EventFlags flags) =>
+        Parsers.Translator.TranslateDespiteFailures(message, context, draft, flags);
 
     /// <summary>Adds an event to its source, and returns the source.</summary>
     internal Source Take(EncodedEvent one, int input, in ReceiveContext context, Instant now)
