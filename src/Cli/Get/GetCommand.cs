@@ -24,11 +24,7 @@ internal static class GetCommand
             Description = "Use only this parser for the messages. It also gets the lines that name no application.",
             HelpName = "NAME",
         };
-        var app = new Option<string?>("--app")
-        {
-            Description = "Read the lines as the own log of this program, without syslog headers, as app of a files input does.",
-            HelpName = "NAME",
-        };
+        var app = LineInput.AppOption();
         var (parsers, json) = (DirectoryOption(), JsonOption());
         var command = new Command(
             "test",

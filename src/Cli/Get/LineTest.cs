@@ -65,7 +65,8 @@ internal static class LineTest
         return text.ToString();
     }
 
-    // What a parser has found in the message; the header of the line is not interesting here.
+    // What a parser has found in the message; the header of the line and the channel are not interesting here.
     private static bool IsFinding(EventField field) => field is EventField.Category or EventField.Action or EventField.Outcome
-        || (FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Address or FieldKind.Number && (int)field is >= 10 and < 64);
+        || (FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Address or FieldKind.Number
+            && field is >= EventField.UserName and < EventField.Channel);
 }

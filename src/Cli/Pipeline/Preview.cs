@@ -11,7 +11,7 @@ namespace Massif.Cli.Pipeline;
 internal static class Preview
 {
     /// <summary>Reads to the end of the input.</summary>
-    public static void Run(Stream input, EdgeOptions edge, PreviewOutput output)
+    public static void Run(Stream input, EdgeOptions edge, string app, PreviewOutput output)
     {
         var pipeline = new EventPipeline(edge.Pipeline, new Counters());
         var probes = new EdgeProbes(edge.Probes, edge.Pipeline, "preview", new Counters());
@@ -36,7 +36,7 @@ internal static class Preview
             output.Line(++number, done, ReasonOf(pipeline, done.Step), original.View, result.View);
             Alerts();
             if (pipeline.NextRelease <= now) Release(KeptEvents.Due);
-        });
+        }, app);
         Release(KeptEvents.All);
         output.Totals(before, after, pipeline);
 

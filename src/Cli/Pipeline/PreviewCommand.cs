@@ -14,13 +14,14 @@ internal static class PreviewCommand
         var file = new Option<string>("--config", "-c") { Description = "The node.yaml of the edge.", Required = true, HelpName = "FILE" };
         var totals = new Option<bool>("--totals") { Description = "Print only the totals." };
         var json = new Option<bool>("--json") { Description = "Print one JSON object per line; the last one has the totals." };
+        var app = LineInput.AppOption();
         var command = new Command(
             "preview",
             "Read log lines from standard input, and show what the pipeline of an edge does with each, how many bytes it saves, and " +
             "which alerts the probes raise. Starts and stores nothing. Time passes as the lines say. Exit code 0: all lines were " +
             "read. 2: wrong arguments, or a mistake in node.yaml.")
         {
-            file, totals, json,
+            file, app, totals, json,
         };
         command.SetAction(parse =>
         {
@@ -35,7 +36,7 @@ internal static class PreviewCommand
 
             using var input = Console.OpenStandardInput();
             var output = new PreviewOutput(parse, parse.GetValue(json), parse.GetValue(totals));
-            Preview.Run(input, edge, output);
+            Preview.Run(input, edge, parse.GetValue(app) ?? "", output);
             return ExitCodes.Ok;
         });
         return command.WithExamples(

@@ -1,9 +1,9 @@
 using System.Text;
 using Massif.Events;
 using Massif.Get.Audit;
-using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
+using Massif.Mis.Edge.Inputs.Files;
 
 namespace Massif.Cli;
 
@@ -17,35 +17,23 @@ namespace Massif.Cli;
 /// <param name="app">The program whose own log it is, as <c>app</c> of a files input; empty if the lines can have a syslog header.</param>
 internal sealed class LogReader(Stream input, EventTranslator translator, long? writtenUntil = null, string app = "") : IDisposable
 {
-    private readonly byte[] _buffer = new byte[256 * 1024];
-    private readonly SyslogFraming _framing = new(EventDraft.RawBytesMax, overTls: false);
+    private readonly LineReader _lines = new(input, EventDraft.RawBytesMax); // The draft cuts and flags a longer line.
     private readonly ParserFailures _failures = new();
     private readonly AuditRecords _audit = new();
     private MessageFacts _known = new() { MayHaveHeader = app.Length == 0, App = Encoding.UTF8.GetBytes(app) };
-    private bool _ended;
 
     /// <summary>Gets the event of the last line.</summary>
     public EventDraft Draft { get; init; } = new();
 
     /// <summary>Gets how many bytes were read.</summary>
-    public long Bytes { get; private set; }
+    public long Bytes => _lines.Bytes;
 
     /// <summary>Reads the next line. False at the end.</summary>
     /// <exception cref="IOException">The log cannot be read.</exception>
     public bool Read()
     {
-        MessageFrame frame;
-        while (!_framing.TryRead(out frame))
-        {
-            if (_ended) return false;
-            var length = input.Read(_buffer);
-            Bytes += length;
-            _framing.Push(_buffer.AsSpan(0, length));
-            _ended = length == 0;
-            if (_ended) _framing.End();
-        }
-
-        Translate(frame);
+        if (!_lines.TryRead(out var line)) return false;
+        Translate(line);
         return true;
     }
 
@@ -53,7 +41,7 @@ internal sealed class LogReader(Stream input, EventTranslator translator, long? 
     public void Dispose() => input.Dispose();
 
     /// <summary>A line at which a parser fails is read without it.</summary>
-    private void Translate(in MessageFrame frame)
+    private void Translate(ReadOnlySpan<byte> line)
     {
         var end = writtenUntil ?? (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100;
         if (_known.WrittenUntil != end) _known = _known with { WrittenUntil = end };
@@ -65,6 +53,6 @@ internal sealed class LogReader(Stream input, EventTranslator translator, long? 
             Failures = _failures,
             Audit = _audit,
         };
-        translator.TranslateDespiteFailures(frame.Bytes, context, Draft, frame.Flags);
+        translator.TranslateDespiteFailures(line, context, Draft, EventFlags.None);
     }
 }

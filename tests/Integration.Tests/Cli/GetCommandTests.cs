@@ -1,4 +1,7 @@
+using System.Text;
 using System.Text.Json;
+using Massif.Cli.Get;
+using Massif.Events;
 using Massif.Mis.Edge.Parsers;
 
 namespace Massif.Integration.Tests.Cli;
@@ -41,6 +44,25 @@ public sealed class GetCommandTests
     }
 
     [Fact]
+    public void Each_line_is_one_event_also_if_it_begins_like_a_counted_frame_or_is_too_long()
+    {
+        var lines = Print($"20 <b>first line\r\nsecond line\n\n{new string('x', 1 << 20)}\nlast", "shop", json: true);
+        var events = lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line)).ToList();
+
+        Assert.Equal(["20 <b>first line", "second line", new('x', EventDraft.RawBytesMax), "last"], Texts(events, "event.original"));
+        Assert.Equal([false, false, true, false], lines.Select(line => line.Contains("\"truncated\"", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void The_plain_form_has_what_a_parser_has_found_or_says_that_there_is_nothing()
+    {
+        var lines = Print($"<38>Oct 10 13:55:36 web-1 sshd[7]: {Login}\n<13>Oct 10 13:55:36 web-1 shop[8]: hello\n", "", json: false);
+
+        Assert.Matches("^sshd .* source.ip=203.0.113.7 ", lines[0]);
+        Assert.Matches("^generic +nothing recognised: hello$", lines[1]);
+    }
+
+    [Fact]
     public async Task The_list_has_the_parsers_in_code_too()
     {
         Assert.Matches(@"(?m)^pam +1 +pam +any +\(code\)", (await CommandLineTests.Run("get", "parsers")).Output);
@@ -48,6 +70,14 @@ public sealed class GetCommandTests
         Assert.Equal(
             ParserSet.Standard.Names,
             lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line).GetProperty("parser").GetString()));
+    }
+
+    private static string[] Print(string text, string app, bool json)
+    {
+        using var input = new MemoryStream(Encoding.UTF8.GetBytes(text));
+        using var output = new StringWriter();
+        LineTest.Run(input, ParserSet.Standard.Translator, app, output, json);
+        return output.ToString().TrimEnd('\n').Split('\n');
     }
 
     private static IEnumerable<string> Texts(List<JsonElement> events, string field) =>

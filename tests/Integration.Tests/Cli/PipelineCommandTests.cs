@@ -62,6 +62,15 @@ public sealed class PipelineCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_preview_reads_the_own_log_of_a_program()
+    {
+        File.AppendAllText(_node, "  pipeline:\n    - {keep: shop, if: process.name == shop}\n");
+        File.WriteAllText(_directory["log"], "20 <b>first line\nsecond line\nthird line\n");
+        var result = await PreviewOf(_directory["log"], "--json", "--totals", "--app", "shop");
+        Assert.Equal(3, JsonSerializer.Deserialize<JsonElement>(result.Output).GetProperty("after").GetProperty("events").GetInt32());
+    }
+
+    [Fact]
     public async Task A_preview_without_steps_or_with_a_mistake_says_so()
     {
         File.WriteAllText(_node, File.ReadAllText(_node).Replace("  probes: [all]", "  probes: []", StringComparison.Ordinal));
