@@ -44,6 +44,8 @@ internal static partial class CheckConfigCommand
                 if (found.Count > 0) continue;
                 parse.InvocationConfiguration.Output.WriteLine($"{path}: no mistake.");
                 if (AddressWarning.OfFile(path) is { } warning) warnings.Add(warning);
+                if (Kind(path) == "parser" && ParserFile.Load(path, new()) is { } parser)
+                    warnings.UnionWith(UnreachedMessages.Of(parser).Select(unreached => unreached.ToString()));
             }
 
             foreach (var warning in warnings) parse.InvocationConfiguration.Error.WriteLine(warning);

@@ -86,6 +86,8 @@ internal static class GetCommand
 
             if (Load(parse, parse.GetValue(parsers)) is not { } set) return ExitCodes.Usage;
             ParserTable.Print(parse, set, parse.GetValue(json));
+            foreach (var warning in set.Files.Except(ParserSet.Standard.Files).SelectMany(UnreachedMessages.Of))
+                await parse.InvocationConfiguration.Error.WriteLineAsync(warning.ToString());
             return ExitCodes.Ok;
         });
         return command.WithExamples(

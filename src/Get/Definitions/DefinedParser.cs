@@ -17,6 +17,9 @@ public sealed record MessageForm(TextPattern Text, PairForm? Form, PairTargets T
     /// <summary>Gets how many bytes such a message has at least. A program may have cut a message of this length.</summary>
     public int BytesMin { get; init; }
 
+    /// <summary>Gets the line of its entry in the file. An entry with several texts has several forms.</summary>
+    public int Line { get; init; }
+
     /// <summary>Returns whether such a message may begin with this byte.</summary>
     internal bool MayBegin(byte first) =>
         Text.Start.IsEmpty ? !Text.BeginsWithPairs || Form?.MayBegin(first) != false : Text.Start[0] == first;
@@ -64,6 +67,9 @@ public sealed class DefinedParser : IMessageParser
     /// <summary>Gets the names of the fields that its events can have, except those of the header.</summary>
     public IEnumerable<string> Fields => _forms.SelectMany(form => form.Fields).Concat(_values.Fields).Distinct();
 
+    /// <summary>Gets the forms of its messages.</summary>
+    public IReadOnlyList<MessageForm> Forms => _forms;
+
     /// <inheritdoc />
     public IReadOnlyList<string> Applications { get; }
 
@@ -71,9 +77,13 @@ public sealed class DefinedParser : IMessageParser
     public bool MayBegin(byte first) => _byFirst[first].Length > 0;
 
     /// <inheritdoc />
-    public bool TryRead(ReadOnlySpan<byte> app, ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft)
+    public bool TryRead(ReadOnlySpan<byte> app, ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft) =>
+        Read(message, context, draft) is not null;
+
+    /// <summary>Reads a message into the draft, and returns its form; null if it has none of them.</summary>
+    public MessageForm? Read(ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft)
     {
-        if (_contains is not null && message.IndexOf(_contains) < 0) return false;
+        if (_contains is not null && message.IndexOf(_contains) < 0) return null;
         var left = TextPattern.LimitFor(message.Length);
         var givenUp = 0UL; // One bit for each form. Those after the 64th share bits with earlier ones.
         foreach (var i in _byFirst[message.IsEmpty ? 0 : message[0]])
@@ -82,14 +92,14 @@ public sealed class DefinedParser : IMessageParser
             // So that no message can use up what the later forms need.
             var share = Math.Max(left / (_forms.Length - i), TextPattern.LimitMin);
             var rest = share;
-            if (TryRead(_forms[i], message, context, draft, ref rest)) return true;
+            if (TryRead(_forms[i], message, context, draft, ref rest)) return _forms[i];
             left = Math.Max(0, left - (share - rest));
             if (rest <= 0) givenUp |= 1UL << i;
         }
 
         // Only if no form fits: ordinary messages with many separators use up the shares of the forms before their own.
         if (givenUp != 0 && MayFit(givenUp, message)) ParserFailures.AddOverLimit(Name, context, draft);
-        return false;
+        return null;
     }
 
     /// <summary>Returns whether one of these forms might have fitted without a limit. If not, the message is only unknown.</summary>

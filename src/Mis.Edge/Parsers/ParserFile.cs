@@ -128,7 +128,7 @@ public static class ParserFile
         foreach (var pattern in texts.SelectMany(text => PatternsOf(map, text, tables)))
         {
             if (pattern.HasPairs != (hasPairs && !isInHeader)) map.Error("text", "<pairs> and the key 'pairs' belong together");
-            else yield return new(pattern, form, targets, values) { Conditions = conditions, BytesMin = bytesMin };
+            else yield return new(pattern, form, targets, values) { Conditions = conditions, BytesMin = bytesMin, Line = map.Line };
         }
     }
 
@@ -161,6 +161,7 @@ public static class ParserFile
         var (line, fields) = (map.Text("line"), new Dictionary<string, string>(StringComparer.Ordinal));
         if (map.Map("fields") is { } wanted)
         {
+            if (wanted.Entries.Count == 0) map.Error("fields", "is empty, so the example proves nothing", "at least one field");
             foreach (var (name, value) in wanted.Entries)
             {
                 if (!FieldNames.TryParse(name, out _) && !name.StartsWith("labels.", StringComparison.Ordinal))

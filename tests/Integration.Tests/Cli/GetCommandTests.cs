@@ -72,6 +72,35 @@ public sealed class GetCommandTests
             lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line).GetProperty("parser").GetString()));
     }
 
+    [Fact]
+    public async Task An_example_without_fields_is_refused_and_an_entry_without_example_gets_a_warning()
+    {
+        const string Text = """
+            parser: door
+            version: 1
+            dataset: door
+            applications: [doord]
+            messages:
+              - text: ['open <user.name>', 'opened <user.name>']
+              - text: 'open alice'
+            examples:
+              - line: '<13>Dec  1 10:00:00 gate doord[7]: open alice'
+                fields:
+            """;
+        using var directory = new TemporaryDirectory();
+        var file = directory.Write("door.yaml", Text + " {}");
+        var refusal = $"{file}:10: examples[0].fields: is empty, so the example proves nothing (allowed: at least one field)\n";
+        var refused = await CommandLineTests.Run("check-config", file);
+        Assert.Equal(2, refused.Code);
+        Assert.StartsWith(refusal, refused.Error, StringComparison.Ordinal);
+
+        directory.Write("door.yaml", Text + " {user.name: alice}");
+        var warning = $"{file}:7: messages: warning: no example reaches this entry\n";
+        Assert.Equal((0, $"{file}: no mistake.\n", warning), await CommandLineTests.Run("check-config", file));
+        var listed = await CommandLineTests.Run("get", "parsers", "--parsers", directory.Path);
+        Assert.Equal((0, warning), (listed.Code, listed.Error));
+    }
+
     private static string[] Print(string text, string app, bool json)
     {
         using var input = new MemoryStream(Encoding.UTF8.GetBytes(text));
