@@ -30,6 +30,12 @@ public static class PipelineSteps
 
     private static StepOptions? ReadStep(YamlMap entry)
     {
+        if (entry.Has("tag"))
+        {
+            entry.Error("tag", "there is no such step. Mark events with label: {NAME: VALUE}, and test labels.NAME in conditions");
+            return null;
+        }
+
         var kinds = All.Where(kind => entry.Has(kind.Key)).ToList();
         if (kinds is not [var kind])
         {
