@@ -32,7 +32,7 @@ public sealed partial class EdgeHost
     private void TakeMessage(in EdgeInput input, in ClockReading now)
     {
         var state = _inputs[input.InputNumber];
-        var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known }, now);
+        var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years }, now);
         var text = state.Limit(input, out var isCut);
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
     }

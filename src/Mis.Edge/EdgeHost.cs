@@ -303,11 +303,7 @@ public sealed partial class EdgeHost : IInputHost
     private void Open(in EdgeInput input)
     {
         var state = _inputs[input.InputNumber];
-        var messages = state.Options.Messages;
-        var context = state.ContextOf(input.Peer, input.Subject) with
-        {
-            Years = messages.Year is { } year ? new(year, messages.DefaultTimezoneMinutes) : null,
-        };
+        var context = state.ContextOf(input.Peer, input.Subject) with { Years = state.Options.Messages.NewYears() };
         _connections.Open(new(input.Connection, state, state.Options.NewFraming(), context));
     }
 

@@ -6,6 +6,8 @@ using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Inputs.StandardInput;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
 using Massif.Reb.Kernel;
@@ -145,6 +147,24 @@ public sealed class EdgeHostTests : IDisposable
         CloseBatch(host);
         int[] years = [2019, 2019, 2020, 2020, 2021, 2021];
         Assert.Equal([.. years, .. years], Events().Select(e => DateTime.UnixEpoch.AddTicks(e.EventTime / 100).Year));
+    }
+
+    [Fact]
+    public void Each_file_and_the_standard_input_have_their_own_years()
+    {
+        var (host, errors) = (Settled(), new ConfigErrors());
+        var files = FilesOptions.Read("old", YamlDocument.Parse("node.yaml", "{paths: [a, b], mode: replay, year: 2019}", errors)!);
+        var stdin = StandardInputOptions.Read("old", YamlDocument.Parse("node.yaml", "{mode: replay, year: 2010}", errors)!);
+        Assert.Empty(errors.Items);
+        var logs = new[] { files.FactsOf("a"), files.FactsOf("b"), stdin.Facts };
+        foreach (var (log, day) in new[] { (0, "Dec 31"), (0, "Jan  2"), (1, "Jan  2"), (2, "Dec 31"), (0, "Jan  3"), (2, "Jan  2") })
+        {
+            var line = Encoding.UTF8.GetBytes($"{day} 00:00:00 h a: text");
+            host.Step(new(EdgeInputKind.Message, InputNumber: 2, Bytes: line, Known: logs[log]), _now);
+        }
+
+        CloseBatch(host);
+        Assert.Equal([2019, 2020, 2019, 2010, 2020, 2011], Events().Select(e => DateTime.UnixEpoch.AddTicks(e.EventTime / 100).Year));
     }
 
     [Fact]

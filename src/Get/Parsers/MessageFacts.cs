@@ -46,6 +46,9 @@ public sealed record MessageFacts
     /// </summary>
     public long? WrittenUntil { get; init; }
 
+    /// <summary>Gets the years of its log, which only the reader of the message may use; null if the first one is not known.</summary>
+    public LogYears? Years { get; init; }
+
     /// <summary>Gets the syslog facility, 0 to 23; null if there is none.</summary>
     public int? Facility { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Massif.Domain;
+using Massif.Get.Parsers;
 
 namespace Massif.Mis.Edge.Inputs;
 
@@ -20,6 +21,9 @@ public sealed partial record MessageOptions
     /// <summary>Largest allowed limit for one message, in bytes. A longer message would fill a batch.</summary>
     public const int BytesLimitMax = 128 * 1024;
 
+    private const int YearMin = 1970; // As for years in lines.
+    private const int YearMax = 2199;
+
     /// <summary>Gets which clock determines the time.</summary>
     public InputMode Mode { get; init; }
 
@@ -29,7 +33,7 @@ public sealed partial record MessageOptions
     /// <summary>Gets the offset from UTC in minutes for times in lines that have no time zone.</summary>
     public int DefaultTimezoneMinutes { get; init; }
 
-    /// <summary>Gets the year of the first line on each connection, if its times have none; null if the edge assumes it.</summary>
+    /// <summary>Gets the year of the first line of each connection or file, if it has none; null if the edge assumes it.</summary>
     public int? Year { get; init; }
 
     /// <summary>Reads the optional keys <c>mode</c>, <c>max_message_bytes</c> and <c>default_timezone</c>.</summary>
@@ -44,6 +48,18 @@ public sealed partial record MessageOptions
                 map.Value("default_timezone", Timezone, "+HH:MM or -HH:MM, -14:00 to +14:00", required: false) ?? 0,
         };
     }
+
+    /// <summary>Returns these settings with the optional key <c>year</c>, for inputs that know where a log begins.</summary>
+    internal MessageOptions WithYear(YamlMap map)
+    {
+        var year = (int)map.Integer("year", YearMin, YearMax, 0);
+        if (year == 0) return this;
+        if (Mode != InputMode.Replay) map.Error("year", "has no effect without mode: replay");
+        return this with { Year = year };
+    }
+
+    /// <summary>Returns the years of a log that begins now; null without <see cref="Year"/>.</summary>
+    internal LogYears? NewYears() => Year is { } year ? new(year, DefaultTimezoneMinutes) : null;
 
     private static int? Timezone(string text)
     {

@@ -239,7 +239,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
     private void Update(FollowedFile file, string path, in FileStatus status)
     {
-        if (file.Path != path) (file.Path, file.Facts) = (path, options.FactsOf(path));
+        if (file.Path != path) (file.Path, file.Facts) = (path, options.FactsOf(path) with { Years = file.Facts?.Years });
         if (file.Handle is null) file.Measure(status, context.Time);
         file.Missing = null;
     }

@@ -49,7 +49,7 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
             Host = entry.Text("host", Environment.MachineName),
             Lines = entry.Map("multiline", required: false) is { } lines ? ReadLines(lines) : null,
             From = entry.Enum<FirstRead>("from", FirstRead.Beginning),
-            Messages = MessageOptions.Read(entry),
+            Messages = MessageOptions.Read(entry).WithYear(entry),
         };
     }
 
@@ -62,6 +62,7 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
         MayHaveHeader = App.Length == 0, // Who writes to the log of a program must not choose another host or program.
         Host = Encoding.UTF8.GetBytes(Host),
         App = Encoding.UTF8.GetBytes(App),
+        Years = Messages.NewYears(),
         Origin = Encoding.UTF8.GetBytes(path),
         Labels = [MessageLabel.Of("file", path)],
     };

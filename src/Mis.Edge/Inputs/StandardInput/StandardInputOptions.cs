@@ -23,6 +23,7 @@ public sealed record StandardInputOptions(string Name) : InputOptions(Name)
         MayHaveHeader = App.Length == 0, // As with files.
         Host = Encoding.UTF8.GetBytes(Host),
         App = Encoding.UTF8.GetBytes(App),
+        Years = Messages.NewYears(),
     };
 
     /// <summary>Reads the entry of <c>edge.stdin</c>.</summary>
@@ -33,7 +34,7 @@ public sealed record StandardInputOptions(string Name) : InputOptions(Name)
         {
             App = entry.Text("app", ""),
             Host = entry.Text("host", Environment.MachineName),
-            Messages = MessageOptions.Read(entry),
+            Messages = MessageOptions.Read(entry).WithYear(entry),
         };
     }
 

@@ -10,9 +10,6 @@ namespace Massif.Mis.Edge.Inputs.SyslogTcp;
 /// <param name="Address">The address to listen on.</param>
 public sealed record SyslogTcpOptions(string Name, IPEndPoint Address) : StreamOptions(Name, Address)
 {
-    private const int YearMin = 1970; // As for years in lines.
-    private const int YearMax = 2199;
-
     /// <inheritdoc />
     public override ListenAddress Listens => new($"edge.syslog {Name}", IsUdp: false, Address);
 
@@ -40,9 +37,6 @@ public sealed record SyslogTcpOptions(string Name, IPEndPoint Address) : StreamO
     private static SyslogTcpOptions ReadBoth(string name, YamlMap entry)
     {
         var options = (SyslogTcpOptions)new SyslogTcpOptions(name, entry.Listen("address")).ReadCommon(entry);
-        var year = (int)entry.Integer("year", YearMin, YearMax, 0);
-        if (year == 0) return options;
-        if (options.Messages.Mode != InputMode.Replay) entry.Error("year", "has no effect without mode: replay");
-        return options with { Messages = options.Messages with { Year = year } };
+        return options with { Messages = options.Messages.WithYear(entry) };
     }
 }
