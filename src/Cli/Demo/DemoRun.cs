@@ -62,9 +62,6 @@ internal sealed class DemoRun : IDisposable
             view.Say($"making a domain of 4 replicas, 2 relays, a gateway and {request.Edges} edge{(request.Edges == 1 ? "" : "s")}");
             var (domain, errors) = DemoDomain.Create(directory, request);
             if (domain is null) return Refuse(errors.Select(error => error.ToString()));
-            foreach (var listener in domain.Listeners.All)
-                view.Say($"{domain.Edges[0].Id} listens for {listener.Protocol} on {listener.Address}");
-            if (domain.Listeners.CertificateFile is { } certificate) view.Say($"senders with TLS have to trust {certificate}");
             var (input, mistake) = await DemoInput.OpenAsync(request, directory, cancel);
             if (input is null)
             {
@@ -147,6 +144,7 @@ internal sealed class DemoRun : IDisposable
         }
 
         var began = Stopwatch.StartNew();
+        if (_domain.Listeners.All.Count > 0) await SayListenersAsync(began, cancel);
         var waiting = _processes.All.ToList();
         while (waiting.Count > 0)
         {
@@ -170,6 +168,20 @@ internal sealed class DemoRun : IDisposable
         await _observer.DefineAsync(_outputs, cancel);
         _view.Say($"events are written to {_outputs.Events}");
         _view.Say($"alarms are written to {_outputs.Alarms}");
+    }
+
+    /// <summary>Names the ports when they are open, because a script connects at once. They come before the states of the nodes.</summary>
+    private async Task SayListenersAsync(Stopwatch began, CancellationToken cancel)
+    {
+        var edge = _processes.All.Single(node => node.Id == _domain.Edges[0].Id);
+        while (!await _observer.IsReadyAsync(edge.Id, cancel))
+        {
+            if (edge.Ended is not null || began.Elapsed > StartTime) return; // The caller reports it.
+            await Task.Delay(100, cancel);
+        }
+
+        foreach (var listener in _domain.Listeners.All) _view.Say($"{edge.Id} listens for {listener.Protocol} on {listener.Address}");
+        if (_domain.Listeners.CertificateFile is { } certificate) _view.Say($"senders with TLS have to trust {certificate}");
     }
 
     private async Task FeedAsync(CancellationToken cancel)

@@ -1,5 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Cli.Demo;
@@ -85,10 +89,20 @@ public sealed partial class DemoCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Asked_to_stop_it_ends_every_process_and_leaves_no_directory()
+    public async Task Its_listeners_are_open_when_it_names_them_and_asked_to_stop_it_ends_every_process_and_leaves_no_directory()
     {
-        using var demo = Start();
-        var pids = await UntilAllAreUpAsync(demo);
+        using var demo = Start("--listen-tls", "--listen-relp");
+        try
+        {
+            await ConnectAsync(demo).WaitAsync(Wait.Hang);
+        }
+        catch
+        {
+            demo.Kill();
+            throw;
+        }
+
+        var pids = await UntilAllAreUpAsync(demo, areAllNew: false);
 
         // A user may press Ctrl-C again. The demonstration must still remove everything.
         var id = demo.Id.ToString(CultureInfo.InvariantCulture);
@@ -144,7 +158,36 @@ public sealed partial class DemoCommandTests : IDisposable
 
     private Dictionary<string, string> Environment => new() { ["TMPDIR"] = _temporary.Path };
 
-    private static async Task<IReadOnlyList<int>> UntilAllAreUpAsync(Process demo)
+    /// <summary>Connects to both listeners as soon as the first lines have named them, without a second try.</summary>
+    private static async Task ConnectAsync(Process demo)
+    {
+        var (tls, relp) = (IPEndPoint.Parse(await AfterAsync("for tls on ")), IPEndPoint.Parse(await AfterAsync("for relp on ")));
+        using var certificate = X509CertificateLoader.LoadCertificateFromFile(await AfterAsync("have to trust "));
+        using TcpClient first = new(), second = new();
+        await first.ConnectAsync(tls);
+        await using var secure = new SslStream(first.GetStream());
+        var trust = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        trust.CustomTrustStore.Add(certificate);
+        var options = new SslClientAuthenticationOptions { TargetHost = "localhost", CertificateChainPolicy = trust };
+        await secure.AuthenticateAsClientAsync(options);
+
+        await second.ConnectAsync(relp);
+        await second.GetStream().WriteAsync("1 open 30 relp_version=0\ncommands=syslog\n2 syslog 9 <13>hello\n"u8.ToArray());
+        using var answers = new StreamReader(second.GetStream());
+        string? answer;
+        do answer = await answers.ReadLineAsync();
+        while (answer?.StartsWith("2 ", StringComparison.Ordinal) == false);
+        Assert.Equal("2 rsp 6 200 OK", answer);
+
+        async Task<string> AfterAsync(string words)
+        {
+            while (await demo.StandardOutput.ReadLineAsync() is { } line && !NodeLine().IsMatch(line))
+                if (line.Split(words) is [_, var rest]) return rest;
+            throw new InvalidOperationException($"The first lines do not have \"{words}\".");
+        }
+    }
+
+    private static async Task<IReadOnlyList<int>> UntilAllAreUpAsync(Process demo, bool areAllNew = true)
     {
         var pids = new HashSet<int>();
         var nodes = new HashSet<string>();
@@ -153,7 +196,8 @@ public sealed partial class DemoCommandTests : IDisposable
             if (NodeLine().Match(line) is { Success: true } node)
             {
                 pids.Add(int.Parse(node.Groups[3].ValueSpan, CultureInfo.InvariantCulture));
-                if (nodes.Add(node.Groups[1].Value)) Assert.Equal("starting", node.Groups[2].Value); // Not "up" before it is ready.
+                // Not "up" before it is ready.
+                if (nodes.Add(node.Groups[1].Value) && areAllNew) Assert.Equal("starting", node.Groups[2].Value);
             }
 
             if (line.Contains("all nodes are up", StringComparison.Ordinal)) break;
