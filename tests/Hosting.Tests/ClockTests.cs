@@ -30,6 +30,35 @@ public sealed class ClockTests
     public void Anything_else_is_no_answer(string text) => Assert.Null(ChronyTracking.Read(text));
 
     [Fact]
+    public async Task Chrony_is_asked_for_its_tracking_and_a_failed_or_missing_program_is_no_answer()
+    {
+        const string Script = """[ "$*" = "-c tracking" ] && echo 7F000001,a,9,1.0,0.5,0,0,0,0,0,0.5,0.25,2.0,Normal; exit $0""";
+        // A busy machine can take longer than the time limit of one question.
+        var expected = new ClockReport(true, 1_000_000, -0.5);
+        await Wait.UntilAsync(async () => await AskAsync("sh", "-c", Script, "0") == expected, () => "no answer, or another one");
+        Assert.Null(await AskAsync("sh", "-c", Script, "1"));
+        Assert.Null(await AskAsync("massif-has-no-such-program"));
+
+        static Task<ClockReport?> AskAsync(params string[] command) => ChronyTracking.AskAsync(command, CancellationToken.None);
+    }
+
+    // The fields of adjtimex(2) are modes, offset, freq, maxerror, esterror, status. 0x40 is STA_UNSYNC, and 0x2000 STA_NANO.
+    [Theory]
+    [InlineData(500_000, 0x0001, true, -0.5)]
+    [InlineData(-250_000_000, 0x2001, true, 0.25)]
+    [InlineData(0, 0x0040, false, 0)]
+    public void The_answer_of_the_kernel_has_the_largest_error_and_the_offset(long rest, long status, bool isSynchronised, double offset) =>
+        Assert.Equal(new(isSynchronised, 800, offset), KernelClock.Read([0, rest, 7, 800, 30, status]));
+
+    [Fact]
+    public void This_kernel_reports_values_within_its_own_limits()
+    {
+        var (_, error, offset) = Assert.IsType<ClockReport>(KernelClock.Report());
+        Assert.InRange(error, 0, 16_000_000); // NTP_PHASE_LIMIT
+        Assert.InRange(offset, -0.5, 0.5); // MAXPHASE
+    }
+
+    [Fact]
     public void A_clock_that_loses_its_source_has_a_growing_error_and_then_none()
     {
         var discipline = new ClockDiscipline();

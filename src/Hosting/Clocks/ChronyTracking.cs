@@ -11,9 +11,13 @@ internal static class ChronyTracking
     private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns the answer; null if chrony is not installed or does not run.</summary>
-    public static async Task<ClockReport?> AskAsync(CancellationToken cancel)
+    public static Task<ClockReport?> AskAsync(CancellationToken cancel) => AskAsync(["chronyc"], cancel);
+
+    /// <summary>Asks with another command in the place of <c>chronyc</c>.</summary>
+    public static async Task<ClockReport?> AskAsync(string[] command, CancellationToken cancel)
     {
-        var start = new ProcessStartInfo("chronyc", ["-c", "tracking"]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        string[] arguments = [.. command[1..], "-c", "tracking"];
+        var start = new ProcessStartInfo(command[0], arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(AnswersWithin);
         Process? process = null;

@@ -33,6 +33,12 @@ internal static class KernelClock
             return null;
         }
 
+        return Read(timex);
+    }
+
+    /// <summary>Reads a struct timex of 64-bit Linux.</summary>
+    public static ClockReport Read(ReadOnlySpan<long> timex)
+    {
         var (offset, error, status) = (timex[1], timex[3], timex[5]);
         var unit = (status & StateNanoseconds) != 0 ? 1e-9 : 1e-6;
         return new((status & StateUnsynchronised) == 0, error, -offset * unit); // The kernel has what is still to be corrected.

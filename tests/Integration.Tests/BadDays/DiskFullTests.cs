@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using System.Security.Cryptography;
 using Massif.Client;
 
 namespace Massif.Integration.Tests.BadDays;
@@ -100,6 +101,31 @@ public sealed class DiskFullTests
     }
 
     [TmpfsFact]
+    public async Task A_batch_of_which_the_disk_takes_only_a_part_is_completed_when_there_is_room()
+    {
+        await using var domain = new LiveDomain(
+            options => options with { Relays = 0 },
+            made => made.Edit("edge1", "stop_at_free_percent: 5 ", "stop_at_free_percent: 0 "));
+        var data = domain.DataOf("edge1");
+        await using var disk = await Tmpfs.MountAsync(data, 0.25);
+        await domain.StartHereAsync("edge1");
+        // The edge accepts input while an eighth is free, which is 32 KiB. The long line cannot be packed, and is larger than the rest.
+        await File.WriteAllBytesAsync(Path.Combine(data, ".ballast"), new byte[new DriveInfo(data).AvailableFreeSpace - (48 * 1024)]);
+        string[] lines = [.. Senders.Numbered("torn", 3)];
+        lines[1] += Convert.ToBase64String(RandomNumberGenerator.GetBytes(45_000));
+        await Senders.SendAsync(domain.Listener("syslog-tcp"), lines[..2]);
+        await Wait.UntilAsync(() => new DriveInfo(data).AvailableFreeSpace == 0);
+        await FullAsync(domain);
+        Assert.DoesNotContain(lines[1], EventLines.InSpool(data, "torn"));
+
+        await disk.ResizeAsync(16);
+        await Senders.SendAsync(domain.Listener("syslog-tcp"), lines[2..]);
+        await Wait.UntilAsync(() => EventLines.InSpool(data, "torn").Count >= lines.Length);
+        await domain.StopHereAsync("edge1");
+        Assert.Equal(lines, EventLines.InSpool(data, "torn"));
+    }
+
+    [TmpfsFact]
     public async Task When_the_file_system_of_one_replica_is_full_the_others_go_on_and_it_follows_when_there_is_room()
     {
         await using var domain = new LiveDomain(
@@ -154,10 +180,10 @@ public sealed class DiskFullTests
 
         private Tmpfs(string path) => _path = path;
 
-        public static async Task<Tmpfs> MountAsync(string path, int mebibytes)
+        public static async Task<Tmpfs> MountAsync(string path, double mebibytes)
         {
             Directory.CreateDirectory(path);
-            string[] arguments = ["-t", "tmpfs", "-o", $"size={mebibytes}m,mode=0700", "massif-test", path];
+            string[] arguments = ["-t", "tmpfs", "-o", $"size={(long)(mebibytes * Mebibyte)},mode=0700", "massif-test", path];
             Assert.Equal(0, (await Shell.RunAsync("mount", arguments)).Code);
             return new(path);
         }
