@@ -121,6 +121,8 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
                 string="<%PRI%>1 %TIMESTAMP:::date-rfc3339% %HOSTNAME% %APP-NAME% - - - %msg:2:$% over {name}.")
             """);
         const string Queue = """queue.type="LinkedList" queue.size="100000" action.resumeRetryCount="-1" action.resumeInterval="1" """;
+        // Over TLS 1.3 rsyslog does not notice that the edge stops, and can lose lines (docs/INPUTS.md).
+        const string Tls12 = """gnutlsPriorityString="NORMAL:-VERS-ALL:+VERS-TLS1.2" """;
         await File.WriteAllTextAsync(_domain.At("rsyslog.conf"), $"""
             global(workDirectory="{_domain.At(".")}" DefaultNetstreamDriverCAFile="{_certificates.Authority}"
                 DefaultNetstreamDriverCertFile="{_certificates.Certificate("client")}"
@@ -133,7 +135,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
             action(type="omfwd" {To("syslog-tcp")} protocol="tcp" template="tcp" {Queue})
             action(type="omfwd" {To("tls")} protocol="tcp" tcp_framing="octet-counted" template="tls" {Queue}
                 StreamDriver="gtls" StreamDriverMode="1" StreamDriverAuthMode="x509/name"
-                StreamDriverPermittedPeers="{TestCertificates.ServerName}")
+                StreamDriverPermittedPeers="{TestCertificates.ServerName}" {Tls12})
             action(type="omrelp" {To("relp")} template="relp" {Queue})
             action(type="omrelp" {To("relp-tls")} template="relp-tls" {Queue} tls="on" tls.cacert="{_certificates.Authority}"
                 tls.mycert="{_certificates.Certificate("client")}" tls.myprivkey="{_certificates.Key("client")}"
