@@ -32,7 +32,7 @@ public sealed partial class EdgeHost
     private void TakeMessage(in EdgeInput input, in ClockReading now)
     {
         var state = _inputs[input.InputNumber];
-        var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known }, now);
+        var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years }, now);
         var text = state.Limit(input, out var isCut);
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
     }
@@ -113,7 +113,7 @@ public sealed partial class EdgeHost
         else
         {
             if (one != _event) one.CopyTo(_draft);
-            var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source };
+            var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source, Input = input.Number };
             var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
             if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
             if (result.GoesOn) Add(trusted, now);

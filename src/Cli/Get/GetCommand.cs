@@ -24,11 +24,7 @@ internal static class GetCommand
             Description = "Use only this parser for the messages. It also gets the lines that name no application.",
             HelpName = "NAME",
         };
-        var app = new Option<string?>("--app")
-        {
-            Description = "Read the lines as the own log of this program, without syslog headers, as app of a files input does.",
-            HelpName = "NAME",
-        };
+        var app = LineInput.AppOption();
         var (parsers, json) = (DirectoryOption(), JsonOption());
         var command = new Command(
             "test",
@@ -90,6 +86,8 @@ internal static class GetCommand
 
             if (Load(parse, parse.GetValue(parsers)) is not { } set) return ExitCodes.Usage;
             ParserTable.Print(parse, set, parse.GetValue(json));
+            foreach (var warning in set.Files.Except(ParserSet.Standard.Files).SelectMany(UnreachedMessages.Of))
+                await parse.InvocationConfiguration.Error.WriteLineAsync(warning.ToString());
             return ExitCodes.Ok;
         });
         return command.WithExamples(
