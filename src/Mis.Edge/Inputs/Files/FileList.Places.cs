@@ -1,20 +1,21 @@
 namespace Massif.Mis.Edge.Inputs.Files;
 
-// Which files are followed if the patterns lead to too many.
+// Which files the patterns lead to, and which are followed if they are too many.
 internal sealed partial class FileList
 {
     /// <summary>A pattern whose files have no place is reported again after this time.</summary>
     private static readonly TimeSpan RepeatsFull = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, long> _reportedFull = []; // When, for each pattern.
+    private readonly HashSet<string> _searched = []; // Patterns.
 
     /// <summary>Returns the files to which the patterns lead, and notes the pattern and the owner of those that are followed.</summary>
     private Dictionary<FileIdentity, FoundFile> List()
     {
         var found = new Dictionary<FileIdentity, FoundFile>();
-        foreach (var (path, pattern) in FilePattern.FindAll(options.Paths))
+        foreach (var (path, pattern) in FilePattern.Merge([.. options.Paths.Select(one => (one.Text, Search(one)))]))
         {
-            if (options.Excluded.Any(excluded => excluded.Matches(path))) continue;
+            if (IsExcluded(path)) continue;
             if (FilePattern.IsNotUtf8(path)) Refused.AddName(path);
             else if (FileStatus.Of(path) is { } status && IsAllowed(path, status.Identity)
                 && found.TryAdd(status.Identity, new(path, pattern, status)) // The first of several names.
@@ -27,6 +28,19 @@ internal sealed partial class FileList
 
         return found;
     }
+
+    /// <summary>Returns the paths that a pattern finds, and reports what keeps it from finding more.</summary>
+    private List<string> Search(FilePattern pattern)
+    {
+        var denied = new HashSet<string>();
+        var paths = pattern.Find(denied).ToList();
+        foreach (var path in denied.Where(path => !IsExcluded(path) && !IsExcluded(path + '/'))) Refused.AddDenied(path);
+        // Only at the first search: later a log can be away for a moment, during its rotation.
+        if (_searched.Add(pattern.Text) && paths.Count == 0 && denied.Count == 0) Refused.TellNoMatch(pattern.Text);
+        return paths;
+    }
+
+    private bool IsExcluded(string path) => options.Excluded.Any(excluded => excluded.Matches(path));
 
     /// <summary>Follows the new files for which there is a place, and returns them.</summary>
     private List<FollowedFile> AddNew(Dictionary<FileIdentity, FoundFile> found, bool isFirst)

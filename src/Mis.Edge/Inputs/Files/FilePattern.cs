@@ -11,19 +11,21 @@ internal readonly record struct FilePattern(string Text)
 {
     private const string AnyDirectories = "**";
 
-    private static readonly EnumerationOptions OneDirectory = new() { AttributesToSkip = 0, IgnoreInaccessible = true };
+    private static readonly EnumerationOptions OneDirectory = new() { AttributesToSkip = 0, IgnoreInaccessible = false };
 
-    /// <summary>Returns the paths of the files that exist now. Directories that this user cannot read are left out.</summary>
+    /// <summary>Returns the paths of the files that exist now.</summary>
+    /// <param name="denied">Gets the directories that this user may not list, and the paths that it may not look at.</param>
     /// <remarks>It also returns files and directories that a wildcard matches and for which <see cref="IsNotUtf8"/> holds.</remarks>
-    public IEnumerable<string> Find() => Find("/", Text.Split('/', StringSplitOptions.RemoveEmptyEntries));
+    public IEnumerable<string> Find(ISet<string>? denied = null) =>
+        Find("/", Text.Split('/', StringSplitOptions.RemoveEmptyEntries), denied);
 
     /// <summary>
     /// Returns each path that the patterns find, in their order. It counts for the pattern with the fewest paths, so that a log with a
     /// pattern of its own does not share the places of a wider one.
     /// </summary>
-    public static IEnumerable<(string Path, string Pattern)> FindAll(IEnumerable<FilePattern> patterns)
+    /// <param name="all">The patterns, each with what it has found.</param>
+    public static IEnumerable<(string Path, string Pattern)> Merge(IReadOnlyList<(string Text, List<string> Paths)> all)
     {
-        var all = patterns.Select(pattern => (pattern.Text, Paths: pattern.Find().ToList())).ToList();
         var narrowest = new Dictionary<string, string>();
         foreach (var (text, paths) in all.OrderBy(one => one.Paths.Count))
             foreach (var path in paths) narrowest.TryAdd(path, text);
@@ -39,7 +41,9 @@ internal readonly record struct FilePattern(string Text)
     public static bool IsNotUtf8(string path) => path.Contains('\uFFFD') && !Path.Exists(path);
 
     /// <summary>Returns the paths of everything in a directory; nothing if there is no such directory.</summary>
-    public static IReadOnlyList<string> Entries(string directory)
+    /// <param name="directory">The directory.</param>
+    /// <param name="denied">Gets the directory if this user may not list it.</param>
+    public static IReadOnlyList<string> Entries(string directory, ISet<string>? denied = null)
     {
         try
         {
@@ -47,28 +51,37 @@ internal readonly record struct FilePattern(string Text)
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {
+            if (gone is UnauthorizedAccessException) denied?.Add(directory);
             return [];
         }
     }
 
-    private static IEnumerable<string> Find(string directory, ReadOnlyMemory<string> names)
+    private static IEnumerable<string> Find(string directory, ReadOnlyMemory<string> names, ISet<string>? denied)
     {
         var name = names.Span[0];
         var rest = names[1..];
         if (name == AnyDirectories)
         {
             // Links could lead back to a directory above.
-            var entries = Entries(directory).Where(path => Path.GetFileName(path)[0] != '.');
+            var entries = Entries(directory, denied).Where(path => Path.GetFileName(path)[0] != '.');
             var below = entries.Where(path => Directory.Exists(path) && new DirectoryInfo(path).LinkTarget is null);
-            return Find(directory, rest).Concat(entries.Where(IsNotUtf8)).Concat(below.SelectMany(path => Find(path, names)));
+            return Find(directory, rest, denied).Concat(entries.Where(IsNotUtf8))
+                .Concat(below.SelectMany(path => Find(path, names, denied)));
         }
 
         var found = name.AsSpan().ContainsAny('*', '?')
-            ? Entries(directory).Where(path => IsMatch(name, Path.GetFileName(path)))
+            ? Entries(directory, denied).Where(path => IsMatch(name, Path.GetFileName(path)))
             : [Path.Combine(directory, name)];
         return rest.IsEmpty
-            ? found.Where(path => File.Exists(path) || IsNotUtf8(path))
-            : found.SelectMany(path => IsNotUtf8(path) ? [path] : Find(path, rest));
+            ? found.Where(path => IsFile(path, denied) || IsNotUtf8(path))
+            : found.SelectMany(path => IsNotUtf8(path) ? [path] : Find(path, rest, denied));
+    }
+
+    private static bool IsFile(string path, ISet<string>? denied)
+    {
+        if (!EntryStatus.IsDenied(path)) return File.Exists(path);
+        denied?.Add(path);
+        return false;
     }
 
     private static bool IsMatch(string pattern, string name) =>

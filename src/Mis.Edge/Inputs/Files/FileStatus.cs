@@ -49,9 +49,13 @@ internal readonly record struct EntryStatus(FileIdentity Identity, uint Owner, b
     private const int TypeMask = 0xf000;
     private const int RegularFile = 0x8000;
     private const int Link = 0xa000;
+    private const int PermissionDenied = 13; // EACCES.
 
     /// <summary>Returns the status of that to which a path leads; null if there is nothing.</summary>
     public static EntryStatus? Of(string path) => Of(CurrentDirectory, path, 0);
+
+    /// <summary>Returns whether a directory on the way is closed to this user. Then it is unknown whether something is there.</summary>
+    public static bool IsDenied(string path) => Of(path) is null && Marshal.GetLastPInvokeError() == PermissionDenied;
 
     /// <summary>Returns the status of a descriptor. If the system does not tell it, it is neither a file nor a link.</summary>
     public static EntryStatus Of(SafeFileHandle file)

@@ -11,10 +11,14 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
 
     private readonly Dictionary<int, bool> _isSeen = []; // By the hash of the path, because a path can be long.
     private bool _isFull;
+    private long _denied;
     private long _links;
     private long _names;
     private long _owners;
     private long _surplus;
+
+    /// <summary>Gets how often a path was closed to this user. As for a file that cannot be opened, each attempt counts.</summary>
+    public long Denied => Interlocked.Read(ref _denied);
 
     /// <summary>Gets the counters.</summary>
     public IEnumerable<InputCounter> Counters =>
@@ -38,6 +42,16 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
     /// <summary>Notes a path for which the input has no place.</summary>
     public void AddSurplus(string path) => Add(path, "the input has too many files. Use several inputs, or exclude some", ref _surplus);
 
+    /// <summary>Notes a directory that this user may not list, or a path in one that it may not enter.</summary>
+    public void AddDenied(string path)
+    {
+        Interlocked.Increment(ref _denied);
+        if (IsNew(path)) LogDenied(logger, input, path.ReplaceLineEndings(" "));
+    }
+
+    /// <summary>Reports a pattern that finds nothing, because it may be mistyped.</summary>
+    public void TellNoMatch(string pattern) => LogNoMatch(logger, input, pattern);
+
     /// <summary>Forgets the paths that were not noted since the last call.</summary>
     public void ForgetOld()
     {
@@ -53,22 +67,32 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
 
     private void Add(string path, string reason, ref long count)
     {
-        var hash = path.GetHashCode(StringComparison.Ordinal);
-        if (!_isSeen.ContainsKey(hash))
-        {
-            if (_isSeen.Count == PathsMax)
-            {
-                if (!_isFull) LogFull(logger, input, PathsMax);
-                _isFull = true;
-                return;
-            }
+        if (!IsNew(path)) return;
+        LogRefused(logger, input, path.ReplaceLineEndings(" "), reason);
+        Interlocked.Increment(ref count);
+    }
 
-            LogRefused(logger, input, path.ReplaceLineEndings(" "), reason);
-            Interlocked.Increment(ref count);
+    /// <summary>Remembers a path, and returns whether it is to be reported now.</summary>
+    private bool IsNew(string path)
+    {
+        var hash = path.GetHashCode(StringComparison.Ordinal);
+        var isNew = !_isSeen.ContainsKey(hash);
+        if (isNew && _isSeen.Count == PathsMax)
+        {
+            if (!_isFull) LogFull(logger, input, PathsMax);
+            _isFull = true;
+            return false;
         }
 
         _isSeen[hash] = true;
+        return isNew;
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: cannot read {Path}: Permission denied")]
+    private static partial void LogDenied(ILogger logger, string input, string path);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: no file matches {Pattern}. Files that appear later are read")]
+    private static partial void LogNoMatch(ILogger logger, string input, string pattern);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: {File} is not read: {Reason}")]
     private static partial void LogRefused(ILogger logger, string input, string file, string reason);
