@@ -75,8 +75,19 @@ internal static class JsonRecord
             if (value.TryGetProperty(name, out var text) && text.ValueKind == JsonValueKind.String && !text.ValueEquals(""u8)) return text;
         }
 
-        return null;
+        return LineOfDocker(value);
     }
+
+    /// <summary>
+    /// Docker's log driver for Splunk calls the text "line"; with its format "json" this can be an object. Others have the number of a
+    /// line of code there, so the name of the stream must stand beside it.
+    /// </summary>
+    private static JsonElement? LineOfDocker(JsonElement value) =>
+        value.TryGetProperty("line"u8, out var line) && line.ValueKind is JsonValueKind.String or JsonValueKind.Object
+        && value.TryGetProperty("source"u8, out var source) && source.ValueKind == JsonValueKind.String
+        && (source.ValueEquals("stdout"u8) || source.ValueEquals("stderr"u8))
+            ? line
+            : null;
 
     private static bool IsSame(JsonElement one, JsonElement other) =>
         JsonMarshal.GetRawUtf8Value(one) == JsonMarshal.GetRawUtf8Value(other); // The same place in memory.

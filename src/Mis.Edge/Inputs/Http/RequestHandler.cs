@@ -52,6 +52,13 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
         }
 
         var protocol = Protocols.Of(path);
+        if (protocol is HecProtocol && HttpMethods.IsOptions(http.Request.Method))
+        {
+            // Docker asks this without a token, and starts no container unless the answer is 200.
+            http.Response.Headers.Allow = "POST,OPTIONS";
+            return;
+        }
+
         try
         {
             if (protocol is null) throw new RefusedRequestException(Refusal.UnknownPath);

@@ -285,6 +285,18 @@ public sealed class HttpInputTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_question_of_Docker_for_the_methods_of_HEC_is_answered_without_a_token()
+    {
+        Start(options => options with { Token = new("secret", null) });
+        using var question = new HttpRequestMessage(HttpMethod.Options, Url(Hec + "/event/1.0"));
+        using var answer = await _client.SendAsync(question).WaitAsync(Wait.Hang);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(["POST", "OPTIONS"], answer.Content.Headers.Allow);
+        Assert.Equal(0, Count("massif_listener_requests_refused_total", "unknown_path"));
+        Assert.Equal(401, (await PostAsync(Hec + "/event/1.0", """{"event":"a"}""")).Status);
+    }
+
+    [Fact]
     public async Task A_stop_answers_the_requests_that_have_begun()
     {
         Start();
