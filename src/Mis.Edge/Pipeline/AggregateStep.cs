@@ -10,7 +10,8 @@ namespace Massif.Mis.Edge.Pipeline;
 /// </summary>
 internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineStep
 {
-    private readonly EventKey _key = new([.. key, EventField.Channel]); // So that no event says anything about another channel.
+    // So that no event says anything about another channel, and a success does not become one more failure.
+    private readonly EventKey _key = new([.. key, EventField.Channel], withKind: true);
     private readonly TimeWindows<Window> _windows = new(1000 * seconds);
     private readonly HashSet<TimeWindow<Window>> _awaited = []; // Windows with an event for which a sender waits.
     private readonly Queue<Repeats> _due = [];

@@ -5,9 +5,13 @@ using Massif.Events;
 namespace Massif.Mis.Edge.Pipeline;
 
 /// <summary>The fields by which a step tells events apart.</summary>
-internal sealed class EventKey(EventField[] fields)
+/// <param name="fields">The fields.</param>
+/// <param name="withKind">Whether dataset, action and outcome also count, and whether the event repeats an attempt.</param>
+internal sealed class EventKey(EventField[] fields, bool withKind = false)
 {
-    private readonly byte[] _bytes = new byte[fields.Length * (1 + KeyReader.ValueBytesMax)];
+    private const int KindBytesMax = 4 + (2 * EventWord.LengthMax);
+
+    private readonly byte[] _bytes = new byte[(fields.Length * (1 + KeyReader.ValueBytesMax)) + KindBytesMax];
 
     /// <summary>Reads the key <c>key</c> of a map: a list of fields; empty if it is missing.</summary>
     public static EventField[] Read(YamlMap map)
@@ -20,9 +24,25 @@ internal sealed class EventKey(EventField[] fields)
     public bool TryGet(in EventView view, out ReadOnlySpan<byte> key)
     {
         var length = KeyReader.Read(view, fields, _bytes);
+        if (length >= 0 && withKind) length = AddKind(view, length);
         key = length < 0 ? default : _bytes.AsSpan(0, length);
         return length >= 0;
     }
 
     private static EventField? Parse(string name) => FieldNames.TryParse(name, out var field) && KeyReader.CanRead(field) ? field : null;
+
+    /// <summary>Unlike the fields of a key, action and outcome may be missing. Returns the new length of the key.</summary>
+    private int AddKind(in EventView view, int end)
+    {
+        _bytes[end++] = (byte)view.Outcome;
+        _bytes[end++] = (view.Flags & EventFlags.SameAttempt) != 0 ? (byte)1 : (byte)0;
+        return AddWord(view.Action, AddWord(view.Dataset, end));
+    }
+
+    private int AddWord(ReadOnlySpan<byte> word, int end)
+    {
+        _bytes[end] = (byte)word.Length;
+        word.CopyTo(_bytes.AsSpan(end + 1));
+        return end + 1 + word.Length;
+    }
 }

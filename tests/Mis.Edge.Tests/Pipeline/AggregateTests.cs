@@ -35,6 +35,22 @@ public sealed class AggregateTests
         Assert.NotNull(pipeline.Take(Failed("root")));
     }
 
+    [Theory]
+    [InlineData("sshd[7]: Accepted password for root from 192.0.2.7 port 5 ssh2")]
+    [InlineData("sshd[7]: Disconnected from user root 192.0.2.7 port 5")]
+    [InlineData("su[7]: pam_unix(su:auth): authentication failure; logname= uid=0 euid=0 tty= ruser= rhost=  user=root")]
+    [InlineData("sshd[7]: error: PAM: Authentication failure for root from 192.0.2.7")] // Rules do not count it as an attempt.
+    public void Events_of_another_kind_are_not_merged_whatever_the_key_is(string other)
+    {
+        var pipeline = new TestPipeline(ByUser);
+        pipeline.Take(Failed("root"));
+        Assert.Null(pipeline.Take(Failed("root")));
+        Assert.NotNull(pipeline.Take($"<38>Nov 14 22:13:20 web-1 {other}"));
+        Assert.Null(pipeline.Take($"<38>Nov 14 22:13:20 web-1 {other}"));
+        Assert.Null(pipeline.Take(Failed("root")));
+        Assert.Equal([2, 1], pipeline.Released(KeptEvents.All).Select(CountOf));
+    }
+
     [Fact]
     public void Events_that_already_count_several_are_added_up()
     {
