@@ -51,6 +51,9 @@ public sealed class SshdTests
     [InlineData("Connection from 203.0.113.7 port 5 on 10.0.0.1 port 22 rdomain \"\"", "connected", null, null, "203.0.113.7", "5")]
     [InlineData("pam_unix(sshd:session): session opened for user root(uid=0) by (uid=0)", "session_opened", "success", "root", null, null)]
     [InlineData("pam_unix(sshd:session): session closed for user root", "session_closed", "success", "root", null, null)]
+    [InlineData(
+        "ssh_dispatch_run_fatal: Connection from authenticating user a b 203.0.113.7 port 5: Connection corrupted [preauth]",
+        null, null, "a b", "203.0.113.7", "5")]
     [InlineData("Server listening on 0.0.0.0 port 22.", null, null, null, null, null)]
     public void Each_line_says_who_did_what(string message, string? action, string? outcome, string? user, string? ip, string? port)
     {
@@ -124,11 +127,31 @@ public sealed class SshdTests
     }
 
     [Theory]
+    [InlineData("session opened for user root(uid=0) by alice(uid=1000)", "alice")]
+    [InlineData("session opened for user root by alice(uid=0)", "alice")]
+    [InlineData("session opened for user root(uid=0) by (uid=0)", null)]
+    [InlineData("session opened for user root(uid=0) by LOGIN(uid=0)", null)]
+    [InlineData("authentication failure; logname=alice uid=1000 euid=0 tty=/dev/pts/0 ruser=alice rhost=  user=root", "alice")]
+    [InlineData("authentication failure; logname= uid=0 euid=0 tty=ssh ruser= rhost=203.0.113.7  user=root", null)]
+    public void PAM_names_who_asked_for_an_account(string message, string? asker)
+    {
+        var line = Translated.FromSshd($"pam_unix(sudo:session): {message}", "sudo");
+
+        Assert.Equal(("root", asker), (line[EventField.UserName], line[EventField.SourceUser]));
+    }
+
+    [Theory]
     [InlineData("Did not receive identification string from {0}", null)]
     [InlineData("Did not receive identification string from {0} port 5", "5")]
     [InlineData("Unable to negotiate with {0} port 5: no matching cipher found. Their offer: {1} [preauth]", "5")]
     [InlineData("fatal: Unable to negotiate with {0}: no matching cipher found. Their offer: {1} [preauth]", null)]
     [InlineData("banner exchange: Connection from {0} port 5: invalid format", "5")]
+    [InlineData("fatal: Timeout before authentication for {0} port 5", "5")]
+    [InlineData("Timeout before authentication for connection from {0} to 10.0.0.1, pid = 7", null)]
+    [InlineData("drop connection #0 from [{0}]:5 on [10.0.0.1]:22 penalty: failed authentication", "5")]
+    [InlineData("drop connection #10 from [{0}]:5 on [10.0.0.1]:22 past MaxStartups", "5")]
+    [InlineData("ssh_dispatch_run_fatal: Connection from {0} port 5: {1} [preauth]", "5")]
+    [InlineData("fatal: ssh_dispatch_run_fatal: Connection from invalid user x 10.0.0.1 port 22 {0} port 5: {1} [preauth]", "5")]
     [InlineData("Address {0} maps to {1}, but this does not map back to the address - POSSIBLE BREAK-IN ATTEMPT!", null)]
     [InlineData("reverse mapping checking getaddrinfo for {1} [{0}] failed - POSSIBLE BREAK-IN ATTEMPT!", null)]
     [InlineData("reverse mapping checking getaddrinfo for {1} [{0}] failed.", null)]
@@ -152,6 +175,10 @@ public sealed class SshdTests
     [InlineData("reverse mapping checking getaddrinfo for {0} [10.0.0.1] failed - POSSIBLE BREAK-IN ATTEMPT!")] // sshd has cut it here.
     [InlineData("reverse mapping checking getaddrinfo for 10.0.0.1 failed - POSSIBLE BREAK-IN ATTEMPT!")]
     [InlineData("Unable to negotiate with invalid user 10.0.0.1 port 22: 203.0.113.66 port 5: no matching cipher found.")]
+    [InlineData("ssh_dispatch_run_fatal: Connection from invalid user {0} 10.0.0.1 port 22 [preauth]")] // Also cut.
+    [InlineData("ssh_dispatch_run_fatal: Connection from invalid user {0} 2001:db8::1 [preauth]")]
+    [InlineData("ssh_dispatch_run_fatal: Connection from user 10.0.0.1 port 22 UNKNOWN port 65535: Broken pipe")]
+    [InlineData("drop connection #0 from [UNKNOWN]:65535 on [10.0.0.1]:22 past MaxStartups")]
     [InlineData("Did not receive identification string from UNKNOWN port 65535")]
     public void The_line_of_a_scanner_without_a_sure_address_has_none(string message)
     {

@@ -44,8 +44,8 @@ public sealed record ParserList(IReadOnlyList<Versioned<IHeaderParser>> Headers,
             new(new Rfc3164Parser(), Version: 2) { Name = EventWord.Of("rfc3164") },
         ],
         [
-            new(new SshdParser(), Version: 3) { Name = Datasets.Sshd },
-            new(new PamParser(), Version: 1) { Name = Datasets.Pam },
+            new(new SshdParser(), Version: 4) { Name = Datasets.Sshd },
+            new(new PamParser(), Version: 2) { Name = Datasets.Pam },
             new(new JsonLogParser(), Version: 1) { Name = EventWord.Of("json"), IsLast = true },
         ]);
 }

@@ -71,6 +71,8 @@ internal sealed class PamParser : IMessageParser
         var remoteUser = text.IndexOf(" ruser="u8);
         var isAlone = remoteUser >= 0 && rhost == remoteUser + " ruser="u8.Length; // ruser is empty.
         if (rhost < 0 || (!isAlone && rhost != text.LastIndexOf(" rhost="u8))) return true;
+        if (!isAlone && remoteUser >= 0 && remoteUser < rhost)
+            draft.SetText(EventField.SourceUser, text[(remoteUser + " ruser="u8.Length)..rhost]);
         text = text[(rhost + " rhost="u8.Length)..];
         var end = text.IndexOf((byte)' ');
         SourceField.Set(end < 0 ? text : text[..end], draft);
@@ -79,7 +81,7 @@ internal sealed class PamParser : IMessageParser
         return true;
     }
 
-    // "session opened for user USER(uid=0) by (uid=0)", "session closed for user USER".
+    // "session opened for user USER(uid=0) by [USER](uid=0)", "session closed for user USER".
     private static bool TryReadSession(ReadOnlySpan<byte> text, EventDraft draft)
     {
         var opened = "session opened for user "u8;
@@ -91,11 +93,20 @@ internal sealed class PamParser : IMessageParser
             (EventCategory.Session, isOpened ? EventActions.SessionOpened : EventActions.SessionClosed, EventOutcome.Success);
         text = text[opened.Length..];
         var by = isOpened ? text.LastIndexOf(" by "u8) : -1;
-        if (by >= 0) text = text[..by];
-        var uid = text.LastIndexOf("(uid="u8);
-        draft.SetText(EventField.UserName, uid > 0 ? text[..uid] : text);
+        if (by >= 0)
+        {
+            // "LOGIN" stands for a terminal at which nobody has logged in yet.
+            var asker = WithoutId(text[(by + " by "u8.Length)..]);
+            if (!asker.IsEmpty && !asker.SequenceEqual("LOGIN"u8)) draft.SetText(EventField.SourceUser, asker);
+            text = text[..by];
+        }
+
+        draft.SetText(EventField.UserName, WithoutId(text));
         return true;
     }
+
+    private static ReadOnlySpan<byte> WithoutId(ReadOnlySpan<byte> user) =>
+        user.LastIndexOf("(uid="u8) is >= 0 and var uid ? user[..uid] : user;
 
     private static bool TryReadCheckPass(ReadOnlySpan<byte> text, EventDraft draft)
     {
