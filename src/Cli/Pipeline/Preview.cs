@@ -17,7 +17,7 @@ internal static class Preview
         var probes = new EdgeProbes(edge.Probes, edge.Pipeline, "preview", new Counters());
         var (draft, original, result) = (new EventDraft(), new EncodedEvent(), new EncodedEvent());
         var (before, after) = (new PackedSize(), new PackedSize());
-        var (number, now) = (0L, default(Instant));
+        var (number, notUnderstood, now) = (0L, 0L, default(Instant));
         LineInput.Read(input, edge.Parsers.Translator, draft, () =>
         {
             // The lines come at once, but windows of time must be as long as they were when the lines were written.
@@ -33,12 +33,13 @@ internal static class Preview
             var done = pipeline.Take(draft, new(now, IsAwaited: false));
             result.Set(draft);
             if (done.GoesOn) after.Add(draft);
+            if (done.Result != StepResult.Dropped && draft.Dataset == Datasets.Generic) notUnderstood++;
             output.Line(++number, done, ReasonOf(pipeline, done.Step), original.View, result.View);
             Alerts();
             if (pipeline.NextRelease <= now) Release(KeptEvents.Due);
         });
         Release(KeptEvents.All);
-        output.Totals(before, after, pipeline);
+        output.Totals(before, after, pipeline, notUnderstood);
 
         void Alerts()
         {

@@ -67,7 +67,11 @@ internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotal
     }
 
     /// <summary>Prints the totals.</summary>
-    public void Totals(PackedSize before, PackedSize after, EventPipeline pipeline)
+    /// <param name="before">The events before the pipeline.</param>
+    /// <param name="after">The events after it.</param>
+    /// <param name="pipeline">The pipeline.</param>
+    /// <param name="notUnderstood">The number of lines that no parser understood and no step dropped.</param>
+    public void Totals(PackedSize before, PackedSize after, EventPipeline pipeline, long notUnderstood)
     {
         var (all, rest) = (before.Measure(), after.Measure());
         if (json)
@@ -77,6 +81,7 @@ internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotal
                 ["before"] = new JsonObject { ["events"] = before.Events, ["bytes"] = all.Bytes, ["packed_bytes"] = all.Packed },
                 ["after"] = new JsonObject { ["events"] = after.Events, ["bytes"] = rest.Bytes, ["packed_bytes"] = rest.Packed },
                 ["alerts"] = _alerts,
+                ["not_understood"] = notUnderstood,
                 ["steps"] = new JsonArray([.. pipeline.Steps.Select(step => new JsonObject
                 {
                     ["step"] = step.Number, ["kind"] = step.Kind, ["reason"] = step.DropReason, ["events"] = step.Events,
@@ -96,6 +101,8 @@ internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotal
         sizes.Row("saved", Saved(before.Events, after.Events), Saved(all.Bytes, rest.Bytes), Saved(all.Packed, rest.Packed));
         sizes.Print(parse);
         if (_alerts > 0) _output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"\nAlerts of probes: {_alerts}"));
+        if (notUnderstood > 0 && pipeline.Steps.Any(step => step.Kind == PipelineSteps.Anonymise))
+            _output.WriteLine($"\nLines that no parser understood: {Text(notUnderstood)}. They may still hold names and addresses.");
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

@@ -6,6 +6,9 @@ namespace Massif.Mis.Edge.Pipeline;
 /// <summary>The kinds of step that a pipeline can have. To add one, add a file here and a line below.</summary>
 public static class PipelineSteps
 {
+    /// <summary>The kind of the step that replaces values.</summary>
+    public const string Anonymise = AnonymiseStep.Kind;
+
     private const int StepsMax = 64;
 
     /// <summary>Gets all kinds.</summary>

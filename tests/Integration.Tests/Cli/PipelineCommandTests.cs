@@ -62,6 +62,23 @@ public sealed class PipelineCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_preview_that_anonymises_ends_with_the_number_of_lines_that_no_parser_understood()
+    {
+        File.WriteAllLines(_directory["log"],
+        [
+            "<38>Dec  1 10:00:00 web-1 sshd[7]: Accepted password for alice from 203.0.113.7 port 1 ssh2",
+            "<38>Dec  1 10:00:01 web-1 shop[8]: alice has paid",
+            "<38>Dec  1 10:00:02 web-1 noise[9]: alice is dropped",
+        ]);
+        File.AppendAllText(_node, "  pipeline:\n    - {drop: noise, if: process.name == noise}\n");
+        Assert.DoesNotContain("parser", (await PreviewOf(_directory["log"])).Output, StringComparison.Ordinal);
+        File.AppendAllText(_node, "    - anonymise: {fields: [user.name], how: mask}\n");
+        Assert.Equal(
+            "Lines that no parser understood: 1. They may still hold names and addresses.", (await PreviewOf(_directory["log"])).LastLine);
+        Assert.Contains("\"not_understood\":1", (await PreviewOf(_directory["log"], "--json")).LastLine, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_preview_without_steps_or_with_a_mistake_says_so()
     {
         File.WriteAllText(_node, File.ReadAllText(_node).Replace("  probes: [all]", "  probes: []", StringComparison.Ordinal));
