@@ -2,7 +2,7 @@
 # with or without further values at the end, with or without a header of syslog. Apache writes \" for a quote in what a client sends, so a
 # client cannot end a value early where a space has to come before the next quote.
 parser: apache.access
-version: 2
+version: 3
 dataset: apache.access
 programs: [apache, apache2, httpd, nginx, nginx-unprivileged, openresty]
 contains: '] "'
@@ -12,11 +12,12 @@ set:
 messages:
   - text:
       - '<source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path word>?<url.query> HTTP/<_>"
-        <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>" <http.response.status_code>
-        <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <network.bytes> "<http.request.referrer>" "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>" <http.response.status_code> <network.bytes>
-        "<http.request.referrer>" "<user_agent.original>"'
+        "<http.request.referrer>" "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path word>?<url.query> HTTP/<_>"
         <http.response.status_code> <network.bytes>'
       - '<source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>" <http.response.status_code>
@@ -31,12 +32,14 @@ messages:
   # The virtual host comes first.
   - text:
       - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
-        <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>]
         "<http.request.method word> <url.path> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>"
-        "<user_agent.original>"'
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
-        <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
         <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes>'
       - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>]
@@ -51,11 +54,14 @@ messages:
       - '<url.domain word without = without ">:<destination.port> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
         <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>" <_>'
       - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
-        <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
-        <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<labels.request>"
-        <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word>
         <url.path word>?<url.query> HTTP/<_>" <http.response.status_code> <network.bytes>'
       - '<url.domain word without = without "> <source.ip word> - <user.name> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
@@ -65,9 +71,11 @@ messages:
   # With the name that identd reports.
   - text:
       - '<source.ip word> <labels.identity word> <user.name word> [<@timestamp clf>] "<http.request.method word> <url.path word>?<url.query>
-        HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        HTTP/<_>" <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<source.ip word> <labels.identity word> <user.name word> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
-        <http.response.status_code> <network.bytes> "<http.request.referrer>" "<user_agent.original>"'
+        <http.response.status_code> <network.bytes> "<http.request.referrer>"
+        "<user_agent.original>"<optional> "<labels.forwarded_for>"</optional>'
       - '<source.ip word> <labels.identity word> <user.name word> [<@timestamp clf>] "<http.request.method word> <url.path word>?<url.query>
         HTTP/<_>" <http.response.status_code> <network.bytes>'
       - '<source.ip word> <labels.identity word> <user.name word> [<@timestamp clf>] "<http.request.method word> <url.path> HTTP/<_>"
@@ -99,6 +107,9 @@ examples:
     fields: {url.domain: www.example.org, destination.port: 443, source.ip: 192.0.2.7, url.path: /a, user_agent.original: curl/8.5.0}
   - line: '<134>Dec  1 10:00:00 web-1 httpd[123]: 192.0.2.7 - - [01/Dec/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 15 "-" "curl/8.5.0" 1234'
     fields: {host.name: web-1, source.ip: 192.0.2.7, url.path: /a, http.response.status_code: 200, user_agent.original: curl/8.5.0}
+  # The default format of nginx's own packages and images.
+  - line: '192.0.2.7 - - [01/Dec/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 15 "-" "curl" "198.51.100.1"'
+    fields: {source.ip: 192.0.2.7, http.request.referrer: '', user_agent.original: curl, labels.forwarded_for: 198.51.100.1}
   # A scanner that does not speak HTTP.
   - line: '192.0.2.7 - - [01/Dec/2026:10:00:00 +0000] "\x16\x03\x01" 400 226 "-" "-"'
     fields: {source.ip: 192.0.2.7, labels.request: '\x16\x03\x01', http.response.status_code: 400}
