@@ -28,6 +28,7 @@ public sealed record JournalOptions(string Name) : InputOptions(Name)
     {
         ArgumentNullException.ThrowIfNull(entry);
         entry.Refuse("default_timezone", "the times of the journal need none");
+        entry.Know(known => known.Text("directory"));
         var file = Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/";
         return new(name)
         {
