@@ -49,6 +49,7 @@ public sealed class DomainWorldTests
     [InlineData(2012127, 4, null)] // An output left out what f + 1 cores still had, behind something that only one of them had.
     [InlineData(2015055, 7, null)]
     [InlineData(5069, 4, Scenario.Commands)] // The snapshots that the simulation itself asked for broke BoundedWriting.
+    [InlineData(21062, 4, Scenario.Lines)] // One delayed frame held up a link for minutes after the faults had healed.
     public void A_fault_that_was_found_stays_away(int seed, int replicas, Scenario? scenario) =>
         Assert.Null(DomainWorld.Run(new((ulong)seed, replicas, scenario)).Detail);
 

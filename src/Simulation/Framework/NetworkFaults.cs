@@ -13,7 +13,13 @@ public interface INetworkFaultsUser
 /// <summary>Makes episodes of bad network, one after the other and over each other, and ends them all when it is told to heal.</summary>
 public sealed class NetworkFaults<TFrame>
 {
+    /// <summary>
+    /// How long after healing a frame that was delayed before may still hold up its stream. A long tail can be many minutes.
+    /// </summary>
+    private const long StallMax = 30 * VirtualTime.Second;
+
     private const int NextEpisode = -1;
+    private const int EndOfStalls = -2;
 
     private readonly SimulatedNetwork<TFrame> _network;
     private readonly INetworkFaultsUser _user;
@@ -44,6 +50,7 @@ public sealed class NetworkFaults<TFrame>
     /// <summary>Begins or ends an episode.</summary>
     public void Handle(int episode)
     {
+        if (episode == EndOfStalls) ResetStalled();
         if (_healed) return;
         if (episode != NextEpisode)
         {
@@ -60,6 +67,7 @@ public sealed class NetworkFaults<TFrame>
     {
         for (var i = 0; i < _episodes.Count; i++) End(i);
         _healed = true;
+        _user.PlanEpisode(StallMax, EndOfStalls);
         for (var from = 0; from < _network.Nodes; from++)
         {
             for (var to = 0; to < _network.Nodes; to++)
@@ -147,6 +155,16 @@ public sealed class NetworkFaults<TFrame>
         {
             for (var other = one + 1; other < _network.Nodes; other++)
                 if (_prng.OneIn(4)) _network.Reset(one, other, _prng.Between(0, 2 * _meanPause));
+        }
+    }
+
+    /// <summary>Does what a node does with a silent link: it closes the link and connects again.</summary>
+    private void ResetStalled()
+    {
+        for (var from = 0; from < _network.Nodes; from++)
+        {
+            for (var to = 0; to < _network.Nodes; to++)
+                if (_network.IsStalled(from, to)) _network.Reset(from, to, downFor: 0);
         }
     }
 

@@ -96,6 +96,10 @@ public sealed class SimulatedNetwork<TFrame>
     /// <summary>Returns whether the two nodes have a connection.</summary>
     public bool IsUp(int one, int other) => Pair(one, other).Up;
 
+    /// <summary>Returns whether a frame in flight holds up a stream for longer than its longest ordinary delay.</summary>
+    public bool IsStalled(int from, int to) =>
+        _directions[(from * Nodes) + to].LastArrival > _time.Now + Behaviour(from, to).DelayHigh;
+
     /// <summary>Sends a frame; false, and nothing more, when there is no connection or too much waits already.</summary>
     public bool TrySend(int from, int to, TFrame frame)
     {

@@ -83,9 +83,27 @@ public sealed class SimulatedNetworkTests
         Assert.True(world.Network.IsUp(0, 1));
     }
 
-    private sealed class TwoNodes : INetworkUser<int>
+    [Theory]
+    [InlineData(20, new[] { 1, 2, 3 }, new[] { true })]
+    [InlineData(400, new[] { 3 }, new[] { true, false, true })]
+    public void After_healing_a_stream_is_reset_only_if_a_delayed_frame_holds_it_up_for_long(int seconds, int[] received, bool[] changes)
     {
-        private readonly Scheduler<NetworkEvent<int>> _scheduler = new();
+        var world = new TwoNodes(seed: 8);
+        world.Faults = new(world.Network, world, new(8), FaultKinds.None, VirtualTime.Second);
+        world.Network.Behaviour(0, 1) = new() { DelayLow = seconds * VirtualTime.Second, DelayHigh = seconds * VirtualTime.Second };
+        world.Network.TrySend(0, 1, 1);
+        world.Faults.Heal();
+        world.Network.TrySend(0, 1, 2);
+        world.RunFor(31 * VirtualTime.Second);
+        world.Network.TrySend(0, 1, 3);
+        world.RunFor(VirtualTime.Second);
+        Assert.Equal(received, world.Received);
+        Assert.Equal(changes, world.Changes);
+    }
+
+    private sealed class TwoNodes : INetworkUser<int>, INetworkFaultsUser
+    {
+        private readonly Scheduler<(int? Episode, NetworkEvent<int> Network)> _scheduler = new();
 
         public TwoNodes(ulong seed)
         {
@@ -96,6 +114,8 @@ public sealed class SimulatedNetworkTests
 
         public SimulatedNetwork<int> Network { get; }
 
+        public NetworkFaults<int>? Faults { get; set; }
+
         public List<int> Received { get; } = [];
 
         public List<bool> Changes { get; } = [];
@@ -104,7 +124,13 @@ public sealed class SimulatedNetworkTests
 
         public void RunFor(long nanoseconds) => Run(_scheduler.Now + nanoseconds);
 
-        public void Plan(long delay, in NetworkEvent<int> planned) => _scheduler.In(delay, planned);
+        public void Plan(long delay, in NetworkEvent<int> planned) => _scheduler.In(delay, (null, planned));
+
+        public void PlanEpisode(long delay, int episode) => _scheduler.In(delay, (episode, default));
+
+        public void EpisodeChanged(FaultKinds kind, bool begins, ulong nodes)
+        {
+        }
 
         public void Receive(int from, int to, int frame) => Received.Add(frame);
 
@@ -112,7 +138,11 @@ public sealed class SimulatedNetworkTests
 
         private void Run(long limit)
         {
-            while (_scheduler.TryNext(limit, out var planned)) Network.Handle(planned);
+            while (_scheduler.TryNext(limit, out var planned))
+            {
+                if (planned.Episode is { } episode) Faults!.Handle(episode);
+                else Network.Handle(planned.Network);
+            }
         }
     }
 }
