@@ -62,6 +62,10 @@ internal sealed class DomainChecker(DomainWorld world)
         Demand.That(same, "Validity", $"{edge.Name} publishes two batches as {instance}");
     }
 
+    /// <summary>A stolen machine sends an INITIAL. Its spool can have lines of the correct edge that this one never sent.</summary>
+    public void PublishedByThief(in InitialMessage message) =>
+        _published.TryAdd(message.Header.Instance, new(message.HeaderBytes.ToArray(), message.Payload.ToArray()));
+
     /// <summary>A correct edge is back with what its spool kept.</summary>
     public void EdgeRestarted(EdgeProcess edge, ulong survived, ulong durable)
     {
@@ -420,7 +424,13 @@ internal sealed class DomainChecker(DomainWorld world)
         Batch batch;
         if (core.Host!.Replica.TryRead(incarnation, seq, out var read)) batch = new(read.Header.ToArray(), read.Payload.ToArray());
         else if (FindPublished(incarnation, seq) is { } published) batch = published; // Dropped since, or only in a checkpoint.
-        else return;
+        else
+        {
+            // Lines that are passed over here would seem lost, or late when another replica hands them on.
+            Demand.That(!world.IsCorrectEdge(incarnation.Stream.Source), "Integrity", $"nobody published {incarnation}#{seq}");
+            return;
+        }
+
         if (_ordered.TryAdd((incarnation, seq), batch))
         {
             if (world.IsCorrectEdge(incarnation.Stream.Source) && !Theft.IsOfThief(batch.Payload))

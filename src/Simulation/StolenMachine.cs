@@ -55,7 +55,7 @@ internal sealed class StolenMachine : SimulatedNode
                 Node,
                 0,
                 Epoch.Keys.Of(Node.Value),
-                new NodeLinks(World, this),
+                new NodeLinks(World, this) { Tap = OnSent },
                 Disk,
                 World.Plan.SpoolLimit,
                 5,
@@ -88,6 +88,12 @@ internal sealed class StolenMachine : SimulatedNode
     protected override void OnDeadline(in ClockReading now) => _host!.OnDeadline(now);
 
     protected override void EndTurn(in ClockReading now) => _host!.EndTurn(now);
+
+    private void OnSent(NodeIndex to, ReadOnlyMemory<byte> frame)
+    {
+        if (Envelope.TryOpen(frame.Span, out var envelope) && InitialMessage.TryRead(envelope.Body, out var message))
+            World.Checker.PublishedByThief(message);
+    }
 
     private void PlanNext() =>
         World.Schedule(_prng.Between(1, 80 * VirtualTime.Millisecond), new(WorldEventKind.Act, Index, 0, 0, default));
