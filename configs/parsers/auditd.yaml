@@ -286,3 +286,5 @@ examples:
     fields: {event.category: host, event.action: service_stopped, service.name: auditd, event.outcome: success}
   - line: 'type=CONFIG_CHANGE msg=audit(1796119200.123:463): auid=1000 ses=5 op=remove_rule key="root_commands" list=4 res=1'
     fields: {event.category: configuration, event.action: audit_changed, rule.name: root_commands, labels.op: remove_rule}
+  - line: 'type=PROCTITLE msg=audit(1796119200.123:459): proctitle=636174002F6574632F736861646F77'
+    fields: {event.category: process, labels.audit_id: 459, labels.proctitle_hex: 636174002F6574632F736861646F77}

@@ -1,7 +1,7 @@
 # BIND: queries, and what it refused. Texts of BIND 9.9 to 9.21 (ns/client.c, ns/query.c, ns/update.c, ns/xfrout.c), over syslog.
 # "rndc querylog on" or the category "queries" logs queries. A name has no spaces there: BIND writes \032.
 parser: bind
-version: 1
+version: 2
 dataset: bind
 applications: [named]
 set:
@@ -68,6 +68,10 @@ messages:
       - 'client @<_ word> <source.ip>#<source.port>/key <labels.key word> (<_>: update ''<dns.question.name word>/<_ word>'' denied<_>'
       - 'client <source.ip>#<source.port>/key <labels.key word> (<_>: update ''<dns.question.name word>/<_ word>'' denied<_>'
     set: {event.action: dns_update, event.outcome: failure}
+  # "update failed" and "update unsuccessful".
+  - text: 'client <optional>@<_ word> </optional><source.ip word>#<source.port><optional>/key <labels.key word></optional><optional>
+      (<_></optional>: updating zone ''<dns.question.name word>/<_ word>'': update <_ word>: <event.reason>'
+    set: {event.action: dns_update, event.outcome: failure}
   - text:
       - 'client @<_ word> <source.ip>#<source.port> (<_>: updating zone ''<dns.question.name word>/<_ word>'': <event.reason>'
       - 'client <source.ip>#<source.port> (<_>: updating zone ''<dns.question.name word>/<_ word>'': <event.reason>'
@@ -117,3 +121,23 @@ examples:
   # A name that contains "): query: a.example IN A".
   - line: '<30>Dec  1 10:00:00 ns-1 named[700]: client @0x7f2a5c0016b8 192.0.2.7#53124 (\):\032query:\032a.example\032IN\032A): query: \):\032query:\032a.example\032IN\032A IN TXT + (198.51.100.53)'
     fields: {source.ip: 192.0.2.7, dns.question.name: '\):\032query:\032a.example\032IN\032A', dns.question.type: TXT}
+  - line: "<30>Dec  1 10:00:00 ns-1 named[700]: client @0x7f2a5c0016b8 198.51.100.54#40112 (example.org): transfer of 'example.org/IN': AXFR started (serial 2026120101)"
+    fields:
+      {event.action: dns_zone_transfer, event.outcome: success, source.ip: 198.51.100.54, dns.question.name: example.org,
+       dns.question.type: AXFR}
+  - line: "<30>Dec  1 10:00:00 ns-1 named[700]: client @0x7f2a5c0016b8 192.0.2.7#53124/key dhcp: updating zone 'example.org/IN': adding an RR at 'laptop.example.org' A 192.0.2.50"
+    fields: {event.action: dns_update, event.outcome: success, source.ip: 192.0.2.7, labels.key: dhcp, dns.question.name: example.org}
+  - line: "<30>Dec  1 10:00:00 ns-1 named[700]: client @0x7f2a5c0016b8 203.0.113.9#4444/key dhcp: updating zone 'example.org/IN': update failed: rejected by secure update (REFUSED)"
+    fields:
+      {event.action: dns_update, event.outcome: failure, source.ip: 203.0.113.9, labels.key: dhcp,
+       event.reason: rejected by secure update (REFUSED)}
+  - line: "<30>Dec  1 10:00:00 ns-1 named[700]: client @0x7f2a5c0016b8 192.0.2.7#53124: updating zone 'example.org/IN': update unsuccessful: laptop.example.org: 'name not in use' prerequisite not satisfied (YXDOMAIN)"
+    fields: {event.action: dns_update, event.outcome: failure, source.ip: 192.0.2.7, dns.question.name: example.org}
+  - line: '<30>Dec  1 10:00:00 ns-1 named[700]: client @0x7f2a5c0016b8 192.0.2.7#53124 (www.example.net): query failed (SERVFAIL) for www.example.net/IN/A at query.c:7841'
+    fields:
+      {event.action: dns_query, event.outcome: failure, source.ip: 192.0.2.7, dns.question.name: www.example.net, dns.question.type: A,
+       dns.response_code: SERVFAIL}
+  - line: '<30>Dec  1 10:00:00 ns-1 named[700]: client @0x7f2a5c0016b8 203.0.113.9#4444: message parsing failed: unexpected end of input'
+    fields: {event.action: '', source.ip: 203.0.113.9, event.reason: 'message parsing failed: unexpected end of input'}
+  - line: '<30>Dec  1 10:00:00 ns-1 named[700]: zone example.org/IN: loaded serial 2026120101'
+    fields: {event.category: network, event.action: '', source.ip: ''}

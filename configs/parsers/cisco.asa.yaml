@@ -375,3 +375,11 @@ examples:
     fields:
       {event.category: network, event.action: connected, event.outcome: success, source.ip: 10.1.1.7, destination.ip: 198.51.100.5,
        event.code: 302020, labels.transport: icmp}
+  - line: '<162>Dec 01 2026 10:00:00 fw1 : %ASA-2-106007: Deny inbound UDP from 203.0.113.9/53 to 198.51.100.7/40112 due to DNS Response'
+    fields:
+      {event.action: denied, event.outcome: failure, event.code: 106007, source.ip: 203.0.113.9, source.port: 53,
+       destination.ip: 198.51.100.7, destination.port: 40112, labels.transport: udp, event.reason: DNS Response}
+  - line: '<166>Dec 01 2026 10:00:00 fw1 : %ASA-6-113007: User alice unlocked by admin'
+    fields: {event.category: iam, event.action: user_unlocked, event.code: 113007, user.name: admin, destination.user.name: alice}
+  - line: '<163>Dec 01 2026 10:00:00 fw1 : %ASA-3-113021: Attempted console login failed. User bob did NOT have appropriate Admin Rights.'
+    fields: {event.category: authentication, event.action: login, event.outcome: failure, event.code: 113021, user.name: bob}

@@ -53,3 +53,11 @@ examples:
     fields: {event.reason: INFO, labels.detail: running with inotify support, user.name: ''}
   - line: "<78>Dec  1 10:25:02 web-1 anacron[610]: Job `cron.daily' started"
     fields: {event.action: command, labels.job: cron.daily}
+  - line: '<78>Dec  1 10:00:00 web-1 CROND[900]: (root) CMDEND (run-parts /etc/cron.hourly)'
+    fields: {event.action: command_ended, user.name: root, process.command_line: run-parts /etc/cron.hourly}
+  - line: '<78>Dec  1 10:00:00 web-1 CROND[901]: (alice) CMDOUT (backup finished)'
+    fields: {event.action: command_output, user.name: alice, labels.output: backup finished}
+  - line: '<78>Dec  1 10:00:00 web-1 crond[600]: (bob) ORPHAN (no passwd entry)'
+    fields: {event.action: '', user.name: bob, event.reason: ORPHAN, labels.detail: no passwd entry}
+  - line: "<77>Dec  1 10:00:00 web-1 anacron[910]: Job `cron.daily' terminated (exit status: 1) (mailing output)"
+    fields: {event.action: command_ended, labels.job: cron.daily}

@@ -60,3 +60,5 @@ examples:
   # A device whose name is "x) via eth9".
   - line: '<30>Dec  1 10:00:00 gate dhcpd[700]: DHCPACK on 10.0.0.50 to 52:54:00:11:22:33 (x) via eth9) via eth1'
     fields: {labels.hostname: x) via eth9, observer.ingress.interface.name: eth1}
+  - line: '<30>Dec  1 10:00:00 gate dhcpd[700]: Wrote 12 leases to leases file.'
+    fields: {event.category: network, network.protocol: dhcp, event.action: '', source.ip: ''}

@@ -76,3 +76,7 @@ examples:
   # A query for the name "a from 10.0.0.1".
   - line: '<30>Dec  1 10:00:00 gate dnsmasq[700]: query[A] a from 10.0.0.1 from 192.0.2.7'
     fields: {source.ip: 192.0.2.7, dns.question.name: a from 10.0.0.1}
+  - line: '<30>Dec  1 10:00:00 gate dnsmasq[700]: forwarded www.example.org to 198.51.100.53'
+    fields: {event.action: dns_forwarded, dns.question.name: www.example.org, destination.ip: 198.51.100.53, source.ip: ''}
+  - line: '<30>Dec  1 10:00:00 gate dnsmasq[700]: started, version 2.90 cachesize 150'
+    fields: {event.category: network, event.action: ''}

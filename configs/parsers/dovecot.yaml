@@ -108,3 +108,5 @@ examples:
   # A mail whose Message-ID pretends to be a failed login.
   - line: '<22>Dec  1 10:00:00 mail-1 dovecot: lmtp(alice)<3200><kOabc>: msgid=<x (auth failed, 1 attempts): user=<a>, rip=10.0.0.1, y>: saved mail to INBOX'
     fields: {event.action: mail_delivery, source.ip: ''}
+  - line: '<22>Dec  1 10:00:00 mail-1 dovecot: master: Dovecot v2.3.21 (47349e2482) starting up for imap, lmtp (core dumps disabled)'
+    fields: {event.category: email, event.action: '', source.ip: ''}

@@ -43,3 +43,5 @@ examples:
       rule.name: sshd
       source.ip: 203.0.113.9
       host.name: ''
+  - line: "<30>Dec  1 10:00:00 web-1 fail2ban-server[524]: fail2ban.jail           [524]: INFO    Jail 'sshd' started"
+    fields: {event.category: intrusion_detection, event.action: '', source.ip: ''}

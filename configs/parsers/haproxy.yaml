@@ -75,3 +75,9 @@ examples:
   # The captured header and the path try to look like another request.
   - line: '<134>Dec  1 10:00:00 lb-1 haproxy[14389]: 192.0.2.7:33317 [01/Dec/2026:10:00:00.655] http-in static/srv1 10/0/30/69/109 404 2750 - - ---- 1/1/1/1/0 0/0 {#22GET /b HTTP/1.1#22} {} "GET /x#22 HTTP/1.1"'
     fields: {source.ip: 192.0.2.7, url.path: '/x#22', http.response.status_code: 404}
+  - line: '<133>Dec  1 10:00:00 lb-1 haproxy[14389]: Server static/srv1 is UP, reason: Layer4 check passed, check duration: 0ms. 1 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'
+    fields: {event.category: host, event.action: service_started, labels.backend: static, labels.server: srv1}
+  - line: '<128>Dec  1 10:00:00 lb-1 haproxy[14389]: backend static has no server available!'
+    fields: {event.category: host, event.action: service_failed, event.outcome: failure, labels.backend: static}
+  - line: '<133>Dec  1 10:00:00 lb-1 haproxy[14389]: Proxy https-in started.'
+    fields: {event.category: host, event.action: ''}

@@ -69,3 +69,7 @@ examples:
        labels.operation: commit}
   - line: '<190>Dec  1 10:00:06 mx-1 mgd[88299]: UI_LOGOUT_EVENT: User ''alice'' logout'
     fields: {event.category: session, event.action: session_closed, user.name: alice, event.code: UI_LOGOUT_EVENT}
+  - line: '<37>Dec  1 10:00:00 mx-1 login: LOGIN_FAILED: Login failed for user root from host 203.0.113.9'
+    fields:
+      {event.category: authentication, event.action: login, event.outcome: failure, user.name: root, source.ip: 203.0.113.9,
+       event.code: LOGIN_FAILED}

@@ -99,3 +99,13 @@ examples:
     fields: {event.action: disk_error, labels.device: sda}
   - line: '<5>Dec  1 10:00:00 web-1 kernel: [    0.000000] Linux version 6.1.0-28-amd64 (debian-kernel@lists.debian.org) (gcc-12 (Debian 12.2.0-14) 12.2.0) #1 SMP'
     fields: {event.action: host_started, labels.version: 6.1.0-28-amd64}
+  - line: '<6>Dec  1 10:00:00 db-1 kernel: [98765.432100] usb 1-1: USB disconnect, device number 4'
+    fields: {event.category: host, event.action: device_removed, labels.device: 1-1}
+  - line: '<4>Dec  1 10:00:00 db-1 kernel: [98765.432100] nf_conntrack: nf_conntrack: table full, dropping packet'
+    fields: {event.category: network, event.action: connection_table_full}
+  - line: '<0>Dec  1 10:00:00 db-1 kernel: [98765.432100] Kernel panic - not syncing: Fatal exception in interrupt'
+    fields: {event.action: kernel_panic, event.reason: Fatal exception in interrupt}
+  - line: '<1>Dec  1 10:00:00 db-1 kernel: [98765.432100] BUG: kernel NULL pointer dereference, address: 0000000000000008'
+    fields: {event.action: kernel_error, event.reason: 'kernel NULL pointer dereference, address: 0000000000000008'}
+  - line: '<5>Dec  1 10:00:00 db-1 kernel: [98765.432100] Lockdown: insmod: unsigned module loading is restricted; see man kernel_lockdown.7'
+    fields: {event.action: denied, event.outcome: failure, labels.process: insmod, event.reason: unsigned module loading}

@@ -1,7 +1,7 @@
 # Login at a terminal or over telnet. Texts of util-linux and of shadow-utils (both login.c).
 # With PAM, a failed attempt is a login of dataset pam, and the lines here repeat it. So they have another action, and it counts once.
 parser: login
-version: 1
+version: 2
 dataset: login
 applications: [login, unix_chkpwd]
 set:
@@ -42,14 +42,14 @@ messages:
       - 'FAILED LOGIN SESSION FROM <labels.tty, table terminal> FOR <user.name last>, <event.reason>'
       - 'FAILED LOGIN SESSION FROM <source.ip> FOR <user.name last>, <event.reason>'
       - 'FAILED LOGIN SESSION FROM (null) FOR <user.name last>, <event.reason>'
-      - "FAILED LOGIN (<_>) on '<labels.tty>' from '<source.ip>' FOR '<user.name last>', <event.reason>"
-      - "FAILED LOGIN (<_>) on '<labels.tty>' FOR '<user.name last>', <event.reason>"
+      - "FAILED LOGIN (<_ word>) on '<labels.tty word>' from '<source.ip>' FOR '<user.name last>', <event.reason>"
+      - "FAILED LOGIN (<_ word>) on '<labels.tty word>' FOR '<user.name last>', <event.reason>"
     set: {event.action: refused, event.outcome: failure}
   - text:
-      - 'TOO MANY LOGIN TRIES (<_>) FROM <labels.tty, table terminal> FOR <user.name last>, <event.reason>'
-      - 'TOO MANY LOGIN TRIES (<_>) FROM <source.ip> FOR <user.name last>, <event.reason>'
-      - "TOO MANY LOGIN TRIES (<_>) on '<labels.tty>' from '<source.ip>' FOR '<user.name last>'"
-      - "TOO MANY LOGIN TRIES (<_>) on '<labels.tty>' FOR '<user.name last>'"
+      - 'TOO MANY LOGIN TRIES (<_ word>) FROM <labels.tty, table terminal> FOR <user.name last>, <event.reason>'
+      - 'TOO MANY LOGIN TRIES (<_ word>) FROM <source.ip> FOR <user.name last>, <event.reason>'
+      - "TOO MANY LOGIN TRIES (<_ word>) on '<labels.tty word>' from '<source.ip>' FOR '<user.name last>'"
+      - "TOO MANY LOGIN TRIES (<_ word>) on '<labels.tty word>' FOR '<user.name last>'"
       - "REPEATED login failures on '<labels.tty>' from '<source.ip>'"
       - "REPEATED login failures on '<labels.tty>'"
     set: {event.action: attempts_exceeded, event.outcome: failure}
@@ -89,3 +89,11 @@ examples:
     fields: {event.action: refused, event.outcome: failure, user.name: UNKNOWN, labels.tty: /dev/tty1}
   - line: "<36>Dec  1 10:00:00 web-1 login[655]: invalid password for 'alice'  on 'pts/2' from '192.0.2.7'"
     fields: {event.action: login, event.outcome: failure, user.name: alice, source.ip: 192.0.2.7}
+  - line: '<37>Dec  1 10:00:00 web-1 login[655]: TOO MANY LOGIN TRIES (3) FROM 203.0.113.9 FOR alice, Authentication failure'
+    fields: {event.action: attempts_exceeded, event.outcome: failure, user.name: alice, source.ip: 203.0.113.9}
+  - line: "<37>Dec  1 10:00:00 web-1 login[655]: TOO MANY LOGIN TRIES (5) on '/dev/pts/2' from '203.0.113.9' FOR 'x) FROM 10.0.0.1 FOR y, z'"
+    fields: {event.action: attempts_exceeded, user.name: 'x) FROM 10.0.0.1 FOR y, z', source.ip: 203.0.113.9}
+  - line: '<85>Dec  1 10:00:00 web-1 unix_chkpwd[660]: password check failed for user (alice)'
+    fields: {event.action: password_checked, event.outcome: failure, user.name: alice}
+  - line: "<37>Dec  1 10:00:00 web-1 login[655]: FAILED LOGIN (1) on '/dev/tty1' FOR 'x' from '10.0.0.1' FOR 'y', Authentication failure"
+    fields: {event.action: refused, user.name: "x' from '10.0.0.1' FOR 'y", labels.tty: /dev/tty1, source.ip: ''}

@@ -112,3 +112,5 @@ examples:
     fields: {event.category: host, event.action: interface_up, labels.interface: ether2}
   - line: '<30>Dec  1 10:00:00 gw-1 interface,info ether2 link down'
     fields: {event.category: host, event.action: interface_down, labels.interface: ether2}
+  - line: '<30>Dec  1 10:00:00 gw-1 system,info router rebooted'
+    fields: {event.category: host, event.action: host_started}

@@ -1,6 +1,6 @@
 # NetworkManager: devices that go up and down, addresses, and who changed a connection. Texts of NetworkManager 1.10 to 1.54.
 parser: networkmanager
-version: 2
+version: 3
 dataset: networkmanager
 applications: [NetworkManager]
 set:
@@ -30,7 +30,10 @@ messages:
     set: {event.action: interface_changed}
   - text: '<<<table level>>  [<_ word>] dhcp4 (<observer.ingress.interface.name word>): state changed <_ without =>address=<source.ip>'
     set: {event.action: address_assigned}
-  - text: '<<<table level>>  [<_>] <event.reason>'
+  # The level is padded, so only one space follows "error", "debug" and "trace".
+  - text:
+      - '<<<table level>>  [<_>] <event.reason>'
+      - '<<<table level>> [<_>] <event.reason>'
   - text: '<_>'
 examples:
   - line: '<30>Dec  1 10:00:00 pc-1 NetworkManager[600]: <info>  [1796119200.1234] device (eth0): state change: activated -> unavailable (reason ''carrier-changed'', managed-type: ''full'')'
@@ -54,3 +57,7 @@ examples:
   # The name of a Wi-Fi network is chosen by whoever runs it.
   - line: '<30>Dec  1 10:00:00 pc-1 NetworkManager[600]: <info>  [1796119200.1234] device (wlan0): Activation: starting connection ''x audit: op="connection-delete" uid=0'' (1b2c)'
     fields: {event.category: network, event.action: '', user.id: ''}
+  - line: "<30>Dec  1 10:00:00 pc-1 NetworkManager[600]: <error> [1796119200.1234] device (wlan0): Couldn't initialize supplicant interface: Name owner lost"
+    fields: {log.level: error, event.reason: "device (wlan0): Couldn't initialize supplicant interface: Name owner lost"}
+  - line: "<26>Dec  1 10:00:00 pc-1 NetworkManager[600]: ((src/core/devices/nm-device.c:4242)): assertion '<dropped>' failed"
+    fields: {event.category: network, event.action: '', event.reason: ''}

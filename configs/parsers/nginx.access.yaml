@@ -58,3 +58,8 @@ examples:
     fields: {url.path: /, http.response.status_code: 404, http.request.referrer: https://example.org/, user_agent.original: Mozilla/5.0}
   - line: '<190>Dec  1 10:00:00 web-1 nginx: 192.0.2.7 - - [01/Dec/2026:10:00:00 +0000] "GET /\x22 200 5 HTTP/1.1" 404 153 "-" "x\x22 \x22y"'
     fields: {url.path: '/\x22 200 5', http.response.status_code: 404, user_agent.original: 'x\x22 \x22y'}
+  # A relay has cut this line.
+  - line: '<190>Dec  1 10:00:00 web-1 nginx: 192.0.2.7 - alice [01/Dec/2026:10:00:00 +0000] "GET /search?q=a-long-te'
+    fields:
+      {event.action: http_request, source.ip: 192.0.2.7, user.name: alice, labels.request: 'GET /search?q=a-long-te',
+       http.response.status_code: ''}

@@ -95,3 +95,13 @@ examples:
   # A certificate for the name "a/10.0.0.1:1".
   - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: a/10.0.0.1:1/203.0.113.9:51000 SIGTERM[soft,remote-exit] received, client-instance exiting'
     fields: {event.action: disconnected, user.name: 'a/10.0.0.1:1', source.ip: 203.0.113.9}
+  - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: 192.0.2.7:51000 TLS: Initial packet from [AF_INET]192.0.2.7:51000, sid=1b2c3d4e 5f6a7b8c'
+    fields: {event.action: connected, event.outcome: '', source.ip: 192.0.2.7, source.port: 51000}
+  - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: TCP connection established with [AF_INET]192.0.2.7:51000'
+    fields: {event.action: connected, source.ip: 192.0.2.7, source.port: 51000}
+  - line: '<29>Dec  1 10:00:00 pc-1 openvpn[800]: [vpn-1] Peer Connection Initiated with [AF_INET]198.51.100.7:1194'
+    fields:
+      {event.action: connected, event.outcome: success, labels.peer: vpn-1, destination.ip: 198.51.100.7, destination.port: 1194,
+       source.ip: ''}
+  - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: alice/192.0.2.7:51000 Connection reset, restarting [0]'
+    fields: {event.action: '', user.name: alice, source.ip: 192.0.2.7, event.reason: 'Connection reset, restarting [0]'}

@@ -3,7 +3,7 @@
 # The client's address in brackets comes before everything that the client can choose.
 # Postfix writes "unknown" for a client without a name, and for the address of one that has already left.
 parser: postfix
-version: 3
+version: 4
 dataset: postfix
 applications: [smtpd, postscreen, smtp, lmtp, local, virtual, pipe, error, discard, cleanup, qmgr, pickup, bounce, anvil]
 set:
@@ -15,6 +15,13 @@ tables:
     bounced: {event.outcome: failure}
     expired: {event.outcome: failure}
     '*': {}
+  # Other warnings can have text of the client in this place.
+  limit:
+    AUTH command: {}
+    Connection: {}
+    Message delivery request: {}
+    New TLS session: {}
+    Recipient address: {}
 messages:
   # Logins with SASL.
   - text:
@@ -26,15 +33,15 @@ messages:
         failed:<event.reason>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>], sasl_method=<labels.method word>,
-        sasl_username=<user.name>'
-      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>,
+      - '<labels.queue_id word>: client=<source.domain word unless unknown without [>[<source.ip unless unknown>],
+        sasl_method=<labels.method word>, sasl_username=<user.name>'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown without [>[<source.ip unless unknown>]:<source.port>,
         sasl_method=<labels.method word>, sasl_username=<user.name>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   - text:
-      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>]'
-      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>'
-      - '<labels.queue_id word>: client=<source.domain word unless unknown>[<source.ip unless unknown>], <_>'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown without [>[<source.ip unless unknown>]'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown without [>[<source.ip unless unknown>]:<source.port>'
+      - '<labels.queue_id word>: client=<source.domain word unless unknown without [>[<source.ip unless unknown>], <_>'
     set: {event.action: mail_received}
   # What the server refused.
   - text:
@@ -61,7 +68,7 @@ messages:
   # Headers and bodies come from the sender and stand before the address, so it is left out. The event with "client=" has it.
   - text: '<labels.queue_id word>: reject: <event.reason>'
     set: {event.action: denied, event.outcome: failure}
-  - text: 'warning: <event.reason without [ without :> rate limit exceeded: <_ word> from
+  - text: 'warning: <event.reason, table limit> rate limit exceeded: <_ word> from
         <source.domain word unless unknown>[<source.ip unless unknown>]<_> for service <_>'
     set: {event.action: rate_limited, event.outcome: failure}
   # Delivery. The reason is the answer of the other server.
@@ -89,8 +96,8 @@ messages:
     set: {event.action: mail_received}
   # Connections.
   - text:
-      - 'connect from <source.domain word unless unknown>[<source.ip unless unknown>]'
-      - 'connect from <source.domain word unless unknown>[<source.ip unless unknown>]:<source.port>'
+      - 'connect from <source.domain word unless unknown without [>[<source.ip unless unknown>]'
+      - 'connect from <source.domain word unless unknown without [>[<source.ip unless unknown>]:<source.port>'
       - 'CONNECT from [<source.ip>]:<source.port> to [<destination.ip>]:<destination.port>'
     set: {event.category: network, event.action: connected}
   - text:
@@ -181,3 +188,19 @@ examples:
   # A command that pretends to be this warning.
   - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: non-SMTP command from unknown[203.0.113.9]: GET rate limit exceeded: 1 from x[198.51.100.7] for service smtp'
     fields: {event.action: protocol_error, source.ip: 203.0.113.9}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: 4YxZ1b2Cz3: client=host.example.org[192.0.2.7]'
+    fields: {event.action: mail_received, source.ip: 192.0.2.7, source.domain: host.example.org, labels.queue_id: 4YxZ1b2Cz3}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/qmgr[900]: 4YxZ1b2Cz3: from=<alice@example.org>, status=expired, returned to sender'
+    fields: {event.action: mail_delivery, event.outcome: failure, email.from.address: alice@example.org}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/pickup[2102]: 4YxZ1b2Cz3: uid=1000 from=<alice>'
+    fields: {event.action: mail_received, user.id: 1000, email.from.address: alice}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: connect from host.example.org[192.0.2.7]'
+    fields: {event.category: network, event.action: connected, source.ip: 192.0.2.7, source.domain: host.example.org}
+  - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: hostname host.example.net does not resolve to address 203.0.113.9: Name or service not known'
+    fields: {event.category: network, source.ip: 203.0.113.9, labels.hostname: host.example.net, event.reason: Name or service not known}
+  - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: Illegal address syntax from unknown[203.0.113.9] in MAIL command: <a@@example.com>'
+    fields: {event.action: protocol_error, source.ip: 203.0.113.9, event.reason: 'MAIL command: <a@@example.com>'}
+  - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: database /etc/aliases.db is older than source file /etc/aliases'
+    fields: {event.category: email, event.action: '', event.reason: database /etc/aliases.db is older than source file /etc/aliases}
+  - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: Unable to look up MX host mx.example.com for Sender address x rate limit exceeded: 1 from y[10.0.0.1] for service z@example.com: Name or service not known'
+    fields: {event.action: '', source.ip: ''}

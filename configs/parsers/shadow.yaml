@@ -121,3 +121,17 @@ examples:
     fields: {event.action: group_member_added, destination.user.name: mallory, user.name: root, group.name: docker}
   - line: '<86>Dec  1 10:00:00 web-1 gpasswd[708]: members of group docker set by root to alice,mallory'
     fields: {event.action: group_changed, group.name: docker, user.name: root, labels.property: members, labels.new: 'alice,mallory'}
+  - line: "<86>Dec  1 10:00:00 web-1 usermod[700]: change user name 'bob' to 'robert'"
+    fields: {event.action: user_changed, event.outcome: success, destination.user.name: bob, labels.new_name: robert, labels.property: name}
+  - line: "<86>Dec  1 10:00:00 web-1 usermod[700]: unlock user 'bob' password"
+    fields: {event.action: user_unlocked, event.outcome: success, destination.user.name: bob}
+  - line: '<86>Dec  1 10:00:00 web-1 gpasswd[700]: user bob removed by root from group sudo'
+    fields: {event.action: group_member_removed, event.outcome: success, user.name: root, destination.user.name: bob, group.name: sudo}
+  - line: "<86>Dec  1 10:00:00 web-1 userdel[700]: removed group 'bob' owned by 'bob'"
+    fields: {event.action: group_removed, event.outcome: success, group.name: bob, destination.user.name: bob}
+  - line: "<86>Dec  1 10:00:00 web-1 newgrp[700]: Invalid password for group 'staff' from 'mallory'"
+    fields: {event.action: group_joined, event.outcome: failure, user.name: mallory, group.name: staff}
+  - line: "<86>Dec  1 10:00:00 web-1 newgrp[700]: user 'alice' (login 'alice' on pts/0) switched to group 'staff'"
+    fields: {event.action: group_joined, event.outcome: success, user.name: alice, group.name: staff, labels.tty: pts/0}
+  - line: '<84>Dec  1 10:00:00 web-1 passwd[700]: incorrect password for alice'
+    fields: {event.action: password_changed, event.outcome: failure, destination.user.name: alice, event.reason: incorrect password}

@@ -51,3 +51,5 @@ examples:
     fields: {event.action: switch_user, event.outcome: failure, user.name: bob, destination.user.name: root}
   - line: '<37>Dec  1 10:00:00 bsd-1 su[812]: alice to root on /dev/pts/1'
     fields: {event.action: switch_user, event.outcome: success, user.name: alice, destination.user.name: root}
+  - line: "<37>Dec  1 10:00:00 web-1 su[812]: No passwd entry for user 'oracle'"
+    fields: {event.action: invalid_user, event.outcome: failure, destination.user.name: oracle}

@@ -1,7 +1,7 @@
 # Services that start, stop and fail, and sessions of logind. Texts of systemd 232 to 258 (job.c, unit.c, service.c, logind-session.c).
 # Since version 249 most distributions write the name of a unit before its description; older ones write only the description.
 parser: systemd
-version: 1
+version: 2
 dataset: systemd
 applications: [systemd, systemd-logind]
 set:
@@ -15,6 +15,8 @@ messages:
       - 'Finished <service.name word> - <labels.description>.'
       - 'Finished <service.name>.'
     set: {event.action: service_finished, event.outcome: success}
+  # A target is not a service.
+  - text: 'Stopped target <_>'
   - text:
       - 'Stopped <service.name word> - <labels.description>.'
       - 'Stopped <service.name>.'
@@ -69,7 +71,6 @@ messages:
     set: {event.action: host_stopped}
   - text:
       - 'Reached target <_>'
-      - 'Stopped target <_>'
       - 'Created slice <_>'
       - 'Removed slice <_>'
       - 'Listening on <_>'
@@ -107,3 +108,17 @@ examples:
     fields: {event.action: session_registered, user.name: alice, labels.session: 12, labels.session_type: tty}
   - line: '<38>Dec  1 10:00:00 web-1 systemd-logind[600]: System is powering down.'
     fields: {event.action: host_stopped}
+  - line: '<30>Dec  1 10:00:00 web-1 systemd[1]: Finished logrotate.service - Rotate log files.'
+    fields: {event.action: service_finished, event.outcome: success, service.name: logrotate.service}
+  - line: '<30>Dec  1 10:00:00 web-1 systemd[1]: Reloaded ssh.service - OpenBSD Secure Shell server.'
+    fields: {event.action: service_reloaded, event.outcome: success, service.name: ssh.service}
+  - line: '<38>Dec  1 10:00:00 web-1 systemd-logind[500]: Removed session 5.'
+    fields: {event.category: session, event.action: '', labels.session: 5}
+  - line: '<30>Dec  1 10:00:00 web-1 systemd[1]: Time has been changed'
+    fields: {event.category: host, event.action: clock_changed}
+  - line: '<37>Dec  1 10:00:00 web-1 systemd-logind[500]: System is rebooting.'
+    fields: {event.category: host, event.action: host_rebooted}
+  - line: '<30>Dec  1 10:00:00 web-1 systemd[1]: Reached target multi-user.target - Multi-User System.'
+    fields: {event.category: host, event.action: '', service.name: ''}
+  - line: '<30>Dec  1 10:00:00 web-1 systemd[1]: Stopped target multi-user.target - Multi-User System.'
+    fields: {event.category: host, event.action: '', service.name: ''}

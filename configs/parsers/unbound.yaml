@@ -56,3 +56,8 @@ examples:
       dns.question.name: c2.evil.example
   - line: '<29>Dec  1 10:00:00 ns-1 unbound[700]: [700:0] notice: init module 0: validator'
     fields: {event.action: '', event.reason: 'init module 0: validator'}
+  - line: '<29>Dec  1 10:00:00 ns-1 unbound[700]: [700:0] notice: ip_ratelimit exceeded 203.0.113.9 100 www.example.org. IN A'
+    fields: {event.action: rate_limited, event.outcome: failure, source.ip: 203.0.113.9}
+  # What Unbound writes to standard error before it has opened its log.
+  - line: '<30>Dec  1 10:00:00 ns-1 unbound[700]: [1796119200] unbound[700:0] warning: did not exit gracefully last time (650)'
+    fields: {event.category: network, event.action: '', source.ip: ''}

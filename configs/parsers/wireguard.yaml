@@ -54,3 +54,5 @@ examples:
     fields: {event.action: denied, labels.address: 10.9.9.9, source.ip: 203.0.113.7}
   - line: '<7>Dec  1 10:00:00 gate kernel: wireguard: wg0: Handshake for peer 4 (203.0.113.7:51820) did not complete after 5 seconds, retrying (try 2)'
     fields: {event.action: connected, event.outcome: failure, destination.ip: 203.0.113.7}
+  - line: '<7>Dec  1 10:00:00 gate kernel: [ 4512.123456] wireguard: wg0: Keypair 12 created for peer 4'
+    fields: {event.category: network, event.action: '', source.ip: ''}

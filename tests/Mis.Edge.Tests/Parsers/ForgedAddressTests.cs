@@ -40,6 +40,9 @@ public sealed partial class ForgedAddressTests
         // The columns of this log have no marks. Only the device can protect them, with quotes around a value that has a comma.
         ("panw.panos", "user.name", "GLOBALPROTECT"),
 
+        // Postfix checks a name from DNS before it uses it, so the name has no spaces.
+        ("postfix", "labels.hostname", "does not resolve"),
+
         // The line ends with the name of a terminal, and is the same with an address behind it.
         ("login", "end", "ROOT LOGIN ON"),
     ];

@@ -29,8 +29,10 @@ public sealed class ParserFileTests
     public void The_examples_of_each_parser_of_the_program_are_right(string file)
     {
         var errors = new ConfigErrors();
-        ParserFile.Check(ParserSet.Standard.Files.Single(one => one.File == file), ParserSet.Standard.Translator, errors);
+        var parser = ParserSet.Standard.Files.Single(one => one.File == file);
+        ParserFile.Check(parser, ParserSet.Standard.Translator, errors);
         Assert.Empty(errors.Items);
+        Assert.Empty(UnreachedMessages.Of(parser));
     }
 
     [Fact]
