@@ -129,4 +129,11 @@ public readonly record struct MessageLabel(ReadOnlyMemory<byte> Name, ReadOnlyMe
 {
     /// <summary>Makes a label of texts.</summary>
     public static MessageLabel Of(string name, string value) => new(Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
+
+    /// <summary>Returns the label as a sender may have it: with another name if only an agent or an edge sets this one.</summary>
+    /// <remarks>It also means something if such a label is missing.</remarks>
+    public MessageLabel AsClaimed() =>
+        Name.Span.SequenceEqual("sender"u8) || Name.Span.SequenceEqual("sender_subject"u8) || Name.Span.SequenceEqual("claimed_host"u8)
+            ? this with { Name = LabelNames.Further(Name.Span, 2) }
+            : this;
 }

@@ -38,19 +38,21 @@ internal sealed class JsonLogParser : IMessageParser
     {
         if (TextOf(record) is not { } element) return false;
         // What is known of the program counts, so that such a field becomes a label.
-        var fields = new RecordFields(new()
+        var given = new MessageFacts
         {
             App = draft.Text(EventField.App).ToArray(),
             ProcId = draft.Text(EventField.ProcId).ToArray(),
             Facility = draft.Facility,
-        });
+        };
+        var fields = new RecordFields(given, message.Length + RecordFields.LabelBytesMax); // The draft cuts long values.
         JsonRecord.Take(record, element, isOfShipper: false, [], fields);
         var facts = fields.Facts;
-        if (fields.IsFull || facts.Severity is not { } severity) return false;
+        if (facts.Severity is not { } severity) return false;
 
         var text = JsonParts.TextOf(element);
         var at = message.IndexOf(text); // A part of the line needs no room in the event.
-        draft.SetText(EventField.Message, at < 0 ? text : message.Slice(at, text.Length));
+        if (fields.IsFull) draft.Flags |= EventFlags.FieldOverLimit; // The message stays the whole object, with what is no label.
+        else draft.SetText(EventField.Message, at < 0 ? text : message.Slice(at, text.Length));
         ControlCharacters.Mark(text, draft);
         draft.Severity = severity;
         if (draft.Time is null && facts.Time is not null)

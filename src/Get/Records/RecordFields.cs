@@ -5,7 +5,8 @@ namespace Massif.Get.Records;
 
 /// <summary>Collects the fields of one message. What was given first counts, and what comes later becomes a label.</summary>
 /// <param name="given">What is already known.</param>
-internal sealed class RecordFields(MessageFacts given)
+/// <param name="labelBytesMax">Most bytes of labels.</param>
+internal sealed class RecordFields(MessageFacts given, int labelBytesMax = RecordFields.LabelBytesMax)
 {
     /// <summary>Most bytes of labels: the parser of the message needs room for its own.</summary>
     public const int LabelBytesMax = EventDraft.AttributeBytesMax * 3 / 4;
@@ -42,13 +43,13 @@ internal sealed class RecordFields(MessageFacts given)
     public void AddLabel(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
     {
         if (name.IsEmpty || value.IsEmpty) return;
-        if (name.Length > NameBytesMax || value.Length > LabelBytesMax - _bytes)
+        if (name.Length > NameBytesMax || value.Length > labelBytesMax - _bytes)
         {
             IsFull = true;
             return;
         }
 
-        _labels.Add(new(IsReserved(name) ? LabelNames.Further(name, 2) : name.ToArray(), value.ToArray()));
+        _labels.Add(new MessageLabel(name.ToArray(), value.ToArray()).AsClaimed());
         _bytes += BytesOf(_labels[^1]);
     }
 
@@ -73,10 +74,6 @@ internal sealed class RecordFields(MessageFacts given)
         };
         return !ReferenceEquals(before, _facts);
     }
-
-    /// <summary>Only an agent or an edge sets these labels. It also means something if they are missing.</summary>
-    private static bool IsReserved(ReadOnlySpan<byte> name) =>
-        name.SequenceEqual("sender"u8) || name.SequenceEqual("sender_subject"u8) || name.SequenceEqual("claimed_host"u8);
 
     private static bool IsName(ReadOnlySpan<byte> value) => value.Length is > 0 and <= NameBytesMax;
 

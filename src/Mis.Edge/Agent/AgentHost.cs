@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Net;
 using System.Text;
 using Massif.Events;
-using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
@@ -164,8 +163,9 @@ internal sealed class AgentHost : IInputHost
     {
         while (connection.Framing.TryRead(out var frame))
         {
-            if (frame.IsOfAgent) AddAsIs(connection.Input, frame);
-            else Add(connection.Input, frame.Bytes, connection.Facts!, (frame.Flags & EventFlags.Truncated) != 0, now);
+            var isCut = (frame.Flags & EventFlags.Truncated) != 0;
+            if (!frame.IsOfAgent || !TryAddOfAgent(connection, frame.Bytes, isCut))
+                Add(connection.Input, frame.Bytes, connection.Facts!, isCut, now);
         }
     }
 
@@ -200,11 +200,19 @@ internal sealed class AgentHost : IInputHost
             Write(alert.View.Text(EventField.Message), AgentReport.OfAlert(Machine, alert.View), MessageBytesMax);
     }
 
-    /// <summary>What another agent has sent has its facts already. It is a matter for the probes of that agent.</summary>
-    private void AddAsIs(InputState input, in MessageFrame frame)
+    /// <summary>Passes on a message of another agent with its facts. It is a matter for the probes of that agent.</summary>
+    /// <remarks>
+    /// Every sender can call itself an agent, and the edge credits all messages to this one. So the true sender is added, and for a loss or
+    /// an alert the result is false: it becomes an ordinary message.
+    /// </remarks>
+    private bool TryAddOfAgent(SenderConnection connection, ReadOnlySpan<byte> message, bool isCut)
     {
-        input.Count(isCut: false);
-        _queue.Add(frame.Bytes);
+        if (!AgentMessage.TryRead(message, out var text, out var known) || known.Report is not null) return false;
+        var facts = known.Facts with { Labels = [.. connection.Facts!.Labels, .. known.Facts.Labels.Select(label => label.AsClaimed())] };
+        connection.Input.Count(isCut);
+        var most = Math.Max(connection.Input.Options.Messages.BytesMax, MessageBytesMax);
+        Write(text, known with { Facts = facts, IsCut = known.IsCut || isCut }, most);
+        return true;
     }
 
     private void Add(InputState input, ReadOnlySpan<byte> text, MessageFacts facts, bool isCut, in ClockReading now)

@@ -6,7 +6,7 @@ namespace Massif.Mis.Edge.Pipeline;
 
 /// <summary>The fields by which a step tells events apart.</summary>
 /// <param name="fields">The fields.</param>
-/// <param name="withKind">Whether dataset, action and outcome also count, and whether the event repeats an attempt.</param>
+/// <param name="withKind">Whether dataset, action and outcome also count, and whether the event repeats an attempt or is replayed.</param>
 internal sealed class EventKey(EventField[] fields, bool withKind = false)
 {
     private const int KindBytesMax = 4 + (2 * EventWord.LengthMax);
@@ -35,7 +35,7 @@ internal sealed class EventKey(EventField[] fields, bool withKind = false)
     private int AddKind(in EventView view, int end)
     {
         _bytes[end++] = (byte)view.Outcome;
-        _bytes[end++] = (view.Flags & EventFlags.SameAttempt) != 0 ? (byte)1 : (byte)0;
+        _bytes[end++] = (byte)((view.Flags.HasFlag(EventFlags.SameAttempt) ? 1 : 0) | (view.Flags.HasFlag(EventFlags.Replayed) ? 2 : 0));
         return AddWord(view.Action, AddWord(view.Dataset, end));
     }
 

@@ -68,11 +68,13 @@ public sealed class AgentMessageTests
             LeftOutBytes = 7,
             IsShipped = true,
             Text = "a \"text\""u8.ToArray(),
+            Years = new(2020, 0),
         };
         Assert.True(AgentMessage.TryRead(Write("x"u8, new(facts) { ReadAt = ReadAt }), out _, out var known));
 
         // The subject in an event is the one that the edge has checked. Bytes that were left out are counted at the agent.
-        string[] stay = [nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes)];
+        // Only replayed logs have years, and an agent replays none.
+        string[] stay = [nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes), nameof(MessageFacts.Years)];
         foreach (var property in typeof(MessageFacts).GetProperties().Where(one => one.CanWrite))
         {
             var (none, sent) = (Shown(property.GetValue(new MessageFacts())), Shown(property.GetValue(facts)));

@@ -75,6 +75,17 @@ public sealed class JsonLogTests
         Assert.Equal(line, EventText.Decode(draft.Text(EventField.Message))); // So the name is not lost.
     }
 
+    [Theory]
+    [InlineData(13_000, false)]
+    [InlineData(40_000, true)]
+    public void A_long_field_hides_neither_the_level_nor_other_fields(int length, bool isCut)
+    {
+        var read = Translated.From($$"""{"ua":"{{new string('x', length)}}","level":"error","msg":"denied","user":"carol"}""");
+        Assert.Equal(("denied", 3), (read[EventField.Message], read.View.Severity));
+        Assert.Contains("user=carol", SentLinesTests.Labels(read));
+        Assert.Equal(isCut, read.Flags.Contains("field_over_limit"));
+    }
+
     [Fact]
     public void Control_characters_behind_escapes_are_flagged() =>
         Assert.Contains("control_chars", Translated.From("""{"level":"info","msg":"a\u001b[2Jb"}""").Flags);

@@ -31,11 +31,12 @@ internal sealed class AgentAndEdge : IDisposable
 
     /// <param name="agent">Settings of the agent.</param>
     /// <param name="edge">Settings of the edge.</param>
-    public AgentAndEdge(string agent = "", string edge = "")
+    /// <param name="inputs">Inputs of the agent.</param>
+    public AgentAndEdge(string agent = "", string edge = "", string inputs = "files: [{name: logs, paths: [a]}]")
     {
         using var directory = new TemporaryDirectory();
         var (own, mistakes) = AgentOptions.Load(
-            directory.Write("agent.yaml", $"send_to: edge1:2514\ninputs: {{files: [{{name: logs, paths: [a]}}]}}\n{agent}"));
+            directory.Write("agent.yaml", $"send_to: edge1:2514\ninputs: {{{inputs}}}\n{agent}"));
         Assert.Empty(mistakes);
         Agent = new(own!, Queue, new());
 

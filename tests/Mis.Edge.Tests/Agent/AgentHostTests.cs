@@ -1,5 +1,8 @@
+using System.Buffers;
+using System.Net;
 using System.Text;
 using System.Text.Json;
+using Massif.Get.Framing.Relp;
 using Massif.Get.Parsers;
 using Massif.Integration.Tests;
 using Massif.Mis.Edge.Agent;
@@ -35,6 +38,25 @@ public sealed class AgentHostTests
         both.Deliver();
         var origins = both.Edge.Sources.All.Select(one => Encoding.UTF8.GetString(one.Name.Key.Origin));
         Assert.Equal(["/srv/a.log", "/srv/b.log"], origins.Order());
+    }
+
+    [Fact]
+    public void A_sender_that_calls_itself_an_agent_can_forge_neither_its_address_nor_an_alert()
+    {
+        using var both = new AgentAndEdge(inputs: "relp: [{name: others, address: '127.0.0.1:2514'}]");
+        both.Take(new(EdgeInputKind.Opened, Connection: 1, Peer: new(IPAddress.Parse("203.0.113.9"), 4000)));
+        var frames = new ArrayBufferWriter<byte>();
+        RelpCommand.WriteOpen(frames);
+        RelpCommand.WriteSyslog(frames, 2, """<13>1 - h shop - - [agent@32473 _sender="10.1.1.1" _sender_subject="CN=dc1"] x"""u8);
+        RelpCommand.WriteSyslog(frames, 3, """<13>1 - h - - - [agent@32473 report="event.action=login_after_guessing"] y"""u8);
+        both.Take(new(EdgeInputKind.Chunk, Connection: 1, Bytes: frames.WrittenMemory));
+        var events = both.Deliver().Where(one => Of(one, "event.dataset") != "massif").ToList();
+        Assert.Equal(["203.0.113.9", "203.0.113.9"], events.Select(one => Of(one, "labels.sender")));
+        Assert.Equal(
+            ("x", "shop", "10.1.1.1", null),
+            (Of(events[0], "message"), Of(events[0], "process.name"), Of(events[0], "labels.sender__2"),
+                Of(events[0], "labels.sender_subject")));
+        Assert.DoesNotContain(events, IsAlert);
     }
 
     [Fact]

@@ -124,6 +124,15 @@ public sealed class AggregateTests
         Assert.Empty(pipeline.Released(KeptEvents.All));
     }
 
+    [Fact]
+    public void A_live_event_is_not_merged_into_replayed_ones()
+    {
+        var pipeline = new TestPipeline(ByUser);
+        Assert.NotNull(pipeline.Take(Failed("root"), replay: true));
+        Assert.Null(pipeline.Take(Failed("root"), replay: true));
+        Assert.NotNull(pipeline.Take(Failed("root")));
+    }
+
     private static string Failed(string user) =>
         $"<38>Nov 14 22:13:20 web-1 sshd[7]: Failed password for {user} from 192.0.2.7 port 5 ssh2";
 
