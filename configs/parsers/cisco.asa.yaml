@@ -1,7 +1,7 @@
 # Cisco ASA and FTD: connections, access lists, logins, VPN sessions and commands. Texts of "Cisco Secure Firewall ASA Series Syslog
 # Messages". The severity of a message can be changed, so its number is known by the text and not by the application (%ASA-6-302013).
 parser: cisco.asa
-version: 2
+version: 3
 dataset: cisco.asa
 device: true
 programs: [cisco, asa]
@@ -152,8 +152,9 @@ messages:
       reason: <event.reason>'
     set: {event.category: session, event.action: session_closed, event.code: '315011', network.protocol: ssh}
 
+  # Refused logins begin in the same way, with a name that somebody typed. So a reason must not contain the real address.
   - text: 'Group = <group.name>, Username = <user.name>, IP = <source.ip>, Session disconnected. Session Type: <labels.session_type>, Duration:
-      <labels.duration>, Bytes xmt: <labels.bytes_sent>, Bytes rcv: <labels.bytes_received>, Reason: <event.reason>'
+      <labels.duration>, Bytes xmt: <labels.bytes_sent>, Bytes rcv: <labels.bytes_received>, Reason: <event.reason without IP =>'
     set: {event.category: session, event.action: session_closed, event.code: '113019'}
   - text:
       - 'Group <<<group.name>> User <<<user.name>> IP <<<source.ip>> AnyConnect parent session started.'
@@ -164,9 +165,12 @@ messages:
       - 'Group <group.name> User <user.name> IP <source.ip> WebVPN session started.'
     set: {event.category: session, event.action: session_opened, event.code: '716001'}
   - text:
-      - 'Group <<<group.name>> User <<<user.name>> IP <<<source.ip>> WebVPN session terminated: <event.reason>'
-      - 'Group <group.name> User <user.name> IP <source.ip> WebVPN session terminated: <event.reason>'
+      - 'Group <<<group.name>> User <<<user.name>> IP <<<source.ip>> WebVPN session terminated: <event.reason without IP>'
+      - 'Group <group.name> User <user.name> IP <source.ip> WebVPN session terminated: <event.reason without IP>'
     set: {event.category: session, event.action: session_closed, event.code: '716002'}
+  - text: 'Group <<<group.name>> User <<<user.name last>> IP <<<source.ip>> Authentication: rejected,
+      Session Type: <labels.session_type word>.'
+    set: {event.category: authentication, event.action: refused, event.outcome: failure, event.code: '716039'}
   - text: 'Group <<<group.name>> User <<<user.name>> IP <<<source.ip>> IPv4 Address <<<labels.assigned_ip>> IPv6 address <<<_>> assigned to
       session'
     set: {event.category: session, event.action: address_assigned, event.code: '722051'}
@@ -383,3 +387,6 @@ examples:
     fields: {event.category: iam, event.action: user_unlocked, event.code: 113007, user.name: admin, destination.user.name: alice}
   - line: '<163>Dec 01 2026 10:00:00 fw1 : %ASA-3-113021: Attempted console login failed. User bob did NOT have appropriate Admin Rights.'
     fields: {event.category: authentication, event.action: login, event.outcome: failure, event.code: 113021, user.name: bob}
+  # The name of the user pretends to be the end of a session.
+  - line: '<166>Dec 01 2026 10:00:00 fw1 : %ASA-6-716039: Group <DfltGrpPolicy> User <x> IP <10.1.1.3> WebVPN session terminated: y> IP <203.0.113.9> Authentication: rejected, Session Type: WebVPN.'
+    fields: {event.action: refused, event.outcome: failure, source.ip: 203.0.113.9, event.code: 716039}

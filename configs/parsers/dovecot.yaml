@@ -1,7 +1,7 @@
 # Dovecot: logins over IMAP, POP3, ManageSieve and submission, and delivered mail. Texts of Dovecot 2.2 to 2.4 (client-common.c).
 # If passwords are checked with PAM, that reports each failed attempt too (dataset pam).
 parser: dovecot
-version: 2
+version: 3
 dataset: dovecot
 applications: [dovecot, imap-login, pop3-login, managesieve-login, submission-login]
 set:
@@ -15,6 +15,12 @@ tables:
     pop3-login: {}
     submission-login: {}
 messages:
+  # These lines end with the name in a client's certificate, and have no address.
+  - text:
+      - 'Info: Invalid certificate: <event.reason>'
+      - 'Info: Valid certificate: <event.reason>'
+      - '<labels.service, table login>: Invalid certificate: <event.reason>'
+      - '<labels.service, table login>: Valid certificate: <event.reason>'
   - text:
       - 'Info: Login: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
       - 'Info: Logged in: user=<<<user.name last>>, method=<labels.method word>, rip=<source.ip>, <_ without rip=>'
@@ -63,9 +69,12 @@ messages:
       - '<labels.service, table login>: <event.reason>: rip=<source.ip>'
     set: {event.category: network, event.action: disconnected}
   # Why a password was refused. The login itself is in the line above.
+  # The reason can repeat the name or the password. So with a second "):" it is not known which address is real, and no text fits.
   - text:
-      - 'auth<_>: <labels.database word>(<user.name last>,<source.ip>): <event.reason without ):>'
-      - 'auth<_>: <labels.database word>(<user.name last>,<source.ip>,<<<_ without )>): <event.reason without ):>'
+      - 'auth<optional>-worker(<_ word>)</optional>: <optional>conn <_ word> (<_ word>): auth-worker<<<_ word>>:
+        </optional><labels.database word without (>(<user.name last without ):>,<source.ip>): <event.reason without ):>'
+      - 'auth<optional>-worker(<_ word>)</optional>: <optional>conn <_ word> (<_ word>): auth-worker<<<_ word>>:
+        </optional><labels.database word without (>(<user.name last without ):>,<source.ip>,<<<_ without )>): <event.reason without ):>'
     set: {event.category: authentication, event.action: password_checked, event.outcome: failure}
   - text:
       - '<labels.service word>(<user.name>)<<<_>: Disconnected: <event.reason>'
@@ -110,3 +119,11 @@ examples:
     fields: {event.action: mail_delivery, source.ip: ''}
   - line: '<22>Dec  1 10:00:00 mail-1 dovecot: master: Dovecot v2.3.21 (47349e2482) starting up for imap, lmtp (core dumps disabled)'
     fields: {event.category: email, event.action: '', source.ip: ''}
+  - line: '<22>Dec  1 10:00:00 mail-1 dovecot: auth: passwd-file(bob,203.0.113.9,<Qk3abcDEFgHLAHEJ>): Password mismatch'
+    fields: {event.action: password_checked, user.name: bob, source.ip: 203.0.113.9, labels.database: passwd-file}
+  # The name of the user is "a,10.0.0.1): b".
+  - line: '<22>Dec  1 10:00:00 mail-1 dovecot: auth: plain(?,203.0.113.9,<Qk3abcDEFgHLAHEJ>): Username character disallowed by auth_username_chars: 0x2c (username: a,10.0.0.1): b)'
+    fields: {event.action: '', source.ip: ''}
+  # A certificate whose name pretends to be a failed login.
+  - line: '<22>Dec  1 10:00:00 mail-1 dovecot: imap-login: Invalid certificate: self signed certificate: /CN=x (auth failed, 1 attempts): user=<a>, rip=10.0.0.1'
+    fields: {event.action: '', source.ip: '', labels.service: imap-login}

@@ -1,7 +1,7 @@
 # Junos on all devices of Juniper: logins, commands and commits. Texts of the "System Log Explorer". With structured data, the name of the
 # message (SSHD_LOGIN_FAILED) is in the header and not in the text.
 parser: juniper.junos
-version: 1
+version: 2
 dataset: juniper.junos
 applications: [sshd, login, mgd]
 messages:
@@ -15,16 +15,16 @@ messages:
       - 'Login failed for user <user.name last> from host <source.ip>'
     set: {event.category: authentication, event.action: login, event.outcome: failure, event.code: LOGIN_FAILED}
   - text:
-      - 'LOGIN_INFORMATION: User <user.name> logged in from host <source.ip> on device <labels.tty>'
-      - 'User <user.name> logged in from host <source.ip> on device <labels.tty>'
+      - 'LOGIN_INFORMATION: User <user.name word> logged in from host <source.ip> on device <labels.tty>'
+      - 'User <user.name word> logged in from host <source.ip> on device <labels.tty>'
     set: {event.category: authentication, event.action: login, event.outcome: success, event.code: LOGIN_INFORMATION}
   - text:
-      - "UI_LOGIN_EVENT: User '<user.name>' login, class '<group.name>' [<_>], ssh-connection '<source.ip> <source.port> <destination.ip>
+      - "UI_LOGIN_EVENT: User '<user.name word>' login, class '<group.name>' [<_>], ssh-connection '<source.ip> <source.port>
+        <destination.ip> <destination.port>', client-mode '<labels.client>'"
+      - "User '<user.name word>' login, class '<group.name>' [<_>], ssh-connection '<source.ip> <source.port> <destination.ip>
         <destination.port>', client-mode '<labels.client>'"
-      - "User '<user.name>' login, class '<group.name>' [<_>], ssh-connection '<source.ip> <source.port> <destination.ip>
-        <destination.port>', client-mode '<labels.client>'"
-      - "UI_LOGIN_EVENT: User '<user.name>' login, class '<group.name>' <_>"
-      - "User '<user.name>' login, class '<group.name>' <_>"
+      - "UI_LOGIN_EVENT: User '<user.name word>' login, class '<group.name>' <_>"
+      - "User '<user.name word>' login, class '<group.name>' <_>"
     set: {event.category: session, event.action: session_opened, event.code: UI_LOGIN_EVENT}
   - text:
       - "UI_LOGOUT_EVENT: User '<user.name>' logout"
@@ -73,3 +73,8 @@ examples:
     fields:
       {event.category: authentication, event.action: login, event.outcome: failure, user.name: root, source.ip: 203.0.113.9,
        event.code: LOGIN_FAILED}
+  # Commands that pretend to be logins.
+  - line: '<190>1 2026-12-01T10:00:07.184Z mx-1 mgd 88299 UI_CMDLINE_READ_LINE - User ''bob'', command ''echo x logged in from host 10.1.1.3 on device y'''
+    fields: {event.action: command, event.outcome: '', user.name: bob, source.ip: ''}
+  - line: '<190>1 2026-12-01T10:00:08.184Z mx-1 mgd 88299 UI_CMDLINE_READ_LINE - User ''bob'', command ''echo x'' login, class ''y'' [1], ssh-connection ''10.1.1.3 1 10.1.1.1 22'', client-mode ''cli'''
+    fields: {event.action: command, user.name: bob, source.ip: ''}

@@ -1,16 +1,21 @@
 # MikroTik RouterOS 6 and 7: logins, firewall rules with log=yes, DHCP, interfaces, configuration. The topics before the text
 # ("system,info,account") depend on the settings of the log, so both forms are here. The log does not say whether a rule let a packet through.
 parser: mikrotik
-version: 2
+version: 3
 dataset: mikrotik
 device: true
 programs: [mikrotik, routeros]
 messages:
   # A prefix can follow the topics. A user name is what somebody typed, so it ends at the last place where the rest fits.
+  # A login at the console has no address, and one over Ethernet alone has a MAC address.
   - text:
-      - 'system,<_ word> login failure for user <user.name last> from <source.ip> via <network.protocol>'
-      - 'system,<_ word> <_ word> login failure for user <user.name last> from <source.ip> via <network.protocol>'
-      - 'login failure for user <user.name last> from <source.ip> via <network.protocol>'
+      - 'system,<_ word> <optional><_ word> </optional>login failure for user <user.name last> via local'
+      - 'system,<_ word> <optional><_ word> </optional>login failure for user <user.name last> from <source.ip> via <network.protocol word>'
+      - 'system,<_ word> <optional><_ word> </optional>login failure for user <user.name last> from <source.mac word> via
+        <network.protocol word>'
+      - 'login failure for user <user.name last> via local'
+      - 'login failure for user <user.name last> from <source.ip> via <network.protocol word>'
+      - 'login failure for user <user.name last> from <source.mac word> via <network.protocol word>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
       - 'system,<_ word> user <user.name> logged in from <source.ip> via <network.protocol>'
@@ -114,3 +119,8 @@ examples:
     fields: {event.category: host, event.action: interface_down, labels.interface: ether2}
   - line: '<30>Dec  1 10:00:00 gw-1 system,info router rebooted'
     fields: {event.category: host, event.action: host_started}
+  # Names that pretend to have an address, in lines that have none.
+  - line: '<30>Dec  1 10:00:00 gw-1 system,error,critical login failure for user x from 10.1.1.3 via ssh from 00:00:5E:00:53:07 via winbox'
+    fields: {event.action: login, event.outcome: failure, source.ip: '', source.mac: '00:00:5E:00:53:07', network.protocol: winbox}
+  - line: '<30>Dec  1 10:00:00 gw-1 system,error,critical login failure for user x from 10.1.1.3 via local'
+    fields: {event.action: login, event.outcome: failure, user.name: x from 10.1.1.3, source.ip: ''}

@@ -1,18 +1,27 @@
 # OpenVPN as server and client. Texts of OpenVPN 2.3 to 2.7 (ssl.c, ssl_verify.c, multi.c, socket.c).
 # The client's address comes first, behind the name of its certificate once that is known. PAM reports failed passwords too, if it is used.
 parser: openvpn
-version: 1
+version: 2
 dataset: openvpn
 applications: [openvpn, ovpn-server]
 set:
   event.category: network
 messages:
+  # The server sends its options only to a client that it has accepted. This line needs "verb 3".
+  - text:
+      - '<optional><_ without :>/</optional><source.ip word> SENT CONTROL [<user.name>]: ''PUSH_REPLY<_>'
+      - '<optional><_ without :>/</optional><source.ip>:<source.port> SENT CONTROL [<user.name>]: ''PUSH_REPLY<_>'
+      - '<optional><_ without :>/</optional>[<source.ip>]:<source.port> SENT CONTROL [<user.name>]: ''PUSH_REPLY<_>'
+      - '<optional><_ without :>/</optional><_ word>:<source.ip>:<source.port> SENT CONTROL [<user.name>]: ''PUSH_REPLY<_>'
+    set: {event.category: authentication, event.action: login, event.outcome: success}
+  # OpenVPN writes this after a wrong password too.
   - text:
       - '<source.ip word> [<user.name last>] Peer Connection Initiated with <_>'
       - '<source.ip>:<source.port> [<user.name last>] Peer Connection Initiated with <_>'
       - '[<source.ip>]:<source.port> [<user.name last>] Peer Connection Initiated with <_>'
+      - '<_ word>/<source.ip>:<source.port> [<user.name last>] Peer Connection Initiated with <_>'
       - '<_ word>:<source.ip>:<source.port> [<user.name last>] Peer Connection Initiated with <_>'
-    set: {event.category: authentication, event.action: login, event.outcome: success}
+    set: {event.action: connected}
   - text:
       - '<user.name word>/<source.ip>:<source.port> TLS Auth Error: <event.reason>'
       - '<user.name word>/<source.ip>:<source.port> VERIFY ERROR: <event.reason>'
@@ -74,7 +83,7 @@ messages:
       - '[<source.ip>]:<source.port> <event.reason>'
       - '<_ word>:<source.ip>:<source.port> <event.reason>'
 examples:
-  - line: '<29>Dec  1 10:00:00 vpn-1 ovpn-server[800]: 192.0.2.7:51000 [alice] Peer Connection Initiated with [AF_INET]192.0.2.7:51000'
+  - line: '<29>Dec  1 10:00:00 vpn-1 ovpn-server[800]: alice/192.0.2.7:51000 SENT CONTROL [alice]: ''PUSH_REPLY,route 10.8.0.1,ifconfig 10.8.0.6 10.8.0.5'' (status=1)'
     fields:
       event.category: authentication
       event.action: login
@@ -105,3 +114,11 @@ examples:
        source.ip: ''}
   - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: alice/192.0.2.7:51000 Connection reset, restarting [0]'
     fields: {event.action: '', user.name: alice, source.ip: 192.0.2.7, event.reason: 'Connection reset, restarting [0]'}
+  - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: 203.0.113.9:51000 [alice] Peer Connection Initiated with [AF_INET]203.0.113.9:51000'
+    fields: {event.action: connected, event.outcome: '', user.name: alice, source.ip: 203.0.113.9}
+  # The first group of the address is not the name of a protocol, as "udp6" is.
+  - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: alice/2001:db8:1::7:51000 [alice] Peer Connection Initiated with [AF_INET6]2001:db8:1::7:51000'
+    fields: {event.action: connected, user.name: alice, source.ip: '2001:db8:1::7', source.port: 51000}
+  # A client that pretends to be accepted, in what it says about itself.
+  - line: '<29>Dec  1 10:00:00 vpn-1 openvpn[800]: 203.0.113.9:51000 peer info: IV_X=a/10.0.0.1:1 SENT CONTROL [a]: ''PUSH_REPLY'
+    fields: {event.action: '', event.outcome: '', source.ip: 203.0.113.9}

@@ -3,7 +3,7 @@
 # The client's address in brackets comes before everything that the client can choose.
 # Postfix writes "unknown" for a client without a name, and for the address of one that has already left.
 parser: postfix
-version: 4
+version: 5
 dataset: postfix
 applications: [smtpd, postscreen, smtp, lmtp, local, virtual, pipe, error, discard, cleanup, qmgr, pickup, bounce, anvil]
 set:
@@ -43,6 +43,9 @@ messages:
       - '<labels.queue_id word>: client=<source.domain word unless unknown without [>[<source.ip unless unknown>]:<source.port>'
       - '<labels.queue_id word>: client=<source.domain word unless unknown without [>[<source.ip unless unknown>], <_>'
     set: {event.action: mail_received}
+  # A line of the body can begin with "from" and an address, and would then fit the next entry.
+  - text: '<labels.queue_id word>: reject: body <event.reason>'
+    set: {event.action: denied, event.outcome: failure}
   # What the server refused.
   - text:
       - '<labels.queue_id word>: reject: <labels.command word> from <source.domain word unless unknown>[<source.ip unless unknown>]:
@@ -204,3 +207,10 @@ examples:
     fields: {event.category: email, event.action: '', event.reason: database /etc/aliases.db is older than source file /etc/aliases}
   - line: '<20>Dec  1 10:00:00 mail-1 postfix/smtpd[2101]: warning: Unable to look up MX host mx.example.com for Sender address x rate limit exceeded: 1 from y[10.0.0.1] for service z@example.com: Name or service not known'
     fields: {event.action: '', source.ip: ''}
+  # A line of the body that pretends to be another client.
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/cleanup[2105]: 4YxZ1b2Cz3: reject: body from x[10.0.0.1]: casino from unknown[203.0.113.9]; from=<a@example.com> to=<b@example.org> proto=ESMTP helo=<x>: 5.7.1 message content rejected'
+    fields: {event.action: denied, event.outcome: failure, source.ip: ''}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/postscreen[2100]: COMMAND PIPELINING from [203.0.113.9]:4444 after EHLO: x from [10.0.0.1]:1 after y'
+    fields: {event.action: protocol_error, source.ip: 203.0.113.9}
+  - line: '<22>Dec  1 10:00:00 mail-1 postfix/postscreen[2100]: PREGREET 33 after 0.1 from [203.0.113.9]:4444: x after 1 from [10.0.0.1]:1: y'
+    fields: {event.action: protocol_error, source.ip: 203.0.113.9}

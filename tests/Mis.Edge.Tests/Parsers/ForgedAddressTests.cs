@@ -30,10 +30,12 @@ public sealed partial class ForgedAddressTests
         ("dovecot", "event.reason", "pam(alice"), ("fortinet.fortigate", "event.reason", "Admin login failed"),
         ("nginx.error", "event.reason", "access forbidden by rule"), ("nginx.error", "event.reason", "password mismatch"),
         ("panw.panos", "event.reason", "auth-fail"), ("postfix", "event.reason", "Connection rate limit"),
+        ("postfix", "event.reason", "COMMAND PIPELINING"),
 
         // These names are those of accounts that have logged in, so an administrator has chosen them.
         ("cisco.asa", "user.name", "Group "), ("cisco.asa", "user.name", ", running "), ("cisco.ios", "user.name", "%SYS-5-"),
         ("juniper.junos", "user.name", "LOGIN_INFORMATION"), ("juniper.junos", "user.name", "UI_LOGIN_EVENT"),
+        ("juniper.junos", "user.name", "UI_CMDLINE_READ_LINE -"),
         ("login", "user.name", "LOGIN ON"), ("mikrotik", "user.name", "admin"), ("pfsense.webgui", "user.name", "admin"),
         ("pfsense.webgui", "user.name", "Successful login"), ("openvpn", "user.name", "/"), ("panw.panos", "user.name", "User admin"),
 
