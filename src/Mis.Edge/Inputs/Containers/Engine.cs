@@ -38,6 +38,9 @@ internal sealed class Engine(string socket) : IDisposable
 {
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(10);
 
+    // Podman answers so, with status 500, if a container is removed while it answers.
+    private static readonly string[] GoneCauses = ["{\"cause\":\"no such container\"", "{\"cause\":\"container has already been removed\""];
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { ConnectCallback = (_, cancel) => ConnectAsync(socket, cancel) })
     {
         BaseAddress = new("http://engine/"),
@@ -145,6 +148,7 @@ internal sealed class Engine(string socket) : IDisposable
             {
                 if (answer.StatusCode == HttpStatusCode.NotFound) return null;
                 var reason = await answer.Content.ReadAsStringAsync(cancel);
+                if (Array.Exists(GoneCauses, cause => reason.StartsWith(cause, StringComparison.Ordinal))) return null;
                 throw new IOException($"the engine answers {(int)answer.StatusCode}: {reason.Trim()}");
             }
         }

@@ -1,7 +1,6 @@
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Containers;
 using Massif.Mis.Edge.Parsers;
 
@@ -22,6 +21,19 @@ public sealed class ContainersInputTests : IAsyncDisposable
     {
         await _engine.DisposeAsync();
         Directory.Delete(_directory, recursive: true);
+    }
+
+    [Theory]
+    [InlineData("no such container", true)]
+    [InlineData("container has already been removed", true)]
+    [InlineData("disk is full", false)]
+    public async Task Podman_says_with_an_error_that_a_container_is_just_being_removed(string cause, bool isGone)
+    {
+        _engine.Missing = (500, $$"""{"cause":"{{cause}}","message":"container 2848: {{cause}}","response":500}""");
+        await _engine.StartAsync();
+        using var engine = new Engine(Options.Socket);
+        if (isGone) Assert.Null(await engine.InspectAsync("2848", default));
+        else await Assert.ThrowsAsync<IOException>(() => engine.InspectAsync("2848", default));
     }
 
     [Fact]
@@ -171,45 +183,4 @@ public sealed class ContainersInputTests : IAsyncDisposable
     private Task SeeAsync(params string[] texts) => Wait.UntilAsync(
         () => Task.FromResult(texts.All(_sink.Texts.Contains)),
         () => $"{string.Join(" | ", texts.Except(_sink.Texts))} is missing in {string.Join(" | ", _sink.Texts)}");
-
-    /// <summary>An input that is started again after each failure, as by its edge.</summary>
-    private sealed class SupervisedInput : IAsyncDisposable
-    {
-        private readonly CancellationTokenSource _cancel = new();
-        private readonly Task _running;
-
-        public SupervisedInput(InputOptions options, IInputSink sink, string state)
-        {
-            Input = options.Create(new(0, sink, TimeProvider.System) { StateDirectory = Path.Combine(state, "state"), Gaps = Gaps });
-            _running = Task.Run(RunAsync);
-        }
-
-        public IInput Input { get; }
-
-        public InputGaps Gaps { get; } = new();
-
-        public async ValueTask DisposeAsync()
-        {
-            await _cancel.CancelAsync();
-            await _running.WaitAsync(Wait.Hang);
-            Input.Dispose();
-            _cancel.Dispose();
-        }
-
-        private async Task RunAsync()
-        {
-            while (!_cancel.IsCancellationRequested)
-            {
-                try
-                {
-                    Input.Open();
-                    await Input.RunAsync(_cancel.Token);
-                }
-                catch (IOException)
-                {
-                    await Task.Delay(20); // As the supervisor pauses.
-                }
-            }
-        }
-    }
 }

@@ -31,6 +31,9 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
     /// <summary>Gets or sets whether events are lost, as if there had been more than the engine remembers.</summary>
     public bool IsForgetful { get; set; }
 
+    /// <summary>Gets or sets the answer about a container that is not there.</summary>
+    public (int Status, string Text) Missing { get; set; } = (StatusCodes.Status404NotFound, """{"message":"No such container"}""");
+
     public async Task StartAsync()
     {
         File.Delete(socket);
@@ -175,8 +178,8 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
 
     private async Task SayAsync(HttpContext context, string? text)
     {
-        if (text is null) context.Response.StatusCode = StatusCodes.Status404NotFound;
-        text ??= "{\"message\":\"No such container\"}";
+        if (text is null) context.Response.StatusCode = Missing.Status;
+        text ??= Missing.Text;
         var isHalf = HalfAnswers > 0;
         if (isHalf) HalfAnswers--;
         await context.Response.WriteAsync(isHalf ? text[..(text.Length / 2)] : text);

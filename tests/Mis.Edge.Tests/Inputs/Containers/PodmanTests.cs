@@ -14,7 +14,7 @@ public sealed class PodmanTests
         await using var podman = await OwnPodman.StartAsync(directory.Path);
         await podman.ImportAsync();
         var sink = new MessageSink();
-        await using var input = new RunningInput(new ContainersOptions("containers") { Socket = podman.Socket }, sink, directory["state"]);
+        await using var input = new SupervisedInput(new ContainersOptions("containers") { Socket = podman.Socket }, sink, directory.Path);
 
         await podman.StartContainerAsync("web", "echo one; echo two >&2; exec /busybox sleep 3600");
         await SeeAsync("container web: create", "container web: start", "one", "two");
