@@ -35,8 +35,8 @@ internal sealed class ProbeKey(byte[] name)
     /// <summary>Gets or sets when its state ends; <see cref="long.MaxValue"/> if it can stay.</summary>
     public long Deadline { get; set; } = long.MaxValue;
 
-    /// <summary>Gets or sets the time of its valid entry in the queue of deadlines.</summary>
-    public long? Queued { get; set; }
+    /// <summary>Gets or sets its place among the deadlines; null if it has none.</summary>
+    public int? Place { get; set; }
 
     /// <summary>Gets or sets its place in the order of use.</summary>
     public LinkedListNode<ProbeKey>? Use { get; set; }

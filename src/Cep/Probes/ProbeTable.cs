@@ -198,6 +198,7 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
 
     private void Touch(ProbeKey key)
     {
+        if (_byUse.Last == key.Use) return;
         _byUse.Remove(key.Use!);
         _byUse.AddLast(key.Use!);
     }

@@ -110,6 +110,22 @@ public sealed class ProbeTableTests
         Assert.False(deadlines.TryTake(2_000_000, out _));
     }
 
+    [Fact]
+    public void Deadlines_end_at_their_time_however_they_were_moved_and_removed()
+    {
+        var (deadlines, random, expected) = (new ProbeDeadlines(), new Random(1), new Dictionary<ProbeKey, long>());
+        var keys = Enumerable.Range(0, 50).Select(i => new ProbeKey([(byte)i])).ToList();
+        for (var now = 0L; now < 10_000; now++)
+        {
+            var (moved, removed) = (keys[random.Next(keys.Count)], keys[random.Next(keys.Count)]);
+            deadlines.Set(moved, expected[moved] = now + random.Next(60));
+            deadlines.Remove(removed);
+            expected.Remove(removed);
+            while (deadlines.TryTake(now, out var key)) Assert.True(expected.Remove(key, out var time) && time == now);
+            Assert.DoesNotContain(expected, one => one.Value <= now);
+        }
+    }
+
     private ProbeTable Open(string states, long bytesMax = 1_000_000)
     {
         var errors = new ConfigErrors();
