@@ -45,11 +45,23 @@ public sealed class RecentLines
             return;
         }
 
-        var at = Array.FindIndex(_others, one => one.Dataset?.Text == dataset.Text);
-        if (at < 0) at = Math.Max(0, Array.FindIndex(_others, one => one.Lines == 0));
+        var at = PlaceOf(dataset);
         var lines = _others[at].Dataset?.Text == dataset.Text ? _others[at].Lines + 1 : 1;
         _others[at] = (dataset, lines);
         if (lines > _understood) (_others[at], _dataset, _understood) = ((_dataset, _understood), dataset, lines);
+    }
+
+    /// <summary>Returns the place of a dataset among the others; without one, a place without lines, or else the first.</summary>
+    private int PlaceOf(EventWord dataset)
+    {
+        var free = 0;
+        for (var at = OthersMax - 1; at >= 0; at--)
+        {
+            if (_others[at].Dataset?.Text == dataset.Text) return at;
+            if (_others[at].Lines == 0) free = at;
+        }
+
+        return free;
     }
 
     private void Halve()

@@ -31,6 +31,7 @@ public sealed class SourceList
     private readonly SourceGroup _new = new();
     private readonly SourceGroup _known = new(); // Those with a rhythm.
     private readonly List<SourceChange> _back = [];
+    private Source? _last; // Lines of one source often follow each other.
 
     /// <summary>Creates a list.</summary>
     /// <param name="inputs">The names of the inputs, and whether their lines are of now.</param>
@@ -63,12 +64,7 @@ public sealed class SourceList
         var input = _inputs[key.Input];
         if (now >= input.NextHearing) Hear(input, now, trusted);
         var hash = key.Hash();
-        if (!_byHash.TryGetValue(hash, out var source))
-        {
-            if (Count == _limit) MakeRoom();
-            source = New(key, hash, input, now, trusted);
-        }
-
+        var source = _last?.Hash == hash ? _last : _last = Find(key, hash, now, trusted);
         if (source.Clock != input.Clock) Touch(source, now, trusted);
         source.Add(dataset);
         return source;
@@ -205,8 +201,16 @@ public sealed class SourceList
         Replaced++;
     }
 
+    private Source Find(in SourceKey key, ulong hash, long now, long trusted)
+    {
+        if (_byHash.TryGetValue(hash, out var source)) return source;
+        if (Count == _limit) MakeRoom();
+        return New(key, hash, _inputs[key.Input], now, trusted);
+    }
+
     private void Remove(Source source)
     {
+        _last = null;
         source.Group!.Remove(source);
         var removed = _byHash.Remove(source.Hash);
         Debug.Assert(removed, "Every source is in both.");
