@@ -43,7 +43,8 @@ public sealed class EventTranslator(ParserList parsers)
         draft.ParserVersion = RawVersion;
         SetSeen(draft, context);
         context.Known?.AddLabelsTo(draft);
-        if (!Utf8.IsValid(draft.Raw)) draft.Flags |= EventFlags.InvalidUtf8;
+        var isPlain = !draft.Raw.ContainsAnyExceptInRange((byte)' ', (byte)'~'); // Most lines are, which saves two other passes.
+        if (!isPlain && !Utf8.IsValid(draft.Raw)) draft.Flags |= EventFlags.InvalidUtf8;
 
         var text = draft.Raw[..SyslogTrailer.Strip(draft.Raw)];
         if (text.Length < draft.Raw.Length) draft.Flags |= EventFlags.TrailerStripped;
@@ -64,7 +65,7 @@ public sealed class EventTranslator(ParserList parsers)
         message = StripByteOrderMark(message, EventFlags.Bom, draft);
         context.Known?.AddTo(draft);
         draft.SetText(EventField.Message, message);
-        ControlCharacters.Mark(message, draft);
+        if (!isPlain || isInRecord) ControlCharacters.Mark(message, draft);
         message = message.TrimStart((byte)' '); // rsyslog puts a space before the MSG of RFC 5424; it stays in the event's message.
         ReadMessage(message, context, draft);
         if (isInRecord) draft.SetText(EventField.Message, record);
@@ -109,7 +110,7 @@ public sealed class EventTranslator(ParserList parsers)
         var tried = default(EventWord);
         try
         {
-            foreach (var one in parsers.For(app, message[0]))
+            foreach (var one in parsers.For(app, draft.Has(EventField.ProcId), message[0]))
             {
                 tried = one.Name;
                 if (context.Failures is { Any: true } failures && failures.LeavesOut(tried, context)) continue;

@@ -14,7 +14,8 @@ internal readonly record struct NamedParser(IMessageParser Parser, EventWord? Na
 /// </summary>
 internal sealed class MessageParserIndex
 {
-    private readonly (byte[]? Name, NamedParser[][] Parsers)[] _byName; // At the hash of the name, or in the next free place.
+    // At the hash of the name, or in the next free place.
+    private readonly (byte[]? Name, NamedParser[][] Parsers, NamedParser[][] OfProcess)[] _byName;
     private readonly NamedParser[][] _forAll;
     private readonly NamedParser[][] _forUnnamed;
 
@@ -28,22 +29,32 @@ internal sealed class MessageParserIndex
         var names = parsers.SelectMany(one => one.Parser.Applications).Concat(programs).ToHashSet(StringComparer.Ordinal);
         var named = parsers.Select(one => (one, new NamedParser(one.Parser, one.Name, one.Version))).ToArray();
         _forAll = Index(For(null), null);
-        _byName = new (byte[]?, NamedParser[][])[BitOperations.RoundUpToPowerOf2(4 * (uint)names.Count + 1)];
+        _byName = new (byte[]?, NamedParser[][], NamedParser[][])[BitOperations.RoundUpToPowerOf2(4 * (uint)names.Count + 1)];
         foreach (var name in names.Where(name => name.Length > 0))
         {
             var bytes = Encoding.UTF8.GetBytes(name);
-            _byName[PlaceOf(bytes)] = (bytes, Index(For(name), name));
+            var all = For(name);
+            var index = Index(all, name);
+            var ofProcess = isOwnLog ? index : Index(Array.FindAll(all, pair => MayReadProcess(pair.Parser, name)), name);
+            _byName[PlaceOf(bytes)] = (bytes, index, ofProcess);
         }
 
         _forUnnamed = string.IsNullOrEmpty(assumed) ? _forAll : _byName[PlaceOf(Encoding.UTF8.GetBytes(assumed))].Parsers ?? _forAll;
 
-        (Versioned<IMessageParser>, NamedParser)[] For(string? app) =>
+        (Versioned<IMessageParser> Parser, NamedParser Named)[] For(string? app) =>
             Array.FindAll(named, pair => !isOwnLog || ReadsLogOf(pair.one, app, app is not null && programs.Contains(app)));
     }
 
     /// <summary>Returns the parsers for a message of an application, in order.</summary>
-    public NamedParser[] For(ReadOnlySpan<byte> app, byte first) =>
-        (app.IsEmpty ? _forUnnamed : _byName[PlaceOf(app)].Parsers ?? _forAll)[first];
+    /// <param name="app">The name of the application, without a path.</param>
+    /// <param name="hasProcessId">Whether the header has a process id. Then the name is surely that of a program.</param>
+    /// <param name="first">The first byte of the message.</param>
+    public NamedParser[] For(ReadOnlySpan<byte> app, bool hasProcessId, byte first)
+    {
+        if (app.IsEmpty) return _forUnnamed[first];
+        ref readonly var known = ref _byName[PlaceOf(app)];
+        return ((hasProcessId ? known.OfProcess : known.Parsers) ?? _forAll)[first];
+    }
 
     /// <summary>Returns the place of a name, or a free one. Senders add no names, so the hash need not be hard to guess.</summary>
     private int PlaceOf(ReadOnlySpan<byte> name)
@@ -53,6 +64,10 @@ internal sealed class MessageParserIndex
         while (_byName[place].Name is { } other && !name.SequenceEqual(other)) place = (place + 1) & last;
         return place;
     }
+
+    // A process with parsers of its own is no device. Without its id, the name can be a prefix that a device adds.
+    private static bool MayReadProcess(Versioned<IMessageParser> parser, string app) =>
+        !parser.IsOfDevice || parser.Programs.Contains(app) || parser.Parser.Applications.Contains(app);
 
     // Some programs write the line breaks of an outsider as they are. The line behind one must not pass for that of another program.
     private static bool ReadsLogOf(Versioned<IMessageParser> parser, string? app, bool hasOwnParsers) =>

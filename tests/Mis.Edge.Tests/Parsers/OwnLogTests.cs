@@ -35,6 +35,13 @@ public sealed class OwnLogTests
         Assert.Equal(parser, Read(line, new() { App = Encoding.UTF8.GetBytes(app), Facility = facility }).ParserName?.Text);
 
     [Theory]
+    [InlineData("sshd[7]: ", null)]
+    [InlineData("shop[7]: ", "mikrotik")] // A relay can put any name before the line of a device.
+    [InlineData("login: ", "mikrotik")] // A prefix that the owner of the device chose.
+    public void A_process_with_parsers_of_its_own_is_no_device(string tag, string? parser) =>
+        Assert.Equal(parser, Read("<38>Dec  1 10:00:00 gw-1 " + tag + OfRouter, null).ParserName?.Text);
+
+    [Theory]
     [InlineData("message repeated 9 times: [ " + OfRouter + "]")]
     [InlineData("message repeated 9 times: [ " + OfNginx + "]")]
     [InlineData("last message repeated 9 times")]

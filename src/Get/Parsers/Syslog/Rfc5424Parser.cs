@@ -1,4 +1,6 @@
 using System.Buffers.Text;
+using System.Numerics;
+using System.Runtime.Intrinsics;
 using Massif.Events;
 
 namespace Massif.Get.Parsers.Syslog;
@@ -81,8 +83,7 @@ internal sealed class Rfc5424Parser : IHeaderParser
     // Reads the text up to the next space, and removes the space; further spaces are errors.
     private static ReadOnlySpan<byte> TakeField(ref ReadOnlySpan<byte> text, EventDraft draft)
     {
-        var end = text.IndexOf((byte)' ');
-        if (end < 0) end = text.Length;
+        var end = LengthOfField(text);
         var field = text[..end];
         text = end < text.Length ? text[(end + 1)..] : [];
         while (text.Length > 0 && text[0] == ' ')
@@ -92,6 +93,20 @@ internal sealed class Rfc5424Parser : IHeaderParser
         }
 
         return field;
+    }
+
+    // Fields are short. A comparison of 16 bytes costs less than the call of a search.
+    private static int LengthOfField(ReadOnlySpan<byte> text)
+    {
+        var at = 0;
+        for (; text.Length - at >= Vector128<byte>.Count; at += Vector128<byte>.Count)
+        {
+            var spaces = Vector128.Equals(Vector128.Create(text[at..]), Vector128.Create((byte)' ')).ExtractMostSignificantBits();
+            if (spaces != 0) return at + BitOperations.TrailingZeroCount(spaces);
+        }
+
+        while (at < text.Length && text[at] != ' ') at++;
+        return at;
     }
 
     private static void SetField(EventField field, ReadOnlySpan<byte> value, int longest, EventDraft draft)
