@@ -37,6 +37,7 @@ internal static class FactNames
             "pid" or "procid" or "proc_id" or "process.pid" or "syslog_pid" or "_pid" or "syslog.procid" => Fact.ProcId,
             "time" or "date" or "timestamp" or "@timestamp" or "_source_realtime_timestamp" => Fact.Time,
             "ts" => Fact.Time, // zap.
+            "isodate" => Fact.Time, // syslog-ng, whose DATE has neither year nor zone.
             "severity" or "priority" or "pri" or "otel.log.severity.text" => Fact.Severity,
             "level" or "log.level" => Fact.Level,
             "facility" or "syslog_facility" => Fact.Facility,

@@ -26,6 +26,7 @@ public static class GelfMessage
         fields.TrySet(Fact.Host, Member(root, "host"u8)); // Before the fields of the author, which cannot change it.
         fields.TrySet(Fact.Time, Member(root, "timestamp"u8));
         fields.TrySet(Fact.Severity, Member(root, "level"u8));
+        if (WindowsRecord.FromGelf(root, fields) is { } windows) return windows;
         foreach (var field in root.EnumerateObject())
         {
             var name = JsonMarshal.GetRawUtf8PropertyName(field);

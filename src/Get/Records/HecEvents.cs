@@ -41,7 +41,8 @@ public static class HecEvents
     private static SentRecord ReadOne(JsonElement root, ReadOnlyMemory<byte> json)
     {
         var fields = new RecordFields(new());
-        fields.TrySet(Fact.Host, Member(root, "host"u8));
+        // The OpenTelemetry Collector writes this word if a record has no host. It must not replace the host in the text.
+        if (Member(root, "host"u8) is var host && !host.SequenceEqual("unknown"u8)) fields.TrySet(Fact.Host, host);
         fields.TrySet(Fact.Time, Member(root, "time"u8));
         fields.AddLabel("source"u8, Member(root, "source"u8));
         fields.AddLabel("index"u8, Member(root, "index"u8));
@@ -55,8 +56,13 @@ public static class HecEvents
         }
 
         TakeSourcetype(Member(root, "sourcetype"u8), fields);
-        // Without this member the text may have another name, so the object stays whole.
-        if (!root.TryGetProperty("event"u8, out var content) || content.ValueKind == JsonValueKind.Null) return new(json, fields.Facts);
+        if (!root.TryGetProperty("event"u8, out var content) || content.ValueKind == JsonValueKind.Null)
+        {
+            // Fluent Bit with splunk_send_raw sends its records as they are. Any other object stays whole.
+            if (JsonRecord.HasText(root)) return JsonRecord.Read(root, new() { App = fields.Facts.App });
+            return WindowsRecord.FromFluentBit(root, fields) ?? new(json, fields.Facts);
+        }
+
         var record = JsonRecord.Read(content, fields.Facts);
         return fields.IsFull ? record.Within(json) : record;
     }

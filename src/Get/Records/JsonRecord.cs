@@ -26,6 +26,7 @@ internal static class JsonRecord
                 return fields.IsFull ? record.Within(JsonParts.TextOf(value).ToArray()) : record;
             }
 
+            if (WindowsRecord.FromFluentBit(value, fields) is { } windows) return windows;
             foreach (var field in value.EnumerateObject())
             {
                 var name = JsonMarshal.GetRawUtf8PropertyName(field);
@@ -35,6 +36,9 @@ internal static class JsonRecord
 
         return new(JsonParts.TextOf(value).ToArray(), fields.Facts);
     }
+
+    /// <summary>Returns whether an object has a field with the text of a message.</summary>
+    public static bool HasText(JsonElement value) => MessageOf(value) is not null;
 
     /// <summary>Takes all fields of an object, also those in objects inside.</summary>
     /// <param name="value">The object.</param>

@@ -32,6 +32,25 @@ public sealed class HecEventsTests
     }
 
     [Fact]
+    public void A_collector_that_knows_no_host_does_not_replace_the_one_in_the_text()
+    {
+        var read = Assert.Single(Events("""{"host":"unknown","event":"Nov 20 12:00:01 web1 shop[1]: disk full"}"""));
+        Assert.Equal("web1", read[EventField.Host]);
+        Assert.Empty(SentLinesTests.Labels(read));
+    }
+
+    [Theory]
+    [InlineData("""{"log":"<38>1 2026-11-20T12:00:01Z web1 sshd 7 - - Accepted password for bob from 203.0.113.8 port 1 ssh2"}""")]
+    [InlineData("""{"time":1795176001,"host":"web1","ident":"sshd","message":"Accepted password for bob from 203.0.113.8 port 1 ssh2"}""")]
+    [InlineData("""{"time":1795176001,"host":"web1","sourcetype":"sshd","log":"Accepted password for bob from 203.0.113.8 port 1 ssh2"}""")]
+    public void A_record_of_a_shipper_without_an_event_around_it_is_read(string sent)
+    {
+        var read = Assert.Single(Events(sent));
+        Assert.Equal(("web1", "sshd", "203.0.113.8"), (read[EventField.Host], read[EventField.App], read[EventField.SourceAddress]));
+        Assert.Equal("2026-11-20T12:00:01.000000000Z", read.Time);
+    }
+
+    [Fact]
     public void An_event_can_be_an_object_that_cannot_change_what_stands_beside_it()
     {
         var events = Events("""{"host":"web1","event":{"message":"hi","host":"liar"}}{"event":{"a":1}} {"event":5}""");

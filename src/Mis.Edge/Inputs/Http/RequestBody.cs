@@ -18,6 +18,8 @@ internal static class RequestBody
     {
         try
         {
+            if (request.Headers.ContentEncoding.ToString().Equals("snappy", StringComparison.OrdinalIgnoreCase))
+                return UnpackSnappy((await ReadAsync(request.Body, memory, cancel)).Span, memory);
             await using var stream = Unpack(request, memory, out var packed);
             var body = await ReadAsync(stream, memory, cancel);
             return packed is { IsWhole: false } ? throw new InvalidDataException("The packed data is cut off, or more follows it.") : body;
@@ -55,6 +57,16 @@ internal static class RequestBody
         }
     }
 
+    private static byte[] UnpackSnappy(ReadOnlySpan<byte> block, BodyMemory.Share memory)
+    {
+        var length = SnappyBlock.TakeLength(ref block);
+        if (length > BytesMax) throw new RefusedRequestException(Refusal.TooLarge);
+        memory.Take((int)length);
+        var body = new byte[length];
+        SnappyBlock.Unpack(block, body);
+        return body;
+    }
+
     private static Stream Unpack(HttpRequest request, BodyMemory.Share memory, out PackedBody? packed)
     {
         packed = null;
@@ -69,7 +81,9 @@ internal static class RequestBody
                 var zstd = new DecompressionStream(request.Body);
                 zstd.SetParameter(ZSTD_dParameter.ZSTD_d_windowLogMax, ZstdWindowBits);
                 return zstd;
-            default: throw new RefusedRequestException(Refusal.NotSupported($"Content-Encoding {encoding}: only gzip, deflate and zstd"));
+            default:
+                throw new RefusedRequestException(
+                    Refusal.NotSupported($"Content-Encoding {encoding}: only gzip, deflate, zstd and snappy"));
         }
     }
 }

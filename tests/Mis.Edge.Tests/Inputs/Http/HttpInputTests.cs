@@ -196,11 +196,34 @@ public sealed class HttpInputTests : IAsyncDisposable
         Assert.Single(_sink.Messages);
     }
 
+    [Theory]
+    [InlineData("02 046162", 200, "ab")]
+    [InlineData("02 f0016162", 200, "ab")] // The length of the literal has a byte of its own.
+    [InlineData("07 046162 0502", 200, "abababa")] // Copies with a distance of one, two and four bytes.
+    [InlineData("05 046162 0a0100", 200, "abbbb")]
+    [InlineData("03 046162 0302000000", 200, "aba")]
+    [InlineData("03 046162", 400)] // Too short.
+    [InlineData("01 046162", 400)] // Too long.
+    [InlineData("06 046162 0502", 400)]
+    [InlineData("07 046162 05", 400)] // Cut off.
+    [InlineData("07 046162 0503", 400)] // A copy from before the start.
+    [InlineData("07 046162 0500", 400)]
+    [InlineData("02 fcffffffff", 400)]
+    [InlineData("ffffffffff01", 400)]
+    [InlineData("81808008", 413)] // 16 MiB and one byte.
+    public async Task A_block_of_Snappy_is_unpacked_if_it_is_whole(string block, int status, params string[] texts)
+    {
+        Start();
+        var body = Convert.FromHexString(block.Replace(" ", "", StringComparison.Ordinal));
+        Assert.Equal(status, (await PostAsync("/", body, "snappy")).Status);
+        Assert.Equal(texts, _sink.Texts);
+    }
+
     [Fact]
     public async Task What_is_not_understood_is_told()
     {
         Start();
-        Assert.Equal((415, "Content-Encoding br: only gzip, deflate and zstd\n"), await PostAsync("/", "x"u8.ToArray(), "br"));
+        Assert.Equal((415, "Content-Encoding br: only gzip, deflate, zstd and snappy\n"), await PostAsync("/", "x"u8.ToArray(), "br"));
         using var packed = new ByteArrayContent([0x91]) { Headers = { ContentType = new("application/msgpack") } };
         Assert.Equal((415, "MessagePack is not understood. For Fluent Bit, set: format json\n"), await PostAsync("/", packed));
         Assert.Equal(HttpStatusCode.MethodNotAllowed, (await _client.GetAsync(Url("/"))).StatusCode);

@@ -1,0 +1,97 @@
+using System.Buffers;
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json;
+
+namespace Massif.Get.Records;
+
+/// <summary>
+/// Writes an event of Windows in the form that its parsers read, which is the JSON of NXLog: time and host come first, and the data of the
+/// event stands beside the other fields. Every field is kept.
+/// </summary>
+internal static class WindowsRecord
+{
+    /// <summary>Reads an event that NXLog sends with GELF; null if it is something else.</summary>
+    /// <param name="root">The message of GELF.</param>
+    /// <param name="fields">Its host, time and severity.</param>
+    public static SentRecord? FromGelf(JsonElement root, RecordFields fields)
+    {
+        if (!root.TryGetProperty("_EventID"u8, out _) || !root.TryGetProperty("_Channel"u8, out _)) return null;
+        var json = Begin(fields.Facts.Time, root, "host"u8);
+        foreach (var field in root.EnumerateObject())
+        {
+            var name = JsonMarshal.GetRawUtf8PropertyName(field);
+            Write(json, [], name.StartsWith("_"u8) ? name[1..] : name, field.Value);
+        }
+
+        return End(json, fields);
+    }
+
+    /// <summary>Reads an event of the input <c>winevtlog</c> of Fluent Bit; null if it is something else.</summary>
+    /// <param name="root">The object.</param>
+    /// <param name="fields">What is already known of it.</param>
+    public static SentRecord? FromFluentBit(JsonElement root, RecordFields fields)
+    {
+        if (!root.TryGetProperty("EventID"u8, out _) || !root.TryGetProperty("Computer"u8, out var computer)) return null;
+        if (!root.TryGetProperty("TimeCreated"u8, out var created) || TimeOf(created) is not { } time) return null;
+        fields.TrySet(Fact.Host, JsonParts.TextOf(computer));
+        var json = Begin(time, root, "Computer"u8);
+        HashSet<string> taken = ["EventTime", "Hostname", .. root.EnumerateObject().Select(field => field.Name)];
+        foreach (var field in root.EnumerateObject())
+        {
+            if (field.Value.ValueKind == JsonValueKind.Object && field.NameEquals("EventData"u8)) WriteData(json, field.Value, taken);
+            else Write(json, [], JsonMarshal.GetRawUtf8PropertyName(field), field.Value);
+        }
+
+        // The time that Fluent Bit puts beside the event says when it has read it.
+        return End(json, new(fields.Facts with { Time = time }));
+    }
+
+    // The program that writes an event chooses the names of its data. They must not replace what Windows says of it.
+    private static void WriteData(ArrayBufferWriter<byte> json, JsonElement data, HashSet<string> taken)
+    {
+        foreach (var field in data.EnumerateObject())
+            Write(json, taken.Contains(field.Name) ? "EventData."u8 : [], JsonMarshal.GetRawUtf8PropertyName(field), field.Value);
+    }
+
+    // The local time of the machine, such as "2026-12-01 10:00:00 +0100".
+    private static long? TimeOf(JsonElement created) =>
+        DateTimeOffset.TryParseExact(
+            Encoding.UTF8.GetString(JsonParts.TextOf(created)),
+            "yyyy-MM-dd HH:mm:ss zzz",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var time)
+            ? FactValues.Time(Encoding.UTF8.GetBytes(time.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)))
+            : null;
+
+    private static ArrayBufferWriter<byte> Begin(long? time, JsonElement root, ReadOnlySpan<byte> hostName)
+    {
+        var json = new ArrayBufferWriter<byte>();
+        json.Write("{"u8);
+        if (time is { } known)
+        {
+            var utc = DateTime.UnixEpoch.AddTicks(known / 100).ToString("yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", CultureInfo.InvariantCulture);
+            Encoding.UTF8.GetBytes($"\"EventTime\":\"{utc}\"", json);
+        }
+
+        if (root.TryGetProperty(hostName, out var host)) Write(json, [], "Hostname"u8, host);
+        return json;
+    }
+
+    private static void Write(ArrayBufferWriter<byte> json, ReadOnlySpan<byte> prefix, ReadOnlySpan<byte> name, JsonElement value)
+    {
+        json.Write(json.WrittenCount > 1 ? ",\""u8 : "\""u8);
+        json.Write(prefix);
+        json.Write(name);
+        json.Write("\":"u8);
+        json.Write(JsonMarshal.GetRawUtf8Value(value));
+    }
+
+    private static SentRecord End(ArrayBufferWriter<byte> json, RecordFields fields)
+    {
+        json.Write("}"u8);
+        return new(json.WrittenSpan.ToArray(), fields.Facts);
+    }
+}
