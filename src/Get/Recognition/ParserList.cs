@@ -11,7 +11,7 @@ namespace Massif.Get.Recognition;
 /// <param name="Version">From 1; increased when the same text gives a different event.</param>
 public readonly record struct Versioned<T>(T Parser, byte Version)
 {
-    /// <summary>Gets whether a file describes it. Parsers in code are tried before such ones.</summary>
+    /// <summary>Gets whether only a file describes it. Parsers in code are tried before such ones.</summary>
     public bool IsFromFile { get; init; }
 
     /// <summary>Gets whether it is tried only when no other parser knows the message.</summary>

@@ -22,6 +22,12 @@ public sealed record ParserOfFile(string File, Versioned<IMessageParser> Parser,
     /// <summary>Gets when the file was changed, see <see cref="ParserDirectory"/>; empty for a parser of the program.</summary>
     public string Stamp { get; init; } = "";
 
+    /// <summary>Gets the name of the code that reads its lines first; null if only the file describes them.</summary>
+    public string? Builtin { get; init; }
+
+    /// <summary>Gets whether the file only says that the parser of the program with this name is not used.</summary>
+    public bool IsWithdrawal { get; init; }
+
     /// <summary>Gets the plug-in of OSSIM that the file is; null if it is a parser of Massif.</summary>
     public OssimPlugin? Plugin => Parser.Parser as OssimPlugin;
 }
@@ -32,6 +38,8 @@ public static class ParserFile
     private const int FormsMax = 500;
     private const int ExamplesMax = 1_000;
     private const int ApplicationsMax = 64;
+
+    private static readonly string[] KeysOfCode = ["applications", "programs", "device", "contains", "set"];
 
     /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
     /// <param name="file">The name of the text in messages.</param>
@@ -60,24 +68,46 @@ public static class ParserFile
         if (root is null) return null;
         var before = errors.Count;
         var name = root.Value("parser", Word, "1 to 32 characters of a-z, 0-9, '.', '_' and '-'");
+        if (root.Flag("withdrawn", false)) return WithdrawalOf(root, name);
         var version = (byte)root.Integer("version", 1, byte.MaxValue);
         var dataset = root.Value("dataset", Word, "1 to 32 characters of a-z, 0-9, '.', '_' and '-'");
+        var builtin = BuiltinOf(root, dataset);
         var applications = Texts(root, "applications", 0, ApplicationsMax);
         var (programs, isOfDevice) = (Texts(root, "programs", 0, ApplicationsMax), root.Flag("device", false));
         var contains = root.Text("contains", "");
         var tables = TablesOf(root);
         var values = ValuesOf(root, "set");
-        var forms = root.Maps("messages", 1, FormsMax).SelectMany(map => FormsOf(map, tables)).ToList();
+        var forms = root.Maps("messages", root.Has("builtin") ? 0 : 1, FormsMax).SelectMany(map => FormsOf(map, tables)).ToList();
         var examples = root.Maps("examples", 1, ExamplesMax).Select(ExampleOf).ToList();
         root.End();
         if (errors.Count > before || name is null || dataset is null) return null;
         var parser = new DefinedParser(name, dataset, applications, contains, values, forms);
-        var versioned = new Versioned<IMessageParser>(parser, version) { Name = name, IsFromFile = true };
+        var reader = builtin is null ? parser : BuiltinParsers.Of(builtin, parser);
+        var versioned = new Versioned<IMessageParser>(reader, version) { Name = name, IsFromFile = builtin is null };
         return new(root.File, versioned with { Programs = programs, IsOfDevice = isOfDevice }, examples)
         {
             Dataset = dataset,
-            Fields = [.. parser.Fields],
+            Builtin = builtin,
+            Fields = [.. builtin is null ? parser.Fields : BuiltinParsers.Fields.Union(parser.Fields)],
         };
+    }
+
+    private static string? BuiltinOf(YamlMap root, EventWord? dataset)
+    {
+        var names = BuiltinParsers.Names;
+        var builtin = root.Value("builtin", text => names.Find(name => name == text), string.Join(", ", names), required: false);
+        if (builtin is null) return null;
+        if (dataset is not null && dataset.Text != builtin) root.Error("dataset", "is not that of builtin", builtin);
+        foreach (var key in KeysOfCode.Where(root.Has)) root.Error(key, "cannot be used with builtin: the code decides it");
+        return builtin;
+    }
+
+    private static ParserOfFile? WithdrawalOf(YamlMap root, EventWord? name)
+    {
+        foreach (var key in root.Entries.Keys.Except(["parser", "withdrawn"])) root.Error(key, "has no effect with withdrawn: true");
+        if (name is null || root.Entries.Count > 2) return null;
+        var none = new DefinedParser(name, Datasets.Generic, [], "", new(), []);
+        return new(root.File, new(none, Version: 1) { Name = name }, []) { Dataset = Datasets.Generic, Fields = [], IsWithdrawal = true };
     }
 
     private static Dictionary<string, ValueTable> TablesOf(YamlMap root)

@@ -13,13 +13,6 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
 {
     private const string Prefix = "parsers/";
 
-    // These two parsers are code.
-    private static readonly string[] OfSshd =
-    [
-        "event.action", "event.category", "event.outcome", "labels.invalid_user", "labels.method", "network.protocol", "source.domain",
-        "source.ip", "source.port", "source.user.name", "user.name",
-    ];
-
     // The edge adds these to the record of a command, from the records around it.
     private static readonly string[] OfAuditd = ["process.parent.executable", "user.id", "user.name"];
 
@@ -28,9 +21,9 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
     /// <summary>Gets the parsers that come with the program (<c>configs/parsers</c>).</summary>
     public static ParserSet Standard => Included.Value;
 
-    /// <summary>Gets the parsers for messages that are code, and so in every set.</summary>
+    /// <summary>Gets the parsers for messages that have no file, and so are in every set.</summary>
     public static IEnumerable<(Versioned<IMessageParser> Parser, EventWord Dataset)> InCode => ParserList.Standard.Messages
-        .Select(one => (one, one.Name == Datasets.Sshd || one.Name == Datasets.Pam ? one.Name! : Datasets.Generic));
+        .Where(one => !BuiltinParsers.Names.Contains(one.Name!.Text)).Select(one => (one, Datasets.Generic));
 
     /// <summary>Gets the directory of the own parsers, as it was when they were read; null if there is none.</summary>
     public ParserDirectory? Directory { get; private init; }
@@ -43,7 +36,7 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
 
     /// <summary>
     /// Adds the parsers (<c>*.yaml</c>) and plug-ins of OSSIM (<c>*.cfg</c>) of a directory. A parser with the name of one in the program
-    /// replaces it. Plug-ins get the lines that no parser knows. If there is a mistake or an example fails, returns null, and
+    /// replaces or withdraws it. Plug-ins get the lines that no parser knows. If there is a mistake or an example fails, returns null, and
     /// <paramref name="errors"/> has the reasons.
     /// </summary>
     /// <param name="directory">The directory.</param>
@@ -90,40 +83,44 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
             .OfType<ParserOfFile>().ToList();
         foreach (var same in all.GroupBy(one => one.Parser.Name!.Text).Where(same => same.Count() > 1))
             errors.Add(same.Last().File, 0, "parser", $"'{same.Key}' is also the parser of {same.First().File}");
+        foreach (var one in all.Where(one => one.IsWithdrawal && Standard.Files.All(its => its.Parser.Name!.Text != one.Parser.Name!.Text)))
+            errors.Add(one.File, 0, "parser", $"the program has no parser file '{one.Parser.Name}' to withdraw");
         if (errors.Count > before) return null;
         var names = all.Select(one => one.Parser.Name!.Text).ToHashSet(StringComparer.Ordinal);
-        var (plugins, own) = (all.Where(one => one.Plugin is not null), all.Where(one => one.Plugin is null));
+        var (plugins, own) = (all.Where(one => one.Plugin is not null), all.Where(one => one.Plugin is null && !one.IsWithdrawal));
         var set = Of([.. own, .. Standard.Files.Where(one => !names.Contains(one.Parser.Name!.Text)), .. plugins]);
         foreach (var parser in own) ParserFile.Check(parser, set.Translator, errors);
         return errors.Count > before ? null : set;
     }
 
     /// <summary>Gets the names of all parsers for messages, also of those that are part of the program's code.</summary>
-    public IEnumerable<string> Names =>
-        ParserList.Standard.Messages.Select(one => one.Name!.Text).Concat(Files.Select(one => one.Parser.Name!.Text));
+    public IEnumerable<string> Names => MessagesOf(Files).Select(one => one.Name!.Text);
 
     /// <summary>Gets the datasets, and which fields their events can have besides those of the header.</summary>
     public IEnumerable<(string Dataset, IEnumerable<string> Fields)> Fields => Files
         .Select(one => (one.Dataset.Text, (IEnumerable<string>)one.Fields))
-        .Concat([(Datasets.Generic.Text, []), (Datasets.Sshd.Text, OfSshd), (Datasets.Pam.Text, OfSshd), ("auditd", OfAuditd)]);
+        .Concat([(Datasets.Generic.Text, []), ("auditd", OfAuditd)]);
 
     /// <summary>Returns a set that has no other parser for messages; null if there is none with this name.</summary>
     /// <remarks>The parser also gets the messages that name no application, whichever applications it is for.</remarks>
     public ParserSet? Only(string name)
     {
-        var messages = ParserList.Standard.Messages.Concat(Files.Select(one => one.Parser)).Where(one => one.Name!.Text == name).ToList();
+        var messages = MessagesOf(Files).Where(one => one.Name!.Text == name).ToList();
         if (messages.Count == 0) return null;
         var application = messages.SelectMany(one => one.Parser.Applications).FirstOrDefault();
         var parsers = ParserList.Standard with { Messages = messages, AssumedApplication = application };
         return new([.. Files.Where(one => one.Parser.Name!.Text == name)], new(parsers));
     }
 
-    /// <summary>Returns the set of these parsers, after those that are part of the program's code.</summary>
+    /// <summary>Returns the set of these parsers, and of those that have no file. Files with <c>builtin</c> come first.</summary>
     public static ParserSet Of(IReadOnlyList<ParserOfFile> files)
     {
-        var code = ParserList.Standard;
-        return new(files, new(code with { Messages = [.. code.Messages, .. files.Select(file => file.Parser)] }));
+        ParserOfFile[] ordered = [.. files.OrderBy(file => file.Builtin is { } name ? BuiltinParsers.Names.IndexOf(name) : int.MaxValue)];
+        return new(ordered, new(ParserList.Standard with { Messages = [.. MessagesOf(ordered)] }));
     }
+
+    private static IEnumerable<Versioned<IMessageParser>> MessagesOf(IEnumerable<ParserOfFile> files) =>
+        InCode.Select(one => one.Parser).Concat(files.Select(file => file.Parser));
 
     private static ParserOfFile? Load(string path, string stamp, ConfigErrors errors)
     {

@@ -12,9 +12,11 @@ public static class UnreachedMessages
     public static IEnumerable<ConfigError> Of(ParserOfFile file)
     {
         ArgumentNullException.ThrowIfNull(file);
-        if (file.Parser.Parser is not DefinedParser parser) return [];
+        var extended = file.Parser.Parser as ExtendedParser;
+        if ((extended?.Messages ?? file.Parser.Parser) is not DefinedParser parser) return [];
         var recorder = new Recorder(parser);
-        var translator = ParserSet.Of([file with { Parser = file.Parser with { Parser = recorder } }]).Translator;
+        IMessageParser reader = extended is null ? recorder : extended with { Messages = recorder };
+        var translator = ParserSet.Of([file with { Parser = file.Parser with { Parser = reader } }]).Translator;
         foreach (var (_, example) in file.Examples) example.Check(translator, parser.Name);
         return parser.Forms.Select(form => form.Line).Except(recorder.Lines)
             .Select(line => new ConfigError(file.File, line, "messages", "warning: no example reaches this entry"));

@@ -39,7 +39,9 @@ public sealed partial class DocumentTests : IDisposable
     }
 
     [Theory]
-    [InlineData("PARSERS.md", "parser:", "source.port", "source.prt")]
+    [InlineData("PARSERS.md", "parser: doord", "source.port", "source.prt")]
+    [InlineData("PARSERS.md", "parser: sshd", "builtin: sshd", "builtin: ssh")]
+    [InlineData("PARSERS.md", "parser: pam", "parser: pam", "parser: pan")]
     [InlineData("PROBES.md", "probe:", "next: new", "next: nowhere")]
     public async Task A_parser_and_a_probe_can_be_checked_alone(string document, string start, string old, string wrong)
     {

@@ -65,7 +65,9 @@ public sealed class GetCommandTests
     [Fact]
     public async Task The_list_has_the_parsers_in_code_too()
     {
-        Assert.Matches(@"(?m)^pam +\d+ +pam +any +\(code\)", (await CommandLineTests.Run("get", "parsers")).Output);
+        var table = (await CommandLineTests.Run("get", "parsers")).Output;
+        Assert.Matches(@"(?m)^json +\d+ +generic +any +\(code\)", table);
+        Assert.Matches(@"(?m)^pam +\d+ +pam +any +\d+", table);
         var lines = (await CommandLineTests.Run("get", "parsers", "--json")).Output.TrimEnd('\n').Split('\n');
         Assert.Equal(
             ParserSet.Standard.Names,

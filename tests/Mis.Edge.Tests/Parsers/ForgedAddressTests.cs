@@ -47,6 +47,9 @@ public sealed partial class ForgedAddressTests
 
         // The line ends with the name of a terminal, and is the same with an address behind it.
         ("login", "end", "ROOT LOGIN ON"),
+
+        // The name from DNS stands before the address, and sshd writes the end of the line.
+        ("sshd", "end", "reverse mapping"),
     ];
 
     private static readonly ParserSet Set = ParserSet.Standard;
@@ -94,6 +97,7 @@ public sealed partial class ForgedAddressTests
         "bind" or "unbound" => Escaped(text, " ", "\\032"),
         "squid" => Escaped(text, " ", "%20"),
         "nginx.error" or "apache.error" when field == "user.name" => Escaped(text, ":", ""), // A colon ends the name in HTTP.
+        "sshd" when field == "user.name" => Escaped(text, ":", ""), // sshd ends the name at a colon (auth2.c).
         _ => text,
     };
 
