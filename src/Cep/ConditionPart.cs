@@ -37,7 +37,7 @@ public sealed class ConditionPart
     public static string? ValueOf(in EventView view, string name)
     {
         if (!ConditionField.TryParse(name, out var field)) return null;
-        if (field.Kind == FieldKind.Set) return view.Flags == EventFlags.None ? null : string.Join(", ", FlagNames.NamesOf(view.Flags));
+        if (field.Kind == FieldKind.Set) return EventTags.Any(view) ? string.Join(", ", EventTags.NamesOf(view)) : null;
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         return FieldText.TryRead(view, field, Encoding.UTF8.GetBytes(field.Label), buffer, out var text) && text.Length > 0
             ? EventText.Decode(text)

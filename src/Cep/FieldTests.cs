@@ -86,9 +86,7 @@ internal sealed class FieldTests : IConditionMaker<Condition, ConditionField>
     public Condition Has(ConditionField field, Token op, Token value)
     {
         if (field.Kind != FieldKind.Set) throw new MistakeException(op, $"'has' works only with sets; '{field.Name}' is not a set");
-        return FlagNames.TryParse(value.Text, out var flag)
-            ? new HasFlag(flag)
-            : throw new MistakeException(value, $"there is no flag '{value.Text}'");
+        return HasTag.Of(value);
     }
 
     /// <inheritdoc />

@@ -56,5 +56,5 @@ internal static class EventTime
     public const long Never = Min - (1L << 61);
 
     /// <summary>Returns the time of an event, limited to the range.</summary>
-    public static long Of(in EventView view) => Math.Clamp(view.EventTime, Min, Max);
+    public static long Of(in EventView view) => Math.Clamp(view.WindowTime, Min, Max);
 }

@@ -8,7 +8,7 @@ namespace Massif.Cep;
 /// <code>
 /// any   = all { "or" all }
 /// all   = part { "and" part }
-/// part  = "not" part | "(" any ")" | "exists" field | "tags" "has" flag
+/// part  = "not" part | "(" any ")" | "exists" field | "tags" "has" value
 ///       | field ( "==" | "!=" ) value | field "in" "(" value { "," value } ")"
 ///       | field ( "starts_with" | "ends_with" | "contains" ) value          texts and words
 ///       | field "like" ( value | "(" value { "," value } ")" ) | field "matches" value | field "same_as" field

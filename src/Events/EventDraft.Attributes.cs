@@ -14,7 +14,7 @@ public sealed partial class EventDraft
     /// <summary>Bytes of an attribute besides its name and its value.</summary>
     public const int AttributeHeadBytes = AttributeReader.HeadLength;
 
-    // With the labels of a pipeline, the mark of a replacement and the name of a parser at its limit.
+    // With the labels of a pipeline, the mark of a replacement, the name of a parser at its limit, and how far a time was ahead.
     private const int AllAttributeBytesMax = AttributeBytesMax + (4 * 1024);
     private const int AttributeBytesSpare = 2 * 1024;
 
@@ -35,11 +35,14 @@ public sealed partial class EventDraft
     }
 
     /// <summary>Sets a text attribute of the edge itself, in place of another one with this name; names are 1..255 bytes.</summary>
-    public void SetAttribute(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
+    public void SetAttribute(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value) => SetAttribute(AttributeReader.TextKind, name, value);
+
+    /// <summary>Sets a number attribute of the edge itself in the same way.</summary>
+    internal void SetAttribute(ReadOnlySpan<byte> name, long value)
     {
-        if (!name.IsEmpty && _index.Find(AttributeBytes, name) is >= 0 and var at) RemoveAttribute(at);
-        AppendAttribute(AttributeReader.TextKind, name, value);
-        KeepFieldLimit();
+        Span<byte> bytes = stackalloc byte[8];
+        BinaryPrimitives.WriteInt64LittleEndian(bytes, value);
+        SetAttribute(AttributeReader.NumberKind, name, bytes);
     }
 
     /// <summary>Gives another name to attributes that would be shown with the name of a field of this event.</summary>
@@ -54,6 +57,13 @@ public sealed partial class EventDraft
     {
         AppendAttribute(kind, name, value);
         _index.Forget();
+    }
+
+    private void SetAttribute(byte kind, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
+    {
+        if (!name.IsEmpty && _index.Find(AttributeBytes, name) is >= 0 and var at) RemoveAttribute(at);
+        AppendAttribute(kind, name, value);
+        KeepFieldLimit();
     }
 
     private void Rename(ReadOnlySpan<byte> name)

@@ -16,7 +16,9 @@ public sealed partial class EventDraft
         (Parser, ParserVersion, ConfidencePercent, Transport) =
             (view.Parser, view.ParserVersion, view.ConfidencePercent, view.Transport);
 
-        // A draft writes the channel and the attributes last, and here they have memory of their own.
+        // A draft writes tags, channel and attributes last, and here they have memory of their own.
+        view.Tags.CopyTo(_tags);
+        _tagsLength = view.Tags.Length;
         _channel = view.IsOfDefaultChannel ? default : view.Channel.ToArray();
         var values = view.Values;
         var attributes = view.AttributeBytes;
@@ -24,12 +26,12 @@ public sealed partial class EventDraft
         attributes.CopyTo(_attributes);
         _attributesLength = attributes.Length;
         _index.Forget();
-        var texts = values[..^(_channel.Length + attributes.Length)];
+        var texts = values[..^(_tagsLength + _channel.Length + attributes.Length)];
         texts.CopyTo(_area.AsSpan(_rawLength));
         _areaLength = _rawLength + texts.Length;
 
-        _mask = view.Mask & ~(EventFormat.ChannelFields | EventFormat.AttributeFields);
-        _fieldBytes = _channel.Length + _attributesLength;
+        _mask = view.Mask & ~EventFormat.LastFields;
+        _fieldBytes = _tagsLength + _channel.Length + _attributesLength;
         var entry = 0;
         for (var rest = _mask; rest != 0; rest &= rest - 1, entry++)
         {

@@ -39,8 +39,8 @@ public sealed partial class EventDraft
         SetRaw(isWithheld ? Replacements.Withheld : line.Bytes);
         List<string> changed = isWithheld || replacements.IsRepeatedIn(line) ? [FieldNames.NameOf(EventField.Original)] : [];
         _mask = view.Mask & EventFormat.NumberFields;
-        _fieldBytes = _channel.Length;
-        var fields = view.Mask & ~(EventFormat.NumberFields | EventFormat.ChannelFields | EventFormat.AttributeFields);
+        _fieldBytes = _tagsLength + _channel.Length;
+        var fields = view.Mask & ~(EventFormat.NumberFields | EventFormat.LastFields);
         ReplaceAddresses(fields, replacements, view); // First, so that long texts cannot take their room.
         for (var rest = fields; rest != 0; rest &= rest - 1)
         {

@@ -47,8 +47,10 @@ public sealed partial class EventDraft
         var values = destination[(IsWide ? WriteTable<ulong>(destination) : WriteTable<uint>(destination))..];
         var extra = _area.AsSpan(_rawLength, _areaLength - _rawLength);
         extra.CopyTo(values);
-        if (!_channel.IsEmpty) _channel.Span.CopyTo(values[extra.Length..]);
-        if (_attributesLength > 0) _attributes.AsSpan(0, _attributesLength).CopyTo(values[(extra.Length + _channel.Length)..]);
+        if (_tagsLength > 0) Tags.CopyTo(values[extra.Length..]);
+        var channelAt = extra.Length + _tagsLength;
+        if (!_channel.IsEmpty) _channel.Span.CopyTo(values[channelAt..]);
+        if (_attributesLength > 0) _attributes.AsSpan(0, _attributesLength).CopyTo(values[(channelAt + _channel.Length)..]);
     }
 
     /// <summary>Writes the table with entries of this size, and returns its length in bytes.</summary>
@@ -68,8 +70,9 @@ public sealed partial class EventDraft
             table[count++] = Entry(first + ((values - ((values + raw) & isValue)) & isBytes), _second[field]);
         }
 
-        // The channel and the attributes have the highest bits of the mask, so their entries are the last ones, as their values are.
-        var channelAt = (uint)(_areaLength - _rawLength);
+        // Tags, channel and attributes have the highest bits of the mask, so their entries are the last ones, as their values are.
+        var channelAt = (uint)(_areaLength - _rawLength + _tagsLength);
+        if (_tagsLength > 0) table[count++] = Entry(channelAt - (uint)_tagsLength, (uint)_tagsLength);
         if (!_channel.IsEmpty) table[count++] = Entry(channelAt, (uint)_channel.Length);
         if (_attributesLength > 0) table[count++] = Entry(channelAt + (uint)_channel.Length, (uint)_attributesLength);
         return count * TEntry.Zero.GetByteCount();

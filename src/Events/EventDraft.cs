@@ -17,7 +17,7 @@ public sealed partial class EventDraft
     public const int ExtraBytesMax = 28 * 1024;
 
     /// <summary>Most bytes of an event in addition to its raw line.</summary>
-    internal const int ValueBytesMax = ExtraBytesMax + EventChannel.NameBytesMax + AllAttributeBytesMax;
+    internal const int ValueBytesMax = ExtraBytesMax + EventTags.BytesMax + EventChannel.NameBytesMax + AllAttributeBytesMax;
 
     private const int TextBytesMax = ExtraBytesMax - 128; // The rest is for addresses and times, which cannot be cut.
     private const int TextBytesSpare = 4 * 1024;
@@ -107,9 +107,10 @@ public sealed partial class EventDraft
 
     /// <summary>Gets which fields of the table the event has, with one bit for each.</summary>
     public ulong WholeMask =>
-        _mask | (_channel.IsEmpty ? 0 : EventFormat.ChannelFields) | (_attributesLength > 0 ? EventFormat.AttributeFields : 0);
+        _mask | (_channel.IsEmpty ? 0 : EventFormat.ChannelFields) | (_attributesLength > 0 ? EventFormat.AttributeFields : 0)
+        | (_tagsLength > 0 ? EventFormat.TagFields : 0);
 
-    private int AreaLength => _areaLength + _channel.Length + _attributesLength;
+    private int AreaLength => _areaLength + _tagsLength + _channel.Length + _attributesLength;
 
     /// <summary>Clears the draft and copies the bytes of the next event into it.</summary>
     public void Reset(ReadOnlySpan<byte> raw)
@@ -128,7 +129,7 @@ public sealed partial class EventDraft
         (Facility, Severity, Count) = (1, 5, 1);
         (Category, Action, Outcome) = (EventCategory.None, null, EventOutcome.None);
         (Dataset, ParserName, Parser, ParserVersion) = (Datasets.Generic, null, EventParser.Raw, 0);
-        (ConfidencePercent, Transport, _channel) = (0, EventTransport.None, default);
+        (ConfidencePercent, Transport, _channel, _tagsLength) = (0, EventTransport.None, default, 0);
     }
 
     /// <summary>Returns whether a field of the table was set. Fields of the fixed header are not in the table.</summary>

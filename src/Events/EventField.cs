@@ -179,6 +179,8 @@ public enum EventField : byte
     /// <summary>Image of a container (text).</summary>
     ContainerImage = 57,
 
+    // Bit 61 is EventFormat.TagsBit.
+
     /// <summary>The channel (text; see <see cref="EventChannel"/>). An event of the default channel does not store it.</summary>
     Channel = 62,
 
@@ -239,7 +241,7 @@ public enum EventField : byte
     /// <summary>How the event reached the edge (word).</summary>
     Transport = 80,
 
-    /// <summary>The flags (set of words).</summary>
+    /// <summary>The flags, and the <see cref="EventTags"/> of a pipeline (set of words).</summary>
     Flags = 81,
 
     /// <summary>The bytes as received.</summary>

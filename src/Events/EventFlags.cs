@@ -185,7 +185,7 @@ public enum EventFlags : ulong
     /// <summary>The event came after its deadline, or later than its order allows.</summary>
     Late = 1UL << 56,
 
-    /// <summary>The time in the line is in the future.</summary>
+    /// <summary>The time in the line is in the future, so the event has that of its receipt (<see cref="FutureTime"/>).</summary>
     Future = 1UL << 57,
 
     /// <summary>The wall clock of the edge stepped. Trusted time stopped or jumped at this event.</summary>

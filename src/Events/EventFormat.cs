@@ -67,8 +67,14 @@ internal static class EventFormat
     public const ulong TimeFields = (1UL << (int)EventField.TimeFirst) | (1UL << (int)EventField.TimeLast);
     public const ulong AttributeFields = 1UL << (int)EventField.Attributes;
     public const ulong ChannelFields = 1UL << (int)EventField.Channel;
-    private const ulong AllFields = ((1UL << ((int)EventField.ContainerImage + 1)) - 1) | ChannelFields | AttributeFields;
-    public const ulong TextFields = AllFields & ~(NumberFields | AddressFields | TimeFields | ChannelFields | AttributeFields);
+
+    /// <summary>The bit of <see cref="EventTags"/>. They are no <see cref="EventField"/>, because they are shown with the flags.</summary>
+    public const int TagsBit = 61;
+
+    public const ulong TagFields = 1UL << TagsBit;
+    public const ulong LastFields = TagFields | ChannelFields | AttributeFields;
+    private const ulong AllFields = ((1UL << ((int)EventField.ContainerImage + 1)) - 1) | LastFields;
+    public const ulong TextFields = AllFields & ~(NumberFields | AddressFields | TimeFields | LastFields);
 
     /// <summary>Bytes that the fields of an event may have beyond twice its area: short lines may have several equal fields.</summary>
     private const int FieldBytesSpare = 256;
@@ -161,12 +167,14 @@ internal static class EventFormat
                     return "malformed attributes";
                 if ((bit & ChannelFields) != 0 && !EventChannel.IsStored(fields[^valuesLength..].Slice((int)offset, (int)length)))
                     return "not a channel";
+                if ((bit & TagFields) != 0 && !EventTags.IsStored(fields[^valuesLength..].Slice((int)offset, (int)length)))
+                    return "malformed tags";
             }
             else if (offset < valuesLength || end > (ulong)areaLength)
             {
                 return "a field is outside its event";
             }
-            else if ((bit & (AddressFields | TimeFields | ChannelFields | AttributeFields)) != 0)
+            else if ((bit & (AddressFields | TimeFields | LastFields)) != 0)
             {
                 return "a value is in the raw line";
             }

@@ -79,7 +79,7 @@ public static class EventJson
                 WriteText(writer, name, view.Text(field));
                 break;
             case FieldKind.Set:
-                WriteFlags(writer, name, view.Flags);
+                WriteTags(writer, name, view);
                 break;
             case FieldKind.Attributes:
                 WriteAttributes(writer, view.Attributes);
@@ -107,12 +107,14 @@ public static class EventJson
         writer.WriteString(name, text);
     }
 
-    private static void WriteFlags(Utf8JsonWriter writer, JsonEncodedText name, EventFlags flags)
+    private static void WriteTags(Utf8JsonWriter writer, JsonEncodedText name, in EventView view)
     {
-        if (flags == EventFlags.None) return;
+        if (!EventTags.Any(view)) return;
         writer.WriteStartArray(name);
-        for (var rest = (ulong)(flags & FlagNames.All); rest != 0; rest &= rest - 1) // Without an iterator, which would be an object.
+        for (var rest = (ulong)(view.Flags & FlagNames.All); rest != 0; rest &= rest - 1) // Without an iterator, which is an object.
             writer.WriteStringValue(FlagNames.NameOf((EventFlags)(rest & ~(rest - 1))));
+        if (view.HasTags)
+            foreach (var word in view.Tags.Split(EventTags.Separator)) writer.WriteStringValue(view.Tags[word]);
         writer.WriteEndArray();
     }
 

@@ -55,7 +55,7 @@ public static class EventJsonReader
             case EventField.ParserVersion: draft.ParserVersion = value.GetByte(); break;
             case EventField.Confidence: draft.ConfidencePercent = value.GetByte(); break;
             case EventField.Count: draft.Count = value.GetUInt32(); break;
-            case EventField.Flags: draft.Flags |= Flags(value); break;
+            case EventField.Flags: AddTags(value, draft); break;
             case EventField.Channel: draft.Channel = EventChannel.Encode(value.GetString()!); break;
             case EventField.StructuredData: draft.SetText(field, StructuredData(value)); break;
             default: SetInTable(field, value, draft); break;
@@ -105,12 +105,13 @@ public static class EventJsonReader
         return Encoding.UTF8.GetBytes(text.ToString());
     }
 
-    private static EventFlags Flags(JsonElement names)
+    private static void AddTags(JsonElement names, EventDraft draft)
     {
-        var flags = EventFlags.None;
         foreach (var name in names.EnumerateArray())
-            if (FlagNames.TryParse(name.GetString()!, out var flag)) flags |= flag;
-        return flags;
+        {
+            if (FlagNames.TryParse(name.GetString()!, out var flag)) draft.Flags |= flag;
+            else if (Word(name) is { } word) draft.AddTag(word);
+        }
     }
 
     private static EventWord? Word(JsonElement value) => EventWord.TryCreate(value.GetString()!, out var word) ? word : null;

@@ -53,7 +53,8 @@ internal sealed class EventJsonTemplate
         foreach (var field in FieldNames.All)
         {
             if (!view.Has(field)) continue;
-            if (OfHeader.Contains(field) || (field == EventField.Channel && view.IsOfDefaultChannel)) AddValue(view, field);
+            if (field == EventField.Flags && view.HasTags) Take(JsonValue.Members, field, entry: 0); // The header lacks the words.
+            else if (OfHeader.Contains(field) || (field == EventField.Channel && view.IsOfDefaultChannel)) AddValue(view, field);
             else if (field is EventField.StructuredData or EventField.Attributes) Take(JsonValue.Members, field, entry: 0);
             else AddPart(field, (int)field < 64 ? view.EntryOf(field) : 0);
         }

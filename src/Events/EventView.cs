@@ -44,10 +44,14 @@ public readonly ref struct EventView
         : null;
 
     /// <summary>
-    /// Gets the time that correlation uses: the trusted time, or for a replayed event the time in the line. A live source can never
-    /// choose it.
+    /// Gets when it happened: the trusted time, or for a replayed event the time in the line. A live source can never choose it.
     /// </summary>
     public long EventTime => (Flags & EventFlags.Replayed) != 0 ? Time ?? TimeObserved : TimeObserved;
+
+    /// <summary>Gets the time for windows: the event time, as it was before <see cref="FutureTime"/> limited it.</summary>
+    public long WindowTime => (Flags & EventFlags.Replayed) == 0 ? TimeObserved
+        : (Flags & EventFlags.Future) == 0 ? EventTime
+        : unchecked(EventTime + FutureTime.AheadOf(Attributes));
 
     /// <summary>Gets the syslog facility, 0..23.</summary>
     public int Facility => _header[EventFormat.PriAt] >> 3;
@@ -66,6 +70,12 @@ public readonly ref struct EventView
 
     /// <summary>Gets the flags.</summary>
     public EventFlags Flags => (EventFlags)BinaryPrimitives.ReadUInt64LittleEndian(_header[EventFormat.FlagsAt..]);
+
+    /// <summary>Gets whether a pipeline has added words to <c>tags</c>.</summary>
+    public bool HasTags => (Mask & EventFormat.TagFields) != 0;
+
+    /// <summary>Gets these words as <see cref="EventTags"/> stores them; empty if there are none.</summary>
+    public ReadOnlySpan<byte> Tags => Stored((EventField)EventFormat.TagsBit);
 
     /// <summary>Gets the category.</summary>
     public EventCategory Category => (EventCategory)_header[EventFormat.CategoryAt];

@@ -177,6 +177,17 @@ public sealed class CorrelationEngineTests
     }
 
     [Fact]
+    public void Replayed_lines_that_got_the_time_of_their_receipt_do_not_count_as_one_moment()
+    {
+        var engine = new TestEngine(TestBatches.Rule(threshold: 3));
+        var replay = new TestEvent(3_600) { ReplayedAt = 100, Flags = EventFlags.YearAssumed };
+        engine.Take(replay, replay with { Seconds = 7_200 }, replay with { Seconds = 10_800 });
+        Assert.Empty(engine.Alarms);
+        engine.Take(replay with { Seconds = 10_801 }, replay with { Seconds = 10_802 });
+        Assert.Single(engine.Alarms);
+    }
+
+    [Fact]
     public void A_line_from_the_future_in_a_replay_counts_with_the_one_before_and_ends_no_attack()
     {
         const int Now = 1_000_000;

@@ -48,6 +48,7 @@ internal static class TestBatches
         draft.TimeObserved = (one.ReplayedAt * 1_000_000_000) ?? one.Nanoseconds;
         if (one.ReplayedAt is not null) draft.Time = one.Nanoseconds;
         draft.Flags = one.Flags | (one.ReplayedAt is null ? EventFlags.None : EventFlags.Replayed);
+        FutureTime.Limit(draft);
         if (one.Address.Length > 0)
         {
             Assert.True(IpAddress.TryParse(Encoding.UTF8.GetBytes(one.Address), out var address));

@@ -76,10 +76,40 @@ public sealed class YearTests
         }
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData(2026)]
+    public void The_last_hours_of_a_log_from_the_east_keep_their_year_and_their_distances_and_are_not_in_the_future(int? year)
+    {
+        var (now, draft, encoded) = (new DateTime(2026, 12, 31, 20, 0, 0), new EventDraft(), new EncodedEvent());
+        var context = Received(now) with { Replay = true, Years = year is { } first ? new(first, 0) : null };
+        foreach (var hours in (int[])[-1, 0, 1, 9])
+        {
+            var line = now.AddHours(hours).ToString("MMM dd HH:mm:ss", CultureInfo.InvariantCulture) + " web-1 app: ";
+            EventTranslator.Standard.Translate(Encoding.UTF8.GetBytes(line + """{"msg":"x","ahead_ns":7}"""), context, draft);
+            encoded.Set(draft);
+            Assert.Equal(Nanoseconds(now.AddHours(Math.Min(hours, 0))), encoded.View.EventTime);
+            Assert.Equal(Nanoseconds(now.AddHours(hours)), encoded.View.WindowTime);
+            Assert.Equal(hours > 0, draft.Flags.HasFlag(EventFlags.Future));
+        }
+    }
+
+    [Theory]
+    [InlineData("Dec 31 21:00:00", false)]
+    [InlineData("2026-12-31T21:00:00Z", true)]
+    public void A_live_line_and_one_with_a_year_keep_their_time(string time, bool replay)
+    {
+        var now = new DateTime(2026, 12, 31, 20, 0, 0);
+        Assert.Equal(now.AddHours(1), TimeOf(time + " web-1 app: x", now, replay, written: null));
+    }
+
+    private static ReceiveContext Received(DateTime now) =>
+        new() { Trusted = new(Nanoseconds(now), 0, TimeQuality.Sync, ClockStep: false), ReceivedWallNanoseconds = Nanoseconds(now) };
+
     private static DateTime TimeOf(LogYears years, DateTime time, int offset = 60)
     {
         var draft = new EventDraft();
-        var context = new ReceiveContext { Replay = true, Years = years, DefaultOffsetMinutes = (short)offset };
+        var context = Received(new(2027, 1, 1)) with { Replay = true, Years = years, DefaultOffsetMinutes = (short)offset };
         var line = time.ToString("MMM dd HH:mm:ss", CultureInfo.InvariantCulture) + " web-1 app: x";
         EventTranslator.Standard.Translate(Encoding.UTF8.GetBytes(line), context, draft);
         return DateTime.UnixEpoch.AddTicks(draft.Time!.Value / 100).AddMinutes(offset);
@@ -96,9 +126,8 @@ public sealed class YearTests
     private static DateTime TimeOf(string line, DateTime now, bool replay, DateTime? written)
     {
         var draft = new EventDraft();
-        var context = new ReceiveContext
+        var context = Received(now) with
         {
-            ReceivedWallNanoseconds = Nanoseconds(now),
             Replay = replay,
             Known = written is { } end ? new() { MayHaveHeader = true, WrittenUntil = Nanoseconds(end) } : null,
         };

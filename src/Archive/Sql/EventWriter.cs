@@ -49,6 +49,9 @@ internal sealed class EventWriter(ColumnWriter rows, IReadOnlyList<EventColumn> 
                 address.TryFormat(text, out var length);
                 rows.Set(column, text[..length]);
                 break;
+            case FieldKind.Set when view.HasTags:
+                rows.Set(column, view.Flags == EventFlags.None ? view.Tags : [.. TagsOf(view.Flags), (byte)',', .. view.Tags]);
+                break;
             case FieldKind.Set when view.Flags == EventFlags.None: break;
             case FieldKind.Set: rows.Set(column, TagsOf(view.Flags)); break;
             case FieldKind.Attributes: rows.Set(column, LabelsOf(view.Attributes)); break;

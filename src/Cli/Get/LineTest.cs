@@ -44,7 +44,7 @@ internal static class LineTest
         using (var writer = new Utf8JsonWriter(text, Json)) EventJson.Write(writer, view, new("test", 1, 1, number - 1));
         var line = Encoding.UTF8.GetString(text.ToArray());
         // The JSON of an event leaves out an empty list. Scripts that read this command rely on the field.
-        output.WriteLine(view.Flags == EventFlags.None ? line[..^1] + ",\"tags\":[]}" : line);
+        output.WriteLine(EventTags.Any(view) ? line : line[..^1] + ",\"tags\":[]}");
     }
 
     /// <summary>Returns the kind of source and what was found in the message; the line itself if nothing was.</summary>

@@ -72,6 +72,7 @@ public sealed class EventTranslator(ParserList parsers)
         if (context.Known is not null) draft.RenameAttributesLikeFields();
         context.Audit?.Complete(draft, context.PeerAddress);
         context.Years?.Take(draft);
+        if (context.Replay) FutureTime.Limit(draft);
     }
 
     /// <summary>Like <see cref="Translate"/>, but if a parser has an error, the frame is read again without it.</summary>

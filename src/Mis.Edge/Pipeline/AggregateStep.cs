@@ -45,12 +45,12 @@ internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineSt
         if (_windows.TryGet(values, out var window))
         {
             // Replayed events come faster than their times say, so these are compared too.
-            var isLater = Int128.Abs((Int128)view.EventTime - window.Value.Opened) >= 1_000_000_000 * seconds;
+            var isLater = Int128.Abs((Int128)view.WindowTime - window.Value.Opened) >= 1_000_000_000 * seconds;
             if (arrival.Now < window.End && !isLater) return Merge(window, draft, view, arrival);
             Close(window);
         }
 
-        _windows.Open(values, arrival.Now, new(view.EventTime));
+        _windows.Open(values, arrival.Now, new(view.WindowTime));
         return StepResult.Passed;
     }
 

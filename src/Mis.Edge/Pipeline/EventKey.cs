@@ -6,10 +6,10 @@ namespace Massif.Mis.Edge.Pipeline;
 
 /// <summary>The fields by which a step tells events apart.</summary>
 /// <param name="fields">The fields.</param>
-/// <param name="withKind">Whether dataset, action and outcome also count, and whether the event repeats an attempt or is replayed.</param>
+/// <param name="withKind">Whether dataset, action, outcome, tags of steps, and the flags same_attempt and replayed also count.</param>
 internal sealed class EventKey(EventField[] fields, bool withKind = false)
 {
-    private const int KindBytesMax = 4 + (2 * EventWord.LengthMax);
+    private const int KindBytesMax = 4 + (2 * EventWord.LengthMax) + EventTags.BytesMax;
 
     private readonly byte[] _bytes = new byte[(fields.Length * (1 + KeyReader.ValueBytesMax)) + KindBytesMax];
 
@@ -36,7 +36,9 @@ internal sealed class EventKey(EventField[] fields, bool withKind = false)
     {
         _bytes[end++] = (byte)view.Outcome;
         _bytes[end++] = (byte)((view.Flags.HasFlag(EventFlags.SameAttempt) ? 1 : 0) | (view.Flags.HasFlag(EventFlags.Replayed) ? 2 : 0));
-        return AddWord(view.Action, AddWord(view.Dataset, end));
+        end = AddWord(view.Action, AddWord(view.Dataset, end));
+        view.Tags.CopyTo(_bytes.AsSpan(end));
+        return end + view.Tags.Length;
     }
 
     private int AddWord(ReadOnlySpan<byte> word, int end)

@@ -17,6 +17,7 @@ public static class PipelineSteps
     [
         new("drop", DropStep.Read),
         new("keep", KeepStep.Read),
+        new(TagStep.Key, TagStep.Read),
         new(LabelStep.Key, LabelStep.Read),
         new(ChannelStep.Key, ChannelStep.Read),
         new("sample", SampleStep.Read),
@@ -33,17 +34,13 @@ public static class PipelineSteps
         var bytes = LabelStep.BytesOf(steps.Where(step => step.Kind == LabelStep.Key).Select(step => (LabelStep)step.Create()));
         if (bytes > EventDraft.PipelineLabelBytesMax)
             section.Error("pipeline", $"its labels need {bytes} bytes in an event", $"at most {EventDraft.PipelineLabelBytesMax}");
+        var words = TagStep.WordsOf(steps.Where(step => step.Kind == TagStep.Key).Select(step => (TagStep)step.Create()));
+        if (words > EventTags.WordsMax) section.Error("pipeline", $"has {words} different tags", $"at most {EventTags.WordsMax}");
         return steps;
     }
 
     private static StepOptions? ReadStep(YamlMap entry)
     {
-        if (entry.Has("tag"))
-        {
-            entry.Error("tag", "there is no such step. Mark events with label: {NAME: VALUE}, and test labels.NAME in conditions");
-            return null;
-        }
-
         var kinds = All.Where(kind => entry.Has(kind.Key)).ToList();
         if (kinds is not [var kind])
         {

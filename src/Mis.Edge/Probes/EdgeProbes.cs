@@ -81,7 +81,7 @@ public sealed class EdgeProbes
         {
             if (events.NumberOf(view) is not { } number) continue;
             // Replayed events come faster than their times say. So their time-outs are found with the next event of the key.
-            if (isReplayed) probe.Replayed.Take(number, view, view.EventTime, _show);
+            if (isReplayed) probe.Replayed.Take(number, view, view.WindowTime, _show);
             else probe.Live.Take(number, view, now.Nanoseconds, _show);
             _mayHaveAlerts |= probe.HasNews;
         }

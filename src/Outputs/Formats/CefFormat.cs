@@ -47,6 +47,12 @@ internal sealed class CefFormat : IOutputFormat
         pairs.Add("dhost"u8, view, EventField.DestinationHost);
         pairs.Add("duser"u8, view, view.Has(EventField.DestinationUser) ? EventField.DestinationUser : EventField.UserName);
         pairs.Add("dmac"u8, view, EventField.DestinationMac);
+        if (view.HasTags)
+        {
+            pairs.Add("cs2"u8, view.Tags);
+            pairs.Add("cs2Label"u8, "tags"u8);
+        }
+
         pairs.Add("msg"u8, view, EventField.Message);
     }
 

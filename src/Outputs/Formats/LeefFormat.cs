@@ -45,6 +45,7 @@ internal sealed class LeefFormat : IOutputFormat
         pairs.Add("dstHostName"u8, view, EventField.DestinationHost);
         pairs.Add("dstUsrName"u8, view, EventField.DestinationUser);
         if (view.Count > 1) pairs.Add("eventCount"u8, view.Count);
+        if (view.HasTags) pairs.Add("tags"u8, view.Tags);
         pairs.Add("msg"u8, view, EventField.Message);
     }
 

@@ -35,7 +35,7 @@ internal sealed class OtelFormat : JsonFormat
             else WriteAttribute(json, name, extra.Value);
         }
 
-        if (view.Flags != EventFlags.None) WriteTags(json, view.Flags);
+        if (EventTags.Any(view)) WriteTags(json, view);
         if (!view.Raw.IsEmpty) WriteAttribute(json, "log.record.original", view.Raw);
         End(json);
     }
@@ -136,15 +136,15 @@ internal sealed class OtelFormat : JsonFormat
         WriteAttribute(json, name, isAddress ? text[..length] : view.Text(field));
     }
 
-    private static void WriteTags(Utf8JsonWriter json, EventFlags flags)
+    private static void WriteTags(Utf8JsonWriter json, in EventView view)
     {
         BeginAttribute(json, "tags");
         json.WriteStartObject("arrayValue"u8);
         json.WriteStartArray("values"u8);
-        foreach (var flag in FlagNames.NamesOf(flags))
+        foreach (var tag in EventTags.NamesOf(view))
         {
             json.WriteStartObject();
-            json.WriteString("stringValue"u8, flag);
+            json.WriteString("stringValue"u8, tag);
             json.WriteEndObject();
         }
 

@@ -72,7 +72,7 @@ document.addEventListener("click", event => {
   const value = event.target.closest?.(".v");
   if (!value) return;
   const { field, value: text } = value.dataset;
-  const condition = field === "tags" ? `tags has ${text}` : `${field} == ${quote(text)}`;
+  const condition = field === "tags" ? `tags has ${quote(text)}` : `${field} == ${quote(text)}`;
   const title = document.createElement("p");
   title.textContent = field;
   menu.replaceChildren(title,

@@ -57,6 +57,34 @@ public sealed class EdgePipelineTests
         }
     }
 
+    [Fact]
+    public async Task Rules_and_searches_of_the_cores_see_the_tags_of_an_edge()
+    {
+        const string Rules = "rules:\n  - {id: cards, version: 1, title: Cards, where: tags has pci, key: [host.name], threshold: 1}\n";
+        await using var domain = new LiveDomain(
+            options => options with { RulesText = Rules },
+            made => File.AppendAllText(made.NodeFile("edge1"), $$"""
+                  files:
+                    - {name: logs, paths: ["{{made.At("all.log")}}"]}
+                  pipeline:
+                    - {tag: [dmz, pci], if: host.name == pay-1}
+
+                """));
+        await domain.StartHereAsync(domain.Description.Nodes.Select(node => node.Id));
+        await File.WriteAllLinesAsync(domain.At("all.log"), ["<13>1 - pc-1 app - - - pci", "<13>1 - pay-1 app - - - paid"]);
+        await domain.AgreeAsync(alarms: 1);
+
+        var found = "";
+        await Wait.UntilAsync(
+            async () => (found = (await domain.CommandAsync("search", "tags has pci", "--json")).Output).Length > 0,
+            () => "nothing is found");
+        var one = JsonSerializer.Deserialize<JsonElement>(found);
+        Assert.Equal("paid", one.GetProperty("message").GetString());
+        Assert.Equal(["nil_timestamp", "dmz", "pci"], one.GetProperty("tags").Deserialize<string[]>()!);
+        var table = await domain.CommandAsync("search", "--sql", "SELECT tags FROM events WHERE message = 'paid'");
+        Assert.Contains("nil_timestamp,dmz,pci", table.Output, StringComparison.Ordinal);
+    }
+
     private static double Received(Telemetry.MetricsText metrics) => metrics.Sum("massif_events_received_total");
 
     private static int Stored(LiveDomain domain) => EventLines.InSpool(domain.DataOf("edge1"), "like").Count;

@@ -115,7 +115,6 @@ public sealed class PipelineTests
               - {limit: {events: 1, seconds: 0, key: [source.ip, nosuch]}}
               - {aggregate: {seconds: 5}}
               - {sample: 4, colour: blue}
-              - {tag: [office]}
             """,
             errors);
         Assert.Equal(
@@ -131,7 +130,6 @@ public sealed class PipelineTests
                 "8: pipeline[6].limit.key[1]: is \"nosuch\"",
                 "9: pipeline[7].aggregate.key: is missing: the fields that like events have in common",
                 "10: pipeline[8].colour: unknown key",
-                "11: pipeline[9].tag: there is no such step. Mark events with label: {NAME: VALUE}, and test labels.NAME in conditions",
             ],
             errors.Items.Select(error => $"{error.Line}: {error.Key}: {error.Message}"));
         Assert.All(errors.Items.Where(error => error.Message.StartsWith("is ", StringComparison.Ordinal)), error =>

@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Events;
 using Massif.Outputs.Formats;
 
 namespace Massif.Outputs.Tests.Formats;
@@ -50,6 +51,22 @@ public sealed class AllFormatsTests
         var fault = Samples.Text(to => format.Write(to, Samples.Fault));
         AssertOne(fault, IdIfAny("evidence/1/core4/echo_equivocation/1"), "core4 sent two votes that contradict each other, says core2");
         AssertOne(Samples.Text(to => format.Write(to, Samples.Gap)), IdIfAny("gap/17/42"), "entries 17 to 42");
+    }
+
+    [Theory]
+    [InlineData("ecs", "\"tags\":[\"dmz\",\"pci\"]")]
+    [InlineData("ocsf", "\"tags\":[\"dmz\",\"pci\"]")]
+    [InlineData("otel", "[{\"stringValue\":\"dmz\"},{\"stringValue\":\"pci\"}]")]
+    [InlineData("cef", " cs2=dmz,pci cs2Label=tags")]
+    [InlineData("leef", "\ttags=dmz,pci")]
+    public void A_record_has_the_tags_of_a_pipeline(string name, string tags)
+    {
+        var (draft, encoded) = (new EventDraft(), new EncodedEvent());
+        draft.Reset("line"u8);
+        draft.AddTag(EventWord.Of("dmz"));
+        draft.AddTag(EventWord.Of("pci"));
+        encoded.Set(draft);
+        Assert.Contains(tags, Samples.Text(to => Create(name).Write(to, encoded.View, new("edge1", 7, 1, 0))), StringComparison.Ordinal);
     }
 
     private static void AssertOne(string record, string id, string text)

@@ -1,0 +1,42 @@
+using Massif.Domain;
+using Massif.Events;
+
+namespace Massif.Mis.Edge.Pipeline;
+
+/// <summary>Adds words to the field <c>tags</c>.</summary>
+internal sealed class TagStep(EventWord[] words) : PipelineStep
+{
+    /// <summary>The key that selects this kind of step.</summary>
+    public const string Key = "tag";
+
+    private EventWord[] Words => words;
+
+    public static Func<PipelineStep> Read(YamlMap entry)
+    {
+        EventWord[] words = entry.Entries[Key] is YamlList
+            ? [.. entry.List(Key, 1, EventTags.WordsMax).Select(item => WordOf(entry, item)).OfType<EventWord>()]
+            : entry.Text(Key).Length > 0 && WordOf(entry, entry.Entries[Key]) is { } word ? [word] : [];
+        return () => new TagStep(words);
+    }
+
+    /// <summary>Returns how many different words these steps have.</summary>
+    public static int WordsOf(IEnumerable<TagStep> steps) => steps.SelectMany(step => step.Words).DistinctBy(word => word.Text).Count();
+
+    public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
+    {
+        var isChanged = false;
+        foreach (var word in words) isChanged |= draft.AddTag(word);
+        return isChanged ? StepResult.Changed : StepResult.Passed;
+    }
+
+    private static EventWord? WordOf(YamlMap entry, YamlNode node)
+    {
+        if (node is not YamlScalar scalar || !EventWord.TryCreate(scalar.Text, out var word))
+            entry.Error(node, "is not a tag", EventTags.Allowed);
+        else if (FlagNames.TryParse(word.Text, out _))
+            entry.Error(node, $"'{word.Text}' is a flag that Massif sets itself; choose another word");
+        else
+            return word;
+        return null;
+    }
+}
