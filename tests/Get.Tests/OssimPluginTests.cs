@@ -115,7 +115,7 @@ public sealed class OssimPluginTests
     [InlineData(@"\d (?:asa|ASA)-\d", "asa")]
     [InlineData(@"shut?|(?:now )?open", "shu|open")]
     [InlineData(@"door|\d+", "")]
-    [InlineData(@"\x41ccess", "ccess")]
+    [InlineData(@"\x41ccess", "Access")]
     [InlineData(@"(secret)? (word){0,1}", "")]
     [InlineData(@"a (?#comment)badges? [a-z[]b", "badge")]
     [InlineData(@"(a)?(?(1)with|without) it", "with|without")]
@@ -130,12 +130,8 @@ public sealed class OssimPluginTests
     }
 
     [Theory]
-    [InlineData(@"a(?=b)", "its regexp looks ahead")]
-    [InlineData(@"a(?<!b)", "its regexp looks back")]
-    [InlineData(@"(a)\1", "its regexp refers back to a group")]
-    [InlineData(@"(?P<x>a)(?P=x)", "its regexp refers back to a group")]
-    [InlineData(@"first\nsecond", "its regexp is for several lines together")]
-    [InlineData(@"a**", "its regexp has a mistake: NestedQuantifiersNotParenthesized")]
+    [InlineData(@"a**", "its regexp repeats nothing")]
+    [InlineData(@"%(header)s up", "its regexp needs the option 'header', which is missing")]
     public void A_section_that_cannot_be_used_is_named_with_the_reason_and_the_others_are_used(string regexp, string reason)
     {
         var plugin = Plugin($"[config]\nsource=log\n\n[bad]\nregexp={regexp}\n[good]\nregexp=good\nplugin_id=1\n");
@@ -143,12 +139,80 @@ public sealed class OssimPluginTests
         Assert.Equal(new PluginNote(4, "bad", "is not used", reason), Assert.Single(plugin.Notes));
     }
 
+    // Python 2.7 gave the expected values.
+    [Theory]
+    [InlineData("md5sum($2)", "829bd655904cfc79ca3edeaca0687dd1")]
+    [InlineData("intrushield_sid($1,$2)", "19676133")]
+    public void A_function_gives_what_it_gives_in_the_agent(string function, string value)
+    {
+        var plugin = Plugin($"[config]\n[one]\nregexp=attack (\\S+) (.*)\nuserdata1={{{function}}}\n");
+        Assert.Equal([$"userdata1={value}"], Labels(Translate(plugin, "<13>Nov 20 12:00:01 h a: attack 0x40208a00 long-door-name")));
+    }
+
+    [Fact]
+    public void Options_are_inserted_into_others()
+    {
+        var plugin = Plugin("""
+            [DEFAULT]
+            header=^(\S+)
+            [config]
+            location=/var/log/%(process)s/log
+            process=doord
+            [one]
+            regexp=%(header)s (\d+)
+            userdata1={$1}
+            dst_ip=%(sensor)s
+            """);
+        var draft = Translate(plugin, "north 7", new() { Origin = "/var/log/doord/log"u8.ToArray() });
+        Assert.Equal(["userdata1=north"], Labels(draft));
+        Assert.False(draft.Has(EventField.DestinationHost));
+    }
+
+    [Fact]
+    public void Options_that_name_each_other_come_to_an_end() =>
+        Assert.Equal(0, Plugin($"[config]\n[one]\nregexp={string.Concat(Enumerable.Repeat("%(regexp)s", 100))}\n").UsedSections);
+
+    [Theory]
+    [InlineData("/var/log/doors.log, 127.0.0.1", true)]
+    [InlineData("/var/log/doors.log, 127.0.0.2", false)]
+    public void The_location_can_name_a_sender(string location, bool isRead)
+    {
+        const string Line = "<13>Nov 20 12:00:01 h a: 1,2";
+        var plugin = Plugin($"[config]\nlocation={location}\n[one]\nregexp=(\\d),(\\d)\n");
+        Assert.Equal(isRead, Translate(plugin, Line).ParserName is not null);
+        Assert.NotNull(Translate(plugin.ForOwnLines(), Line).ParserName);
+    }
+
+    [Fact]
+    public void A_line_of_the_own_file_gets_no_header_into_its_first_group()
+    {
+        var plugin = Plugin("[config]\nlocation=/doors\n[one]\nregexp=^([^,]+),\nusername={$1}\n");
+        var facts = new MessageFacts { MayHaveHeader = true, Host = "h"u8.ToArray(), Origin = "/doors"u8.ToArray() };
+        Assert.Equal("alice", Text(Translate(plugin, "alice,north", facts), EventField.UserName));
+    }
+
+    [Theory]
+    [InlineData("door north\n  opened by alice", true)]
+    [InlineData("door south\r\ndoor north\r\n  opened by alice\r\nend", true)]
+    [InlineData("door north\nsomething else\n  opened by alice", false)]
+    [InlineData("door north opened by alice", false)]
+    public void A_section_for_several_lines_reads_lines_that_an_input_has_joined(string lines, bool isRead)
+    {
+        var plugin = Plugin("[config]\n[one]\nregexp=door (\\w+)$\\n^\\s+opened by (.*)\nuserdata1={$1} {$2}\n");
+        Assert.Equal("is used only for lines that an input joins", Assert.Single(plugin.Notes).Effect);
+        Assert.Equal(isRead ? ["userdata1=north alice"] : [], Labels(Translate(plugin, $"<13>Nov 20 12:00:01 h a: {lines}")));
+    }
+
     [Fact]
     public void An_option_that_cannot_be_used_is_left_out()
     {
-        var plugin = Plugin("[config]\n[one]\nregexp=say (x)\nuserdata1={md5sum($1)}\nuserdata2={$2}\nuserdata3={$1}\n");
+        var plugin = Plugin("[config]\n[one]\nregexp=say (x)\nuserdata1={rot13($1)}\nuserdata2={$2}\nuserdata3={$1}\nip=${1}\n");
         Assert.Equal(
-            [("is used without userdata1", "there is no function 'md5sum'"), ("is used without userdata2", "its regexp has no group '2'")],
+            [
+                ("is used without userdata1", "there is no function 'rot13'"),
+                ("is used without userdata2", "its regexp has no group '2'"),
+                ("is used without ip", "its value has a misplaced bracket"),
+            ],
             plugin.Notes.Select(note => (note.Effect, note.Reason)));
         Assert.Equal(["userdata3=x"], Labels(Translate(plugin, "<13>Nov 20 12:00:01 h a: say xx")));
     }
@@ -179,6 +243,7 @@ public sealed class OssimPluginTests
         var plugin = Plugin("[config]\n[one]\nregexp=doord: (\\w+\\s?)+$\nplugin_id=1\n");
         var line = $"<13>Nov 20 12:00:01 h doord: {new string('a', 5_000)}!";
         Assert.Null(Translate(plugin, line).ParserName);
+        Assert.Empty(Labels(Translate(plugin, line))); // It is not over the limit.
         Assert.NotNull(Translate(plugin, line[..^1]).ParserName);
     }
 

@@ -90,11 +90,13 @@ internal static class ParserTable
         foreach (var one in plugins)
             foreach (var note in one.Plugin!.Notes)
                 output.WriteLine(Output.Printable($"{one.File}:{note.Line}: [{note.Section}] {note.Effect}: {note.Reason}"));
-        var whole = plugins.Count(one => one.Plugin!.Notes.Count == 0);
+        var whole = plugins.Count(one => one.Plugin!.Notes.All(note => note.IsCondition));
+        var limited = whole - plugins.Count(one => one.Plugin!.Notes.Count == 0);
         var none = plugins.Count(one => one.Plugin!.UsedSections == 0);
         output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{whole} plug-ins are used whole, {plugins.Count - whole - none} in part, {none} not at all. " +
+            $"{whole} plug-ins are used whole ({limited} of them have sections only for certain lines), " +
+            $"{plugins.Count - whole - none} in part, {none} not at all. " +
             $"Of {plugins.Sum(one => one.Plugin!.Sections)} sections, {plugins.Sum(one => one.Plugin!.UsedSections)} are used."));
     }
 

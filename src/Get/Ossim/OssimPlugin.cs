@@ -13,29 +13,37 @@ public sealed record PluginNote(int Line, string Section, string Effect, string 
 {
     internal const string NotUsed = "is not used";
     internal const string OnlyItsLog = "is used only for lines of its location";
+    internal const string OnlyJoined = "is used only for lines that an input joins";
+
+    /// <summary>Gets whether nothing is left out, and the note only says which lines the section gets.</summary>
+    public bool IsCondition => Effect is OnlyItsLog or OnlyJoined;
 }
 
 /// <summary>A plug-in of OSSIM's agent, which finds values in lines with regular expressions.</summary>
 /// <remarks>
-/// The sections are tried in the order of their names, as the agent does, and the first that fits counts. Expressions take linear time, and
-/// the characters that they read are limited for each line.
+/// The sections are tried in the order of their names, as the agent does, and the first that fits counts. The steps of the expressions are
+/// limited for each line.
 /// </remarks>
 public sealed class OssimPlugin : IMessageParser
 {
-    /// <summary>Most memory of a section that is used, in bytes.</summary>
-    public const int SectionBytes = 1_700_000;
+    /// <summary>Most memory that the steps for one line take while it is read, in bytes.</summary>
+    public const int LineBytes = 32 * StepsMax;
 
     private const int SectionsMax = 2_000;
 
-    private const int CharactersMax = 256 * 1024; // A usual line can be tried with a thousand expressions.
+    private const int StepsMax = 500_000; // A section takes some thousand for a usual line.
 
     private readonly PluginRule[] _rules;
     private readonly byte[][] _logs;
+    private readonly HashSet<IpAddress> _senders = [];
+    private bool _ownsAll;
 
     private OssimPlugin(string name, string text, IEnumerable<PluginRule> rules, string location)
     {
         _rules = [.. rules];
         _logs = [.. location.Split(',', StringSplitOptions.TrimEntries).Select(Encoding.UTF8.GetBytes)];
+        foreach (var log in _logs)
+            if (IpAddress.TryParse(log, out var sender)) _senders.Add(sender);
         Name = NameOf(name);
         Version = VersionOf(text);
     }
@@ -51,6 +59,9 @@ public sealed class OssimPlugin : IMessageParser
 
     /// <summary>Gets how many of them are used.</summary>
     public int UsedSections => _rules.Length;
+
+    /// <summary>Gets about how much memory its expressions take at most, in bytes.</summary>
+    public long MemoryBytes => _rules.Sum(rule => (long)rule.Pattern.MemoryBytes);
 
     /// <summary>Gets what is not used, and why.</summary>
     public IReadOnlyList<PluginNote> Notes { get; private init; } = [];
@@ -95,37 +106,48 @@ public sealed class OssimPlugin : IMessageParser
         return new(name, text, rules, config.Options.GetValueOrDefault("location", "")) { Sections = found.Count, Notes = notes };
     }
 
+    /// <summary>Returns the same plug-in for lines that are known to be of its device, wherever they come from.</summary>
+    public OssimPlugin ForOwnLines()
+    {
+        var copy = (OssimPlugin)MemberwiseClone();
+        copy._ownsAll = true;
+        return copy;
+    }
+
     /// <inheritdoc />
     public bool TryRead(ReadOnlySpan<byte> app, ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft)
     {
         ArgumentNullException.ThrowIfNull(draft);
         Span<char> room = stackalloc char[LogFileLine.Room(message, draft)];
-        var length = LogFileLine.Write(message, context, draft, room);
+        var isOfLog = _ownsAll || IsOfLog(context.Known);
+        var isOwn = isOfLog || (context.PeerAddress is { } sender && _senders.Contains(sender));
         var isOverLimit = false;
-        if (TryRead(room[..length], context, draft, ref isOverLimit)) return true;
-        // The plug-in may be for a log with other headers or none, for example that of a web server.
-        length = LogFileLine.WriteOwn(message, draft, room);
-        var isRead = length > 0 && TryRead(room[..length], context, draft, ref isOverLimit);
-        if (isOverLimit && !isRead) ParserFailures.AddOverLimit(Name, context, draft);
-        return isRead;
+        // The plug-in may be for a log with other headers or none, for example that of a web server. Its own file is first read as it is.
+        foreach (var asWritten in (ReadOnlySpan<bool>)[isOfLog, !isOfLog])
+        {
+            var length = asWritten ? LogFileLine.WriteOwn(message, draft, room) : LogFileLine.Write(message, context, draft, room);
+            if (length > 0 && TryRead(room[..length], isOwn, context, draft, ref isOverLimit)) return true;
+        }
+
+        if (isOverLimit) ParserFailures.AddOverLimit(Name, context, draft);
+        return false;
     }
 
-    private bool TryRead(ReadOnlySpan<char> line, scoped in ReceiveContext context, EventDraft draft, ref bool isOverLimit)
+    private bool TryRead(ReadOnlySpan<char> line, bool isOwn, scoped in ReceiveContext context, EventDraft draft, ref bool isOverLimit)
     {
-        var (text, left, isOwn) = (default(string), CharactersMax, IsOfLog(context.Known));
+        var matcher = default(PatternMatcher);
         foreach (var rule in _rules)
         {
             if ((rule.FitsAnyLine && !isOwn) || !rule.MayFit(line)) continue;
-            if ((left -= line.Length) < 0) break;
-            text ??= line.ToString();
-            if (rule.Pattern.Regex.Match(text) is not { Success: true } match) continue;
+            matcher ??= new(line.ToString(), StepsMax);
+            if (!matcher.Fits(rule.Pattern)) continue;
             draft.Dataset = Name;
-            rule.Set(match, context, draft);
+            rule.Set(matcher, context, draft);
             return true;
         }
 
         // A line that was cut counts only if it has the text of a section. Otherwise every long line would count for every plug-in.
-        isOverLimit |= left < 0 || (text is not null && draft.Raw.Length > LogFileLine.LengthMax);
+        isOverLimit |= matcher is not null && (matcher.IsOverLimit || draft.Raw.Length > LogFileLine.LengthMax);
         return false;
     }
 

@@ -1,6 +1,9 @@
+using System.Globalization;
+using System.Text;
+
 namespace Massif.Get.Ossim;
 
-/// <summary>Names and numbers of protocols and ports, as far as devices write the one for the other.</summary>
+/// <summary>Names and numbers of protocols and ports, as far as devices write the one for the other; and numbers of attacks.</summary>
 internal static class PluginNumbers
 {
     // IANA, Service Name and Transport Protocol Port Number Registry; "www" and some others are names of Cisco and Debian.
@@ -56,4 +59,20 @@ internal static class PluginNumbers
         "17" => "udp",
         _ => text.ToLowerInvariant(),
     };
+
+    /// <summary>Returns the number that OSSIM has for a signature of McAfee IntruShield; null if the attack has no number.</summary>
+    /// <param name="attack">The number of the attack, in hexadecimal digits.</param>
+    /// <param name="signature">The name of the signature.</param>
+    public static string? IntrushieldOf(string attack, string signature)
+    {
+        var digits = attack.AsSpan(attack.StartsWith("0x", StringComparison.OrdinalIgnoreCase) ? 2 : 0);
+        if (!uint.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number)) return null;
+        var name = Encoding.UTF8.GetBytes(signature.Replace('-', ':'));
+        var rest = Math.Abs(PythonHashOf(name) % 10_000_000) + (number / 256);
+        return $"{name.Sum(one => one) % 10}{rest}".TrimStart('0');
+    }
+
+    // The hash of a text in Python 2 with 64 bits.
+    private static long PythonHashOf(byte[] text) =>
+        text.Length == 0 ? 0 : text.Aggregate((long)text[0] << 7, static (hash, one) => unchecked(hash * 1_000_003) ^ one) ^ text.Length;
 }

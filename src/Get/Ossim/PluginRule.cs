@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.RegularExpressions;
 using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
@@ -57,7 +56,7 @@ internal sealed class PluginRule
     /// <summary>
     /// Gets whether no text says that a line is of its device. OSSIM's agent can use such a section because it knows the file of the line.
     /// </summary>
-    public bool FitsAnyLine => _precheck.Length == 0 && Pattern.Needed.Count == 0;
+    public bool FitsAnyLine => _precheck.Length == 0 && Pattern.Needed.Length == 0;
 
     /// <summary>Gets the names of the fields that its events can have.</summary>
     public IEnumerable<string> FieldNames =>
@@ -71,11 +70,10 @@ internal sealed class PluginRule
     {
         var regexp = section.Options["regexp"];
         while (regexp.EndsWith("\\n", StringComparison.Ordinal)) regexp = regexp[..^2];
-        var reason = default(string);
-        var pattern = HasLineBreak(regexp) ? null : PythonPattern.Parse(regexp, out reason);
-        if (pattern is null)
+        var reason = PluginText.MissingOption(regexp) is { } missing ? $"its regexp needs the option '{missing}', which is missing" : null;
+        if (reason is not null || PythonPattern.Parse(regexp, out reason) is not { } pattern)
         {
-            notes.Add(new(section.Line, section.Name, PluginNote.NotUsed, reason ?? "its regexp is for several lines together"));
+            notes.Add(new(section.Line, section.Name, PluginNote.NotUsed, reason!));
             return null;
         }
 
@@ -84,11 +82,14 @@ internal sealed class PluginRule
         foreach (var (option, text) in section.Options.Concat(defaults.Where(one => !section.Options.ContainsKey(one.Key))))
         {
             // A value of OSSIM's own configuration: the address of its sensor.
-            if (text.Length == 0 || text.Contains("_CFG(", StringComparison.Ordinal) || Ignored.Contains(option)) continue;
+            if (text.Contains("_CFG(", StringComparison.Ordinal) || PluginText.MissingOption(text) == "sensor") continue;
+            if (text.Length == 0 || Ignored.Contains(option) || (!section.Options.ContainsKey(option) && IsPartOf(text, regexp))) continue;
             if (PluginValue.Parse(text, pattern, all, out reason) is { } value) reason = rule.Add(option, value);
             if (reason is not null) notes.Add(new(section.Line, section.Name, $"is used without {option}", reason));
         }
 
+        if (pattern.Lines.Count > 1)
+            notes.Add(new(section.Line, section.Name, PluginNote.OnlyJoined, $"its regexp is for {pattern.Lines.Count} lines"));
         if (rule.FitsAnyLine) notes.Add(new(section.Line, section.Name, PluginNote.OnlyItsLog, "its regexp could fit lines of any device"));
         return rule;
     }
@@ -99,14 +100,14 @@ internal sealed class PluginRule
         if (_precheck.Length > 0 && !line.Contains(_precheck, StringComparison.Ordinal)) return false;
         foreach (var text in Pattern.Needed)
             if (line.Contains(text, StringComparison.OrdinalIgnoreCase)) return true;
-        return Pattern.Needed.Count == 0;
+        return Pattern.Needed.Length == 0;
     }
 
     /// <summary>Sets the values of a line that fits.</summary>
     /// <param name="match">The groups.</param>
     /// <param name="context">Information of the receiver.</param>
     /// <param name="draft">The event.</param>
-    public void Set(Match match, scoped in ReceiveContext context, EventDraft draft)
+    public void Set(PatternMatcher match, scoped in ReceiveContext context, EventDraft draft)
     {
         draft.SetText(EventField.RuleName, _name);
         foreach (var (target, value) in _values) Set(target, value.Of(match), context, draft);
@@ -128,16 +129,9 @@ internal sealed class PluginRule
         target.Set(at < 0 ? value : draft.Raw.Slice(at, value.Length), context, draft); // A part of the line takes no room of its own.
     }
 
-    private static bool HasLineBreak(string regexp)
-    {
-        for (var i = 0; i + 1 < regexp.Length; i++)
-        {
-            if (regexp[i] != '\\') continue;
-            if (regexp[++i] == 'n') return true;
-        }
-
-        return regexp.Contains('\n', StringComparison.Ordinal);
-    }
+    // An option of [DEFAULT] can be there only to be inserted into expressions.
+    private static bool IsPartOf(string text, string regexp) =>
+        text.Contains('\\', StringComparison.Ordinal) && regexp.Contains(text, StringComparison.Ordinal);
 
     /// <summary>Adds an option. Returns why it cannot be used, or null.</summary>
     private string? Add(string option, PluginValue value)

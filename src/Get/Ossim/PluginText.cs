@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Massif.Get.Ossim;
 
 /// <summary>A section of a plug-in file.</summary>
@@ -13,8 +15,11 @@ internal sealed record PluginSection(string Name, int Line)
 }
 
 /// <summary>The sections of a plug-in file. The form is that of the module ConfigParser of Python 2, which OSSIM's agent uses.</summary>
-internal static class PluginText
+internal static partial class PluginText
 {
+    private const int DepthMax = 10; // As in Python.
+    private const int InsertedMax = 1_000_000; // Options that name each other must not fill the memory.
+
     /// <summary>Reads a text. If a line is neither a section nor an option, returns null and this line.</summary>
     public static List<PluginSection>? Read(string text, out int mistake)
     {
@@ -47,8 +52,34 @@ internal static class PluginText
             section.Options[option] = ValueOf(line[(sign + 1)..]);
         }
 
+        InsertOptions(sections);
         return sections;
     }
+
+    /// <summary>Returns the name in a <c>%(name)s</c> for which no option was inserted; null if there is none.</summary>
+    public static string? MissingOption(string value) => OptionName().Match(value) is { Success: true } one ? one.Groups[1].Value : null;
+
+    /// <summary>Replaces <c>%(name)s</c> with this option of the same section or of <c>[DEFAULT]</c>. An unknown name stays.</summary>
+    private static void InsertOptions(List<PluginSection> sections)
+    {
+        var defaults = sections.Find(section => section.Name == "DEFAULT")?.Options;
+        var left = InsertedMax;
+        foreach (var options in sections.Select(section => section.Options))
+        {
+            foreach (var (option, text) in options.ToList()) options[option] = Inserted(text, 0);
+
+            string Inserted(string text, int depth) => OptionName().Replace(text, place =>
+            {
+                var value = options.GetValueOrDefault(place.Groups[1].Value) ?? defaults?.GetValueOrDefault(place.Groups[1].Value);
+                if (value is null || depth == DepthMax || value.Length > left) return place.Value;
+                left -= value.Length;
+                return Inserted(value, depth + 1);
+            });
+        }
+    }
+
+    [GeneratedRegex(@"%\((\w+)\)s", RegexOptions.CultureInvariant)]
+    private static partial Regex OptionName();
 
     /// <summary>Returns a value without the comment behind it and without the quotes around it.</summary>
     private static string ValueOf(string text)

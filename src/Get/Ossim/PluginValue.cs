@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 
@@ -22,6 +23,10 @@ internal sealed partial class PluginValue
         ["normalize_protocol"] = static values => PluginNumbers.ProtocolOf(values[0]),
         ["resolv_port"] = static values => PluginNumbers.PortOf(values[0]),
         ["upper"] = static values => values[0].ToUpperInvariant(),
+#pragma warning disable CA5351 // The plug-in asks for this sum as a name of the line. It protects nothing.
+        ["md5sum"] = static values => Convert.ToHexStringLower(MD5.HashData(Encoding.UTF8.GetBytes(values[0]))),
+#pragma warning restore CA5351
+        ["intrushield_sid"] = static values => values is [var attack, var name] ? PluginNumbers.IntrushieldOf(attack, name) : null,
         ["hextoint"] = static values =>
             long.TryParse(values[0], NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? $"{number}" : null,
         ["snort_id"] = static values => // Numbers of generators begin at 1000.
@@ -53,14 +58,14 @@ internal sealed partial class PluginValue
         }
 
         value.AddText(text[at..]);
-        reason = null;
-        return value;
+        reason = value._parts.Exists(part => BrokenPlace().IsMatch(part.Text)) ? "its value has a misplaced bracket" : null;
+        return reason is null ? value : null;
 
         static string Braced(string one) => one.StartsWith('$') ? $"{{{one}}}" : one;
     }
 
     /// <summary>Returns the value for a line; empty if there is none.</summary>
-    public string Of(Match match)
+    public string Of(PatternMatcher match)
     {
         if (_parts.Count == 1) return _parts[0].Of(match);
         var text = new StringBuilder();
@@ -95,7 +100,9 @@ internal sealed partial class PluginValue
         }
         else if (function.Length > 0 && !Functions.TryGetValue(function, out apply))
         {
-            return $"there is no function '{function}'";
+            return function is "netscreen_idp_sid" or "iss_siteprotector_sid"
+                ? $"the table of '{function}' is a part of OSSIM's agent"
+                : $"there is no function '{function}'";
         }
 
         var groups = new int[names.Length];
@@ -112,17 +119,20 @@ internal sealed partial class PluginValue
     [GeneratedRegex(@"\{(?:(?<function>\w+)\((?<values>[^{}()]*)\)|(?<values>\$[^{}()]*))\}", RegexOptions.CultureInvariant)]
     private static partial Regex Place();
 
+    [GeneratedRegex(@"\$\{\w|\{\w+\(\$", RegexOptions.CultureInvariant)]
+    private static partial Regex BrokenPlace();
+
     [GeneratedRegex(@"^\$CONCAT\((.*)\)$", RegexOptions.CultureInvariant)]
     private static partial Regex Concatenation();
 
     /// <summary>A text, or a function of groups.</summary>
     private sealed record Part(string Text, int[] Groups, Function? Function)
     {
-        public string Of(Match match)
+        public string Of(PatternMatcher match)
         {
             if (Groups.Length == 0) return Function is null ? Text : Function([Text]) ?? "";
-            if (Function is null) return match.Groups[Groups[0]].Value;
-            return Function([.. Groups.Select(group => match.Groups[group].Value)]) ?? "";
+            if (Function is null) return match.Group(Groups[0]);
+            return Function([.. Groups.Select(match.Group)]) ?? "";
         }
     }
 }

@@ -32,7 +32,8 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
     public IReadOnlyList<ConfigError> Refused { get; private init; } = [];
 
     /// <summary>Gets the most memory that the expressions of plug-ins can take, in bytes.</summary>
-    public long PluginBytes => Files.Sum(one => (long)(one.Plugin?.UsedSections ?? 0) * OssimPlugin.SectionBytes);
+    public long PluginBytes =>
+        Files.Sum(one => one.Plugin?.MemoryBytes ?? 0) is > 0 and var bytes ? bytes + OssimPlugin.LineBytes : 0;
 
     /// <summary>
     /// Adds the parsers (<c>*.yaml</c>) and plug-ins of OSSIM (<c>*.cfg</c>) of a directory. A parser with the name of one in the program
@@ -102,11 +103,15 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
         .Concat([(Datasets.Generic.Text, []), ("auditd", OfAuditd)]);
 
     /// <summary>Returns a set that has no other parser for messages; null if there is none with this name.</summary>
-    /// <remarks>The parser also gets the messages that name no application, whichever applications it is for.</remarks>
+    /// <remarks>
+    /// The parser also gets the messages that name no application, whichever applications it is for.
+    /// A plug-in takes all lines for those of its location.
+    /// </remarks>
     public ParserSet? Only(string name)
     {
         var messages = MessagesOf(Files).Where(one => one.Name!.Text == name).ToList();
         if (messages.Count == 0) return null;
+        if (messages[0].Parser is OssimPlugin plugin) messages[0] = messages[0] with { Parser = plugin.ForOwnLines() };
         var application = messages.SelectMany(one => one.Parser.Applications).FirstOrDefault();
         var parsers = ParserList.Standard with { Messages = messages, AssumedApplication = application };
         return new([.. Files.Where(one => one.Parser.Name!.Text == name)], new(parsers));
