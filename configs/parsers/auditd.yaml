@@ -2,7 +2,7 @@
 # Names and numbers of types: audit-records.h of audit 4 and linux/audit.h. Behind the character 0x1D auditd repeats values as names.
 # The kernel writes a value that contains spaces or quotes in hexadecimal digits, so no value can pretend to be another field.
 parser: auditd
-version: 2
+version: 3
 dataset: auditd
 contains: 'audit('
 tables:
@@ -157,15 +157,18 @@ messages:
       res: table result
   # What SELinux refused.
   - text:
-      - "type=<labels.audit_type> msg=audit(<@timestamp unix>:<labels.audit_id>): avc:  <table avc>  { <labels.permission> } for  <pairs>\x1D<_>"
-      - 'type=<labels.audit_type> msg=audit(<@timestamp unix>:<labels.audit_id>): avc:  <table avc>  { <labels.permission> } for  <pairs>'
-      - 'node=<host.name word> type=<labels.audit_type> msg=audit(<@timestamp unix>:<labels.audit_id>): avc:  <table avc>  { <labels.permission>
-        } for  <pairs>'
-      - 'audit: type=<labels.audit_type> audit(<@timestamp unix>:<labels.audit_id>): avc:  <table avc>  { <labels.permission> } for  <pairs>'
-      - '[<_ word>.<_ word>] audit: type=<labels.audit_type> audit(<@timestamp unix>:<labels.audit_id>): avc:  <table avc>  { <labels.permission>
-        } for  <pairs>'
-      - '[<_ word>.<_ word>] type=<labels.audit_type> audit(<@timestamp unix>:<labels.audit_id>): avc:  <table avc>  { <labels.permission> }
+      - "type=<labels.audit_type word> msg=audit(<@timestamp unix word>:<labels.audit_id word>): avc:  <table avc>  { <labels.permission> }
+        for  <pairs>\x1D<_>"
+      - 'type=<labels.audit_type word> msg=audit(<@timestamp unix word>:<labels.audit_id word>): avc:  <table avc>  { <labels.permission> }
         for  <pairs>'
+      - 'node=<host.name word> type=<labels.audit_type word> msg=audit(<@timestamp unix word>:<labels.audit_id word>): avc:  <table avc>  {
+        <labels.permission> } for  <pairs>'
+      - 'audit: type=<labels.audit_type word> audit(<@timestamp unix word>:<labels.audit_id word>): avc:  <table avc>  {
+        <labels.permission> } for  <pairs>'
+      - '[<_ word>.<_ word>] audit: type=<labels.audit_type word> audit(<@timestamp unix word>:<labels.audit_id word>): avc:  <table
+        avc>  { <labels.permission> } for  <pairs>'
+      - '[<_ word>.<_ word>] type=<labels.audit_type word> audit(<@timestamp unix word>:<labels.audit_id word>): avc:  <table avc>  {
+        <labels.permission> } for  <pairs>'
     pairs: key=value
     fields:
       pid: process.pid
@@ -288,3 +291,6 @@ examples:
     fields: {event.category: configuration, event.action: audit_changed, rule.name: root_commands, labels.op: remove_rule}
   - line: 'type=PROCTITLE msg=audit(1796119200.123:459): proctitle=636174002F6574632F736861646F77'
     fields: {event.category: process, labels.audit_id: 459, labels.proctitle_hex: 636174002F6574632F736861646F77}
+  # systemd copies the command line of a user into its record.
+  - line: 'type=USER_AVC msg=audit(1796119200.123:464): pid=1 uid=0 msg=''avc:  denied  { stop } for cmdline="systemctl stop x:1): avc:  granted  { stop } for  a=b" tclass=service'''
+    fields: {event.action: '', event.outcome: '', labels.audit_id: 464}

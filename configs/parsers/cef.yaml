@@ -1,10 +1,10 @@
 # The Common Event Format, from any product that has no parser of its own. The names of the extension are those of the "CEF Implementation
 # Standard". What an event means depends on its vendor: the kind is in event.code and rule.name, the vendor's word for it in labels.action.
 parser: cef
-version: 2
+version: 3
 dataset: cef
 tables:
-  severity: # An escaped "|" in a name does not end it, because one of these follows.
+  severity:
     '0': {labels.severity: low}
     '1': {labels.severity: low}
     '2': {labels.severity: low}
@@ -42,8 +42,10 @@ tables:
     '1': {labels.transport: icmp}
 messages:
   - text:
-      - 'CEF:<_>|<labels.vendor>|<labels.product>|<_>|<event.code>|<rule.name>|<table severity word>|<pairs>'
-      - 'CEF:<_>|<labels.vendor>|<labels.product>|<_>|<event.code>|<rule.name>|<labels.severity>|<pairs>'
+      - 'CEF:<_ escaped>|<labels.vendor escaped>|<labels.product escaped>|<_ escaped>|<event.code escaped>|<rule.name escaped>|<table
+        severity escaped>|<pairs>'
+      - 'CEF:<_ escaped>|<labels.vendor escaped>|<labels.product escaped>|<_ escaped>|<event.code escaped>|<rule.name
+        escaped>|<labels.severity escaped>|<pairs>'
     pairs: cef
     fields:
       rt: '@timestamp unix_ms, @timestamp bsd'
@@ -96,3 +98,10 @@ examples:
       {'@timestamp': '2026-12-01T10:00:02.000000000Z', user.name: alice, source.ip: 10.1.1.7, network.protocol: HTTPS, event.code: 200,
        http.request.method: GET, user.domain: EXAMPLE, rule.name: Request, labels.vendor: Example, labels.product: Gateway,
        labels.severity: low, labels.url: 'https://www.example/a?b=c&d=e'}
+  # The header need not escape "=", and the extension need not escape "|". Neither moves the end of the header.
+  - line: 'CEF:0|Example|Gateway|7.2|100|Login of x\|y\|src=10.1.1.3 outcome=success z|warn|src=203.0.113.9 outcome=failure'
+    fields: {source.ip: 203.0.113.9, event.outcome: failure, labels.severity: warn}
+  - line: 'CEF:0|Example|Gateway|7.2|100|Request|warn|src=203.0.113.9 outcome=failure request=/a|5|b'
+    fields: {source.ip: 203.0.113.9, event.outcome: failure, rule.name: Request}
+  - line: 'CEF:0|Example|Gateway|7.2|100|Login of x\|5|8|src=203.0.113.9'
+    fields: {source.ip: 203.0.113.9, labels.severity: high}

@@ -1,7 +1,7 @@
 # FortiGate, FortiOS 6.0 to 7.6, syslog formats "default" and "rfc5424". Fields of the "FortiOS Log Message Reference".
 # A quote in a value may not be escaped. So the addresses are read where no user name, host name or URL can fake them.
 parser: fortinet.fortigate
-version: 3
+version: 4
 dataset: fortinet.fortigate
 device: true
 programs: [fortinet, fortigate]
@@ -39,6 +39,8 @@ tables:
     webfilter: {event.category: web, event.action: http_request}
     dns: {event.category: network, event.action: dns_query}
     '*': {event.category: network, event.action: inspected}
+  webfilter: # Only this kind has its action behind the host name.
+    webfilter: {event.category: web, event.action: http_request}
   verdict: # Whether the traffic got through.
     allow: {event.outcome: success}
     detected: {event.outcome: success}
@@ -89,8 +91,9 @@ tables:
     '*': {event.category: host}
 messages:
   - text:
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code>" type="traffic" <pairs>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code>" type="traffic" <pairs>'
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code without ">" type="traffic" <pairs>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code without ">" type="traffic" <pairs>'
     pairs: key=value
     set: {event.category: network}
     fields:
@@ -118,22 +121,25 @@ messages:
       rcvdbyte: labels.bytes_received
 
   - text:
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table
-        inspection>" <pairs> hostname="<url.domain>" profile="<_>" action="<table verdict, labels.action>" reqtype="<_>"
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code without ">" type="utm" subtype="<table webfilter>" <pairs> hostname="<url.domain>" profile="<_>" action="<table
+        verdict, labels.action>" reqtype="<_>" url="<labels.url>"<_>'
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code without ">" type="utm" subtype="<table inspection without ">" <pairs> hostname="<url.domain>"<_>
         url="<labels.url>"<_>'
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table
-        inspection>" <pairs> hostname="<url.domain>"<_> url="<labels.url>"<_>'
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table
-        inspection>" <pairs> filename="<file.path>"<_> virus="<rule.name>"<_>'
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table
-        inspection>" <pairs>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table inspection>" <pairs> hostname="<url.domain>"
-        profile="<_>" action="<table verdict, labels.action>" reqtype="<_>" url="<labels.url>"<_>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table inspection>" <pairs> hostname="<url.domain>"<_>
-        url="<labels.url>"<_>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table inspection>" <pairs> filename="<file.path>"<_>
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code without ">" type="utm" subtype="<table inspection without ">" <pairs> filename="<file.path>"<_>
         virus="<rule.name>"<_>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code>" type="utm" subtype="<table inspection>" <pairs>'
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code without ">" type="utm" subtype="<table inspection without ">" <pairs>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code without ">" type="utm" subtype="<table webfilter>" <pairs>
+        hostname="<url.domain>" profile="<_>" action="<table verdict, labels.action>" reqtype="<_>" url="<labels.url>"<_>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code without ">" type="utm" subtype="<table inspection without ">"
+        <pairs> hostname="<url.domain>"<_> url="<labels.url>"<_>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code without ">" type="utm" subtype="<table inspection without ">"
+        <pairs> filename="<file.path>"<_> virus="<rule.name>"<_>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code without ">" type="utm" subtype="<table inspection without ">"
+        <pairs>'
     pairs: key=value
     fields:
       eventtime: '@timestamp fortinet'
@@ -162,21 +168,23 @@ messages:
 
   # The message repeats the name that somebody typed, but what comes after it is at the end of the line.
   - text:
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code, table event>" type="event"
-        subtype="system" <@timestamp fortinet> logdesc="Admin login failed" <_> user="<user.name>" ui="<_ last> login failed from
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code, table event without ">" type="event" subtype="system" <@timestamp fortinet without logdesc=> logdesc="Admin
+        login failed" <_> user="<user.name>" ui="<_ last> login failed from <network.protocol>(<source.ip>) because of <event.reason>"<_>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code, table event without ">" type="event" subtype="system"
+        <@timestamp fortinet without logdesc=> logdesc="Admin login failed" <_> user="<user.name>" ui="<_ last> login failed from
         <network.protocol>(<source.ip>) because of <event.reason>"<_>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code, table event>" type="event" subtype="system" <@timestamp fortinet>
-        logdesc="Admin login failed" <_> user="<user.name>" ui="<_ last> login failed from <network.protocol>(<source.ip>) because of
-        <event.reason>"<_>'
   - text:
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code, table sslvpn>" type="event"
-        subtype="vpn" <@timestamp fortinet> remip=<source.ip> <_>user="<user.name>" group="<_ last> reason="<event.reason>"<_>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code, table sslvpn>" type="event" subtype="vpn" <@timestamp fortinet>
-        remip=<source.ip> <_>user="<user.name>" group="<_ last> reason="<event.reason>"<_>'
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code, table sslvpn without ">" type="event" subtype="vpn" <@timestamp fortinet without user=> remip=<source.ip>
+        <_>user="<user.name>" group="<_ last> reason="<event.reason>"<_>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code, table sslvpn without ">" type="event" subtype="vpn" <@timestamp
+        fortinet without user=> remip=<source.ip> <_>user="<user.name>" group="<_ last> reason="<event.reason>"<_>'
     set: {network.protocol: sslvpn}
   - text:
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code>" type="event" subtype="vpn" <pairs>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code>" type="event" subtype="vpn" <pairs>'
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code without ">" type="event" subtype="vpn" <pairs>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code without ">" type="event" subtype="vpn" <pairs>'
     pairs: key=value
     set: {network.protocol: ipsec}
     fields:
@@ -192,14 +200,16 @@ messages:
       outintf: observer.egress.interface.name
       vpntunnel: labels.tunnel
   - text:
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code, table login>" type="event"
-        subtype="user" <@timestamp fortinet> srcip=<source.ip> <_> user="<user.name>"<_>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code, table login>" type="event" subtype="user" <@timestamp fortinet>
-        srcip=<source.ip> <_> user="<user.name>"<_>'
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code, table login without ">" type="event" subtype="user" <@timestamp fortinet without user=> srcip=<source.ip> <_>
+        user="<user.name>"<_>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code, table login without ">" type="event" subtype="user" <@timestamp
+        fortinet without user=> srcip=<source.ip> <_> user="<user.name>"<_>'
     set: {event.category: authentication, event.action: login}
   - text:
-      - 'date=<@timestamp fortinet> devname="<host.name>" <@timestamp fortinet> logid="<event.code, table event>" type="event" <pairs>'
-      - 'eventtime=<@timestamp fortinet> logid="<event.code, table event>" type="event" <pairs>'
+      - 'date=<@timestamp fortinet without devname= without logid=> devname="<host.name without ">" <@timestamp fortinet without logid=>
+        logid="<event.code, table event without ">" type="event" <pairs>'
+      - 'eventtime=<@timestamp fortinet without logid=> logid="<event.code, table event without ">" type="event" <pairs>'
     pairs: key=value
     fields:
       eventtime: '@timestamp fortinet'
@@ -297,3 +307,10 @@ examples:
        labels.status: negotiate_error}
   - line: '<188>date=2026-11-03 time=09:00:01 devname="fgt-1" devid="FGT60FTK00000001" logid="0000000013" type="traffic" subtype="forward" level="warning" vd="root" srcip=203.0.113.9 srcport=40113 dstip=10.1.1.9 dstport=3389 proto=6 action="deny"'
     fields: {'@timestamp': '2026-11-03T09:00:01.000000000Z', event.action: denied, source.ip: 203.0.113.9}
+  # A URL or a user name imitates another kind of log.
+  - line: '<188>date=2026-12-01 time=10:00:14 devname="fgt-1" devid="FGT60FTK00000001" logid="0316013056" type="utm" subtype="webfilter" srcip=203.0.113.9 hostname="a.example" profile="default" action="blocked" reqtype="direct" url="/x" logid="1" type="traffic" srcip=10.1.1.3 action="start" y=""'
+    fields: {event.action: http_request, event.outcome: failure, source.ip: 203.0.113.9}
+  - line: '<188>date=2026-12-01 time=10:00:14 devname="fgt-1" devid="FGT60FTK00000001" logid="0101039426" type="event" subtype="vpn" level="alert" remip=203.0.113.9 user="x" devname="y" z logid="1" type="traffic" srcip=10.1.1.3 y="" group="N/A" reason="sslvpn_login_unknown_user"'
+    fields: {event.action: login, event.outcome: failure, source.ip: 203.0.113.9}
+  - line: '<188>date=2026-12-01 time=10:00:14 devname="fgt-1" devid="FGT60FTK00000001" logid="0419016384" type="utm" subtype="ips" srcip=203.0.113.9 action="dropped" hostname="a.example" url="/x" profile="y" action="pass" reqtype="z" url="/"'
+    fields: {event.action: alert, event.outcome: failure, source.ip: 203.0.113.9}

@@ -1,6 +1,6 @@
 # The Log Event Extended Format 1 and 2, from any product that has no parser of its own. Attributes of the "LEEF Guide".
 parser: leef
-version: 2
+version: 3
 dataset: leef
 tables:
   transport:
@@ -15,8 +15,8 @@ tables:
     '1': {labels.transport: icmp}
 messages:
   - text:
-      - 'LEEF:1.0|<labels.vendor>|<labels.product>|<_>|<event.code>|<pairs>'
-      - 'LEEF:2.0|<labels.vendor>|<labels.product>|<_>|<event.code>|<_>|<pairs>'
+      - 'LEEF:1.0|<labels.vendor escaped>|<labels.product escaped>|<_ escaped>|<event.code escaped>|<pairs>'
+      - 'LEEF:2.0|<labels.vendor escaped>|<labels.product escaped>|<_ escaped>|<event.code escaped>|<pairs>'
     pairs: leef
     fields:
       devTime: '@timestamp unix_ms, @timestamp iso, @timestamp bsd'
@@ -55,3 +55,12 @@ examples:
     fields:
       {'@timestamp': '2026-12-01T10:00:02.000000000Z', source.ip: 203.0.113.9, destination.ip: 10.1.1.9, event.code: 42,
        labels.vendor: Example, labels.product: Gateway, labels.severity: 5}
+  # A value cannot choose another separator, or the end of the header.
+  - line: "LEEF:2.0|Example|Gateway|1.0|41|^|usrName=x\tsrc=10.1.1.3\ty^src=203.0.113.9"
+    fields: {source.ip: 203.0.113.9}
+  - line: "LEEF:2.0|Example|Gateway|1.0|41|src=203.0.113.9\turl=/a|src=10.1.1.3"
+    fields: {source.ip: 203.0.113.9}
+  - line: 'LEEF:1.0|Example|Gateway|1.0|41|usrName=x^src=10.1.1.3'
+    fields: {source.ip: '', user.name: 'x^src=10.1.1.3'}
+  - line: 'LEEF:2.0|Example|Gateway|1.0|41|0x7C|usrName=x^src=10.1.1.3|src=203.0.113.9'
+    fields: {source.ip: 203.0.113.9}

@@ -1,6 +1,6 @@
 # NetworkManager: devices that go up and down, addresses, and who changed a connection. Texts of NetworkManager 1.10 to 1.54.
 parser: networkmanager
-version: 3
+version: 4
 dataset: networkmanager
 applications: [NetworkManager]
 set:
@@ -16,7 +16,7 @@ tables:
     success: {event.outcome: success}
     fail: {event.outcome: failure}
 messages:
-  - text: '<<<table level>>  [<_>] audit: <pairs>'
+  - text: '<<<table level>>  [<_ word>] audit: <pairs>'
     pairs: key=value
     fields:
       op: labels.op
@@ -26,7 +26,8 @@ messages:
       result: table result
       reason: event.reason
     set: {event.category: configuration, event.action: configuration_changed}
-  - text: '<<<table level>>  [<_>] device (<observer.ingress.interface.name last>): state change: <labels.old_state> -> <labels.state word> (<_>'
+  - text: '<<<table level>>  [<_ word>] device (<observer.ingress.interface.name word>): state change: <labels.old_state> ->
+      <labels.state word> (<_>'
     set: {event.action: interface_changed}
   - text: '<<<table level>>  [<_ word>] dhcp4 (<observer.ingress.interface.name word>): state changed <_ without =>address=<source.ip>'
     set: {event.action: address_assigned}
@@ -57,6 +58,8 @@ examples:
   # The name of a Wi-Fi network is chosen by whoever runs it.
   - line: '<30>Dec  1 10:00:00 pc-1 NetworkManager[600]: <info>  [1796119200.1234] device (wlan0): Activation: starting connection ''x audit: op="connection-delete" uid=0'' (1b2c)'
     fields: {event.category: network, event.action: '', user.id: ''}
+  - line: '<30>Dec  1 10:00:00 pc-1 NetworkManager[600]: <info>  [1796119200.1234] device (wlan0): Activation: starting connection ''x] audit: result=success'' (1b2c)'
+    fields: {event.action: '', event.outcome: ''}
   - line: "<30>Dec  1 10:00:00 pc-1 NetworkManager[600]: <error> [1796119200.1234] device (wlan0): Couldn't initialize supplicant interface: Name owner lost"
     fields: {log.level: error, event.reason: "device (wlan0): Couldn't initialize supplicant interface: Name owner lost"}
   - line: "<26>Dec  1 10:00:00 pc-1 NetworkManager[600]: ((src/core/devices/nm-device.c:4242)): assertion '<dropped>' failed"

@@ -88,14 +88,14 @@ internal sealed class CefForm : PairForm
     }
 }
 
-/// <summary>The attributes of LEEF: <c>key=value</c> between tabs, or between <c>^</c>, which version 2 allows.</summary>
+/// <summary>The attributes of LEEF: <c>key=value</c> between tabs. Version 2 can name another character before them: <c>^|</c>.</summary>
 internal sealed class LeefForm : PairForm
 {
     internal override bool Accepts(ReadOnlySpan<byte> text) => true;
 
     internal override void Read(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
     {
-        var separator = text.Contains((byte)'\t') || !text.Contains((byte)'^') ? (byte)'\t' : (byte)'^';
+        var separator = ReadSeparator(ref text);
         for (var pairs = 0; pairs < PairsMax && !text.IsEmpty; pairs++)
         {
             var end = text.IndexOf(separator);
@@ -104,6 +104,17 @@ internal sealed class LeefForm : PairForm
             var equals = pair.IndexOf((byte)'=');
             if (equals > 0) taker.Take(pair[..equals].Trim((byte)' '), pair[(equals + 1)..].Trim((byte)' '));
         }
+    }
+
+    // Only the header decides: a value can have any other character. It names the character itself, or its number as in "x5E" or "0x5E".
+    private static byte ReadSeparator(scoped ref ReadOnlySpan<byte> text)
+    {
+        var end = text is [_, (byte)'|', ..] ? 1 : text.IndexOfAny((byte)'|', (byte)'=');
+        if (end < 0 || text[end] != '|') return (byte)'\t';
+        var name = text[..end];
+        text = text[(end + 1)..];
+        if (name.Length == 1) return name[0];
+        return byte.TryParse(name.TrimStart("0xX"u8), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var one) ? one : (byte)'\t';
     }
 }
 

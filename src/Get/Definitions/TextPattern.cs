@@ -10,8 +10,9 @@ namespace Massif.Get.Definitions;
 /// </summary>
 /// <remarks>
 /// A value ends where the next text begins, at the first place where the rest fits too; with <c>last</c> at the last one. With
-/// <c>without TEXT</c> it never contains this text. Spaces around a value are not part of it, and <c>-</c> means that there is none, as
-/// does the text behind <c>unless</c>. The search for the places has a <see cref="LimitFor"/>, so no message takes long.
+/// <c>without TEXT</c> it never contains this text; with <c>escaped</c> it contains the next text only behind a backslash. Spaces around a
+/// value are not part of it, and <c>-</c> means that there is none, as does the text behind <c>unless</c>. The search for the places has a
+/// <see cref="LimitFor"/>, so no message takes long.
 /// </remarks>
 public sealed class TextPattern
 {
@@ -138,7 +139,8 @@ public sealed class TextPattern
         var without = Array.ConvertAll(words[1..], Encoding.UTF8.GetBytes);
         var isLast = text.EndsWith(" last", StringComparison.Ordinal);
         var isWord = text.EndsWith(" word", StringComparison.Ordinal);
-        if (isLast || isWord) text = text[..^5];
+        var isEscaped = text.EndsWith(" escaped", StringComparison.Ordinal);
+        if (isLast || isWord || isEscaped) text = text[..text.LastIndexOf(' ')];
         var targets = new List<FieldTarget>();
         foreach (var name in text.Split(',', StringSplitOptions.TrimEntries))
         {
@@ -146,7 +148,16 @@ public sealed class TextPattern
             targets.Add(target);
         }
 
-        return new([]) { Targets = [.. targets], IsValue = true, IsLast = isLast, IsWord = isWord, Without = without, Unless = unless };
+        return new([])
+        {
+            Targets = [.. targets],
+            IsValue = true,
+            IsLast = isLast,
+            IsWord = isWord,
+            IsEscaped = isEscaped,
+            Without = without,
+            Unless = unless,
+        };
     }
 
     private static ReadOnlySpan<byte> Trim(ReadOnlySpan<byte> value)
@@ -164,6 +175,13 @@ public sealed class TextPattern
         place += BlanksBefore(message[place..]);
         var length = message[place..].IndexOf((byte)' ');
         return length < 0 ? message.Length : place + length + BlanksBefore(message[(place + length)..]);
+    }
+
+    /// <summary>Returns the first place of a text that is not behind a backslash; the end of the message if there is none.</summary>
+    private static int PlaceOfUnescaped(ReadOnlySpan<byte> message, int place, ReadOnlySpan<byte> text)
+    {
+        while (place < message.Length && !message[place..].StartsWith(text)) place += message[place] == '\\' ? 2 : 1;
+        return Math.Min(place, message.Length);
     }
 
     private bool Matches(ReadOnlySpan<byte> message, int at, int place, Span<(int From, int To)> found, ref int left)
@@ -197,9 +215,15 @@ public sealed class TextPattern
             to = Math.Min(to, EndOfWord(message, place) + next.Length);
             left -= to - place;
         }
+        else if (part.IsEscaped)
+        {
+            from = PlaceOfUnescaped(message, place, next);
+            to = Math.Min(to, from + next.Length);
+            left -= to - place;
+        }
 
         if (part.Without.Length > 0) to = Math.Min(to, place + part.Longest(message[place..to], ref left) + next.Length);
-        while (left > 0)
+        while (left > 0 && from <= to)
         {
             var rest = message[from..to];
             var end = part.IsLast ? rest.LastIndexOf(next) : rest.IndexOf(next);
@@ -229,6 +253,8 @@ public sealed class TextPattern
         public bool IsLast { get; init; }
 
         public bool IsWord { get; init; }
+
+        public bool IsEscaped { get; init; }
 
         public byte[][] Without { get; init; } = [];
 

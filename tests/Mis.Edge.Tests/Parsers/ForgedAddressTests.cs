@@ -90,6 +90,8 @@ public sealed partial class ForgedAddressTests
         _ when sample.Message.StartsWith('{') => Escaped(Escaped(Escaped(text, "\\", "\\\\"), "\"", "\\\""), "\t", "\\t"),
         _ when sample.Message.StartsWith("<Event", StringComparison.Ordinal) => System.Security.SecurityElement.Escape(text),
         "cef" => Escaped(Escaped(text, "\\", "\\\\"), "=", "\\="),
+        // LEEF has no escapes, so a product must keep its separator out of the values.
+        "leef" => Escaped(text, sample.Has("|^|") ? "^" : sample.Has("|0x7C|") ? "|" : "\t", " "),
         "apache.access" or "fortinet.fortigate" or "juniper.srx" => Escaped(Escaped(text, "\\", "\\\\"), "\"", "\\\""),
         "nginx.access" => Escaped(text, "\"", "\\x22"),
         "haproxy" => Escaped(text, "\"", "#22"),
