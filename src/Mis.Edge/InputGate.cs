@@ -25,8 +25,8 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <summary>Most bytes of datagrams that wait for the host: 16 MiB, about a hundred thousand datagrams of usual size.</summary>
     public const long DatagramBytesMax = 16 * 1024 * 1024;
 
-    /// <summary>Most bytes of whole messages that wait for the host: 128 of the largest; 16 MiB.</summary>
-    public const long MessageBytesMax = MessagesMax * MessageOptions.BytesLimitMax;
+    /// <summary>Most bytes of whole messages that wait for the host, 32 MiB: 128 of the largest, each with its text for parsers.</summary>
+    public const long MessageBytesMax = MessagesMax * 2 * MessageOptions.BytesLimitMax;
 
     private const int ChunksPerInbox = 4;
     private const int MessagesMax = 128;

@@ -46,6 +46,9 @@ public static class AgentMessage
     /// </summary>
     private const int LabelBytesMax = 44 * 1024;
 
+    /// <summary>Most bytes of <see cref="MessageFacts.Text"/>, which is sent besides the message.</summary>
+    private const int TextBytesMax = 8 * 1024;
+
     private const int HostBytesMax = 255; // RFC 5424 section 6.
     private const int AppBytesMax = 48;
     private const int ProcIdBytesMax = 128;
@@ -79,14 +82,15 @@ public static class AgentMessage
         if (facts.MayHaveHeader) WriteParameter(to, "header"u8, "yes"u8);
         if (facts.HostCounts) WriteParameter(to, "fixed"u8, "host"u8);
         if (facts.IsShipped) WriteParameter(to, "shipped"u8, "yes"u8);
-        if (!facts.Text.IsEmpty) WriteParameter(to, "text"u8, facts.Text.Span);
+        if (!facts.Text.IsEmpty) WriteParameter(to, "text"u8, CutText.Of(facts.Text.Span, TextBytesMax));
         if (!isHost) WriteParameter(to, "host"u8, facts.Host.Span);
         if (!isApp) WriteParameter(to, "app"u8, facts.App.Span);
         if (!isProcId) WriteParameter(to, "procid"u8, facts.ProcId.Span);
         WriteTimes(to, known);
-        if (known.IsCut) WriteParameter(to, "cut"u8, "yes"u8);
+        var isCut = known.IsCut || facts.Text.Length > TextBytesMax;
+        if (isCut) WriteParameter(to, "cut"u8, "yes"u8);
         if (!facts.Origin.IsEmpty) WriteParameter(to, "origin"u8, facts.Origin.Span);
-        if (!WriteLabels(to, facts.Labels) && !known.IsCut) WriteParameter(to, "cut"u8, "yes"u8);
+        if (!WriteLabels(to, facts.Labels) && !isCut) WriteParameter(to, "cut"u8, "yes"u8);
         foreach (var (name, value) in known.Report ?? []) WriteParameter(to, "report"u8, [.. name.Span, (byte)'=', .. value.Span]);
         to.Write("] "u8);
         to.Write(text);

@@ -1,3 +1,4 @@
+using Massif.Events;
 using Massif.Get.Parsers;
 
 namespace Massif.Get.Records;
@@ -21,25 +22,24 @@ public readonly record struct SentRecord(ReadOnlyMemory<byte> Message, MessageFa
     /// <summary>Gets whether it is JSON that could not be split into its records. If it is cut, whole records can be lost.</summary>
     public bool MayBeSeveral { get; init; }
 
-    /// <summary>Most bytes of <see cref="MessageFacts.Text"/>, which an agent sends besides the message.</summary>
-    internal const int TextBytesMax = 8 * 1024;
-
     /// <summary>
     /// Returns the record with the whole object as its message, which has the fields that did not fit into labels. The parsers still get
     /// the text, so that a long field does not hide it from them.
     /// </summary>
     internal SentRecord Within(ReadOnlyMemory<byte> whole) =>
-        new(whole, Facts is { Text.IsEmpty: true } facts && Message.Length <= TextBytesMax ? facts with { Text = Message } : Facts);
+        new(whole, Facts is { Text.IsEmpty: true } facts ? facts with { Text = Message } : Facts);
 
     /// <summary>
     /// Returns the record with at most one byte more than this limit. The extra byte shows that the message was longer, and
-    /// <see cref="MessageFacts.LeftOutBytes"/> counts the others.
+    /// <see cref="MessageFacts.LeftOutBytes"/> counts the others. The text for the parsers has the same limit.
     /// </summary>
     public SentRecord CutTo(int messageBytesMax)
     {
         var leftOut = Message.Length - messageBytesMax - 1;
         if (leftOut <= 0) return this;
-        return new(Message[..^leftOut], (Facts ?? new MessageFacts { MayHaveHeader = true }) with { LeftOutBytes = leftOut });
+        var facts = Facts ?? new MessageFacts { MayHaveHeader = true };
+        var text = facts.Text.Length > messageBytesMax ? CutText.Of(facts.Text.Span, messageBytesMax).ToArray() : facts.Text;
+        return new(Message[..^leftOut], facts with { LeftOutBytes = leftOut, Text = text });
     }
 }
 

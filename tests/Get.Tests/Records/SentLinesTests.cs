@@ -106,6 +106,33 @@ public sealed class SentLinesTests
         }
     }
 
+    [Theory]
+    [InlineData("u", 9_000)]
+    [InlineData(@"\u0075", 9_000)]
+    [InlineData("u", 40_000)] // The record is cut.
+    public void Padding_in_a_line_and_in_its_fields_does_not_hide_it_from_its_parser(string padding, int count)
+    {
+        var record = Padded($"Failed password for {string.Concat(Enumerable.Repeat(padding, count))} from 203.0.113.7 port 4 ssh2");
+        var read = Translated.From(record.Message.Span, Translated.Context with { Known = record.Facts });
+        Assert.Equal("203.0.113.7", read[EventField.SourceAddress]);
+    }
+
+    [Fact]
+    public void The_text_for_the_parsers_has_the_limit_of_a_message() =>
+        Assert.Equal(64 * 1024, Padded(new string('u', 100_000)).Facts!.Text.Length);
+
+    [Theory]
+    [InlineData(8 * 1024, false)]
+    [InlineData((8 * 1024) + 1, true)]
+    public void An_agent_says_that_it_has_cut_the_text_for_the_parsers(int length, bool isCut)
+    {
+        var record = Padded(new string('u', length));
+        var ofAgent = new ArrayBufferWriter<byte>();
+        AgentMessage.Write(ofAgent, record.Message.Span, new(record.Facts!));
+        Assert.True(AgentMessage.TryRead(ofAgent.WrittenSpan, out _, out var known));
+        Assert.Equal((8 * 1024, isCut), (known.Facts.Text.Length, known.IsCut));
+    }
+
     [Fact]
     public void A_shipper_that_has_read_the_header_passes_on_repeat_counts() =>
         Assert.Equal(5u, Assert.Single(Events($$"""{"ident":"sshd","message":"message repeated 5 times: [ {{Failed}}]"}""")).View.Count);
@@ -162,6 +189,10 @@ public sealed class SentLinesTests
 
     internal static Translated Translate(SentRecord record) =>
         Translated.From(record.Message.Span, Translated.Context with { Known = record.Facts });
+
+    private static SentRecord Padded(string line) => JsonRecord
+        .Read(Encoding.UTF8.GetBytes($$"""{"ident":"sshd","big":"{{new string('x', 30_000)}}","message":"{{line}}"}"""), new())
+        .CutTo(64 * 1024);
 
     private static Translated[] Events(string sent) => [.. SentLines.Read(Encoding.UTF8.GetBytes(sent)).Select(Translate)];
 }

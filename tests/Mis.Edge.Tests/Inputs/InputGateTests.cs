@@ -63,7 +63,7 @@ public sealed class InputGateTests
         var count = 0;
         Task last;
         while ((last = _gate.Message(0, new byte[10], null).AsTask()).IsCompletedSuccessfully) count++;
-        Assert.Equal(InputGate.MessageBytesMax / MessageOptions.BytesLimitMax, count);
+        Assert.Equal(InputGate.MessageBytesMax / (2 * MessageOptions.BytesLimitMax), count);
         Assert.Equal(1, _gate.Datagrams(0, [new(Peer, new byte[100])])); // Datagrams have a separate limit.
     }
 
