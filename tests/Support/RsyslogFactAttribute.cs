@@ -7,13 +7,13 @@ namespace Massif.Tests.Support;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class RsyslogFactAttribute : FactAttribute
 {
-    /// <param name="packages">rsyslog-gnutls, rsyslog-relp.</param>
+    /// <param name="packages">rsyslog-gnutls, rsyslog-openssl, rsyslog-relp.</param>
     public RsyslogFactAttribute(params string[] packages)
     {
         var folders = Directory.Exists("/usr/lib") ? Directory.GetDirectories("/usr/lib", "*-linux-gnu") : [];
         foreach (var package in packages)
         {
-            var module = package == "rsyslog-relp" ? "omrelp.so" : "lmnsd_gtls.so";
+            var module = package switch { "rsyslog-relp" => "omrelp.so", "rsyslog-openssl" => "lmnsd_ossl.so", _ => "lmnsd_gtls.so" };
             if (!folders.Any(folder => File.Exists(Path.Combine(folder, "rsyslog", module)))) Skip = $"{package} is not installed";
         }
     }

@@ -54,7 +54,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
         await _domain.DisposeAsync();
     }
 
-    [RsyslogFact("rsyslog-relp")]
+    [RsyslogFact("rsyslog-gnutls", "rsyslog-openssl", "rsyslog-relp")]
     public async Task After_a_crash_of_the_edge_RELP_repeats_only_what_was_not_acknowledged()
     {
         var edge = _domain.StartProcess("edge1");
@@ -71,7 +71,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
         }
     }
 
-    [RsyslogFact("rsyslog-gnutls")]
+    [RsyslogFact("rsyslog-gnutls", "rsyslog-openssl", "rsyslog-relp")]
     public async Task A_clean_stop_of_the_edge_loses_nothing_that_rsyslog_has_written()
     {
         var edge = _domain.StartProcess("edge1");
@@ -83,8 +83,9 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
         await SendAsync(1);
         _domain.StartProcess("edge1");
         // Without acknowledgements rsyslog repeats the last line when it connects again.
-        foreach (var (name, repeats) in new[] { ("tcp", 1), ("tls", 1), ("relp", RelpWindow), ("relp-tls", RelpWindow) })
-            Assert.InRange((await StoredAsync(name)).Count - (2 * Lines), 0, repeats);
+        foreach (var name in new[] { "tcp", "tls", "tls12", "openssl" })
+            Assert.InRange((await StoredAsync(name)).Count - (2 * Lines), 0, 1);
+        foreach (var name in new[] { "relp", "relp-tls" }) Assert.InRange((await StoredAsync(name)).Count - (2 * Lines), 0, RelpWindow);
     }
 
     private static double Acknowledged(MetricsText metrics) => metrics.Sum("massif_listener_acknowledged_messages_total");
@@ -115,14 +116,14 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
 
     private async Task StartRsyslogAsync()
     {
-        var names = new[] { "tcp", "tls", "relp", "relp-tls" };
+        var names = new[] { "tcp", "tls", "tls12", "openssl", "relp", "relp-tls" };
         var templates = names.Select(name => $"""
             template(name="{name}" type="string"
                 string="<%PRI%>1 %TIMESTAMP:::date-rfc3339% %HOSTNAME% %APP-NAME% - - - %msg:2:$% over {name}.")
             """);
         const string Queue = """queue.type="LinkedList" queue.size="100000" action.resumeRetryCount="-1" action.resumeInterval="1" """;
-        // Over TLS 1.3 rsyslog does not notice that the edge stops, and can lose lines (docs/INPUTS.md).
-        const string Tls12 = """gnutlsPriorityString="NORMAL:-VERS-ALL:+VERS-TLS1.2" """;
+        // rsyslog takes TLS 1.3 by default.
+        var overTls = new[] { ("tls", "gtls", ""), ("tls12", "gtls", "NORMAL:-VERS-ALL:+VERS-TLS1.2"), ("openssl", "ossl", "") };
         await File.WriteAllTextAsync(_domain.At("rsyslog.conf"), $"""
             global(workDirectory="{_domain.At(".")}" DefaultNetstreamDriverCAFile="{_certificates.Authority}"
                 DefaultNetstreamDriverCertFile="{_certificates.Certificate("client")}"
@@ -133,9 +134,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
             {string.Join('\n', templates)}
             if $syslogtag != "massif-test:" then stop
             action(type="omfwd" {To("syslog-tcp")} protocol="tcp" template="tcp" {Queue})
-            action(type="omfwd" {To("tls")} protocol="tcp" tcp_framing="octet-counted" template="tls" {Queue}
-                StreamDriver="gtls" StreamDriverMode="1" StreamDriverAuthMode="x509/name"
-                StreamDriverPermittedPeers="{TestCertificates.ServerName}" {Tls12})
+            {string.Join('\n', overTls.Select(OverTls))}
             action(type="omrelp" {To("relp")} template="relp" {Queue})
             action(type="omrelp" {To("relp-tls")} template="relp-tls" {Queue} tls="on" tls.cacert="{_certificates.Authority}"
                 tls.mycert="{_certificates.Certificate("client")}" tls.myprivkey="{_certificates.Key("client")}"
@@ -146,6 +145,13 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
         _started.Add(rsyslog);
         await Wait.UntilAsync(
             () => Task.FromResult(File.Exists(_domain.At("log"))), () => $"rsyslog does not run, ended: {rsyslog.HasExited}");
+
+        string OverTls((string Name, string Driver, string Priority) way) => $"""
+            action(type="omfwd" {To("tls")} protocol="tcp" tcp_framing="octet-counted" template="{way.Name}" {Queue}
+                StreamDriver="{way.Driver}" StreamDriverMode="1" StreamDriverAuthMode="x509/name"
+                StreamDriverPermittedPeers="{TestCertificates.ServerName}"
+                {(way.Priority.Length > 0 ? $"gnutlsPriorityString=\"{way.Priority}\"" : "")})
+            """;
 
         string To(string name)
         {

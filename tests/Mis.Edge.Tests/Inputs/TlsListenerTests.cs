@@ -77,6 +77,59 @@ public sealed class TlsListenerTests : IAsyncDisposable
         Assert.Equal(sent[44_000..], await _sink.Bytes(connection, 4_000));
     }
 
+    [Theory]
+    [InlineData(SslProtocols.Tls12, 4)] // The length.
+    [InlineData(SslProtocols.Tls12, 100)]
+    [InlineData(SslProtocols.Tls13, 4)]
+    [InlineData(SslProtocols.Tls13, 100)]
+    public async Task The_records_before_a_corrupt_one_are_kept(SslProtocols version, int corruptAt)
+    {
+        Start(clientCa: false);
+        var socket = await ConnectPlainAsync();
+        var wire = new HeldStream(socket);
+        var sender = await ConnectAsync(null, version, wire);
+        var sent = new byte[3_000];
+        new Random(3).NextBytes(sent);
+        wire.Held = new();
+        foreach (var record in sent.Chunk(1_000)) await sender.WriteAsync(record);
+        var good = (int)wire.Held.Length;
+        await sender.WriteAsync(sent);
+        var bytes = wire.Held.ToArray();
+        bytes[good + corruptAt] -= 1;
+        await socket.SendAsync(bytes);
+        var (connection, reason) = await _sink.NextClosed();
+        Assert.Equal((CloseReason.Broken, true), (reason, _sink.HasChunk));
+        Assert.Equal(sent, await _sink.Bytes(connection, sent.Length));
+        Assert.False(_sink.HasChunk);
+    }
+
+    [Theory]
+    [InlineData(SslProtocols.Tls12, false)]
+    [InlineData(SslProtocols.Tls13, false)]
+    [InlineData(SslProtocols.Tls13, true)]
+    public async Task A_sender_that_only_peeks_at_its_socket_sees_a_stop(SslProtocols version, bool clientCa)
+    {
+        Start(clientCa);
+        var socket = await ConnectPlainAsync();
+        await ConnectAsync(clientCa ? "client" : null, version, new NetworkStream(socket));
+        await _sink.NextOpened();
+        await _stop.CancelAsync();
+        Assert.Equal(0, await socket.ReceiveAsync(new byte[1].AsMemory(), SocketFlags.Peek).AsTask().WaitAsync(Wait.Hang));
+    }
+
+    [Fact]
+    public async Task A_sender_gets_the_alert_of_a_handshake_that_fails()
+    {
+        Start(clientCa: false);
+        var socket = await ConnectPlainAsync();
+        var wire = new HeldStream(socket) { HoldsAfterWrite = true }; // ClientHello is sent, Finished is not.
+        await ConnectAsync(null, SslProtocols.Tls13, wire);
+        var finished = wire.Held!.ToArray();
+        finished[^1] ^= 1;
+        await socket.SendAsync(finished);
+        Assert.NotEqual(0, await socket.ReceiveAsync(new byte[1].AsMemory()).AsTask().WaitAsync(Wait.Hang));
+    }
+
     [Fact]
     public async Task A_sender_without_a_certificate_is_served_unless_the_listener_wants_one()
     {
@@ -184,7 +237,12 @@ public sealed class TlsListenerTests : IAsyncDisposable
     {
         public MemoryStream? Held { get; set; }
 
-        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
-            Held?.WriteAsync(buffer, cancellationToken) ?? base.WriteAsync(buffer, cancellationToken);
+        public bool HoldsAfterWrite { get; init; }
+
+        public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            await (Held?.WriteAsync(buffer, cancellationToken) ?? base.WriteAsync(buffer, cancellationToken));
+            if (HoldsAfterWrite) Held ??= new();
+        }
     }
 }

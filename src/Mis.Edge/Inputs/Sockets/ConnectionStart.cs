@@ -46,7 +46,9 @@ internal static class ConnectionStart
         {
             if (options.AllowedProxies is not null) connection.Peer = await ReadHeaderAsync(socket, connection.Peer, cancel.Token);
             if (!options.AllowedSenders.Contains(connection.Peer.Address)) throw new RefusedConnectionException(CloseReason.NotAllowed, "");
-            return options.Tls is null ? started : await EncryptAsync(socket, started, options.Tls, cancel.Token);
+            if (options.Tls is null) return started;
+            var wire = options.Replies is null ? new OneWayTlsWire(started.Stream) : started.Stream;
+            return await EncryptAsync(socket, wire, options.Tls, cancel.Token);
         }
         catch (OperationCanceledException) when (late.IsCancellationRequested)
         {
@@ -78,13 +80,12 @@ internal static class ConnectionStart
         return new(new IPAddress(address[..sender.Write(address)]), header.Port);
     }
 
-    private static async Task<StartedConnection> EncryptAsync(
-        Socket socket, StartedConnection started, TlsServer server, CancellationToken cancel)
+    private static async Task<StartedConnection> EncryptAsync(Socket socket, Stream wire, TlsServer server, CancellationToken cancel)
     {
         var first = new byte[1];
         if (await socket.ReceiveAsync(first, SocketFlags.Peek, cancel) == 0) throw new RefusedConnectionException(CloseReason.ByPeer, "");
         if (first[0] != TlsHandshake) throw new RefusedConnectionException(CloseReason.NotTls, "");
-        var tls = await server.AcceptAsync(started.Stream, cancel);
-        return started with { Stream = tls, Subject = (tls.RemoteCertificate as X509Certificate2)?.Subject };
+        var tls = await server.AcceptAsync(wire, cancel);
+        return new(tls, (tls.RemoteCertificate as X509Certificate2)?.Subject);
     }
 }

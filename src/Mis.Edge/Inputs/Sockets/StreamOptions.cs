@@ -10,7 +10,8 @@ namespace Massif.Mis.Edge.Inputs.Sockets;
 public abstract record StreamOptions(string Name, IPEndPoint Address) : InputOptions(Name)
 {
     private const int ConnectionBytes = 4 * 1024; // Measured for socket, tasks and framing without a buffer, rounded up.
-    private const int TlsBytes = 128 * 1024; // Measured for the state of OpenSSL, with one record of 16 KiB, rounded up.
+    private const int OpenSslBytes = 128 * 1024; // Measured for its state, with one record of 16 KiB, rounded up.
+    private const int TlsBytes = OpenSslBytes + OneWayTlsWire.BufferBytes;
 
     /// <summary>Gets the senders whose connections are accepted.</summary>
     public AllowedSenders AllowedSenders { get; init; } = AllowedSenders.Everyone;

@@ -127,7 +127,7 @@ internal sealed class TcpConnection
 
     /// <summary>
     /// Lets the sender's next write fail. After a normal end it would succeed, and a sender without answers would not know that the
-    /// message is lost. rsyslog notices a normal end before it writes, but not over TLS 1.3.
+    /// message is lost. rsyslog notices a normal end before it writes, but other senders do not.
     /// </summary>
     private void ResetWhenClosed()
     {
@@ -188,7 +188,7 @@ internal sealed class TcpConnection
         return null;
     }
 
-    /// <summary>Adds the TLS records that have arrived already, because a read returns few. Returns the new number of bytes.</summary>
+    /// <summary>Adds the TLS records that have arrived already, because a read returns one. Returns the new number of bytes.</summary>
     private async ValueTask<int> AddRecordsAsync(byte[] buffer, int count)
     {
         while (count <= buffer.Length - TlsRecordBytes)

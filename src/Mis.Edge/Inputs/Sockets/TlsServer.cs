@@ -44,6 +44,7 @@ public sealed partial class TlsServer
         }
         catch (Exception failure) when (failure is AuthenticationException or IOException)
         {
+            if (stream is OneWayTlsWire wire) await wire.SendWithheldAsync(cancel);
             await tls.DisposeAsync();
             throw new RefusedConnectionException(CloseReason.HandshakeFailed, refusal ?? failure.GetBaseException().Message);
         }
