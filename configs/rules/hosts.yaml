@@ -313,6 +313,26 @@ rules:
             {"@timestamp":"2026-12-01T10:00:00.123Z","winlog":{"channel":"Security","computer_name":"pc-7.example","event_data":{"SubjectUserName":"alice","NewProcessName":"C:\\Windows\\splwow64.exe","ParentProcessName":"C:\\Program Files\\Microsoft Office\\root\\Office16\\WINWORD.EXE","CommandLine":"splwow64.exe 12288"},"event_id":"4688"},"event":{"code":"4688"}}
         alarms: []
 
+  - id: padded-command
+    version: 1
+    title: A program was started with values that are too long for the other rules to read
+    description: >-
+      Padding can push the telling part of a command line out of the event. Read the whole line in event.original. Some build tools have
+      such command lines; make an exception for their hosts.
+    severity: medium
+    attack: [T1027.010]
+    where: event.action == process_started and tags has field_over_limit
+    key: [host.name]
+    examples:
+      - lines: # A long name in the header sets the same tag as 25 KiB of padding.
+          - >-
+            <13>Dec  1 10:00:00 pc-7.example a-program-whose-name-is-longer-than-syslog-allows-it-to-be: {"@timestamp":"2026-12-01T10:00:00.123Z","winlog":{"channel":"Security","computer_name":"pc-7.example","event_id":"4688","event_data":{"NewProcessName":"cmd.exe"}},"event":{"code":"4688"}}
+        alarms: [pc-7.example]
+      - lines:
+          - fields: {event.action: process_started, host.name: pc-7.example}
+          - '<13>Dec  1 10:00:00 web-1 a-program-whose-name-is-longer-than-syslog-allows-it-to-be: ready'
+        alarms: []
+
   - id: script-loads-program
     version: 1
     title: A script of PowerShell loads a program from the internet and runs it
