@@ -120,9 +120,10 @@ public static class EventJson
 
     private static void WriteAttributes(Utf8JsonWriter writer, AttributeReader attributes)
     {
+        var keys = default(LabelKeys);
         while (attributes.MoveNext())
         {
-            var name = "labels." + EventText.Decode(attributes.Name);
+            var name = "labels." + LabelKeys.Next(attributes.Name, ref keys);
             if (attributes.IsNumber) writer.WriteNumber(name, attributes.Number);
             else writer.WriteString(name, EventText.Decode(attributes.Value));
         }

@@ -78,6 +78,15 @@ public sealed class HostileLabelTests
     }
 
     [Fact]
+    public void Names_that_differ_only_in_invalid_bytes_stay_different()
+    {
+        byte[][] names = [[0x61, 0xFF], [.. "a\uFFFD__2"u8], [0x61, 0xFE], [.. "a\uFFFD"u8]];
+        var known = new MessageFacts { Labels = [.. names.Select((name, i) => new MessageLabel(name, Encoding.UTF8.GetBytes($"{i}")))] };
+        Assert.Equal(
+            ["labels.a\uFFFD=0", "labels.a\uFFFD__2=1", "labels.a\uFFFD__3=2", "labels.a\uFFFD__4=3"], Labels(Take("", "x", known)));
+    }
+
+    [Fact]
     public void A_label_does_not_take_the_name_of_a_field()
     {
         var one = Take("", Sent("""{"message":"Failed password for a from 192.0.2.7 port 4 ssh2","appname":"sshd","method":"key"}"""));

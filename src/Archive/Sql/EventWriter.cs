@@ -75,9 +75,10 @@ internal sealed class EventWriter(ColumnWriter rows, IReadOnlyList<EventColumn> 
         using (var json = new Utf8JsonWriter(_labels))
         {
             json.WriteStartObject();
+            var keys = default(LabelKeys);
             while (attributes.MoveNext())
             {
-                var name = EventText.Decode(attributes.Name);
+                var name = LabelKeys.Next(attributes.Name, ref keys);
                 if (attributes.IsNumber) json.WriteNumber(name, attributes.Number);
                 else json.WriteString(name, EventText.Decode(attributes.Value));
             }

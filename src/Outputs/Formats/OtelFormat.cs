@@ -28,9 +28,10 @@ internal sealed class OtelFormat : JsonFormat
         WriteAttribute(json, "log.record.uid", Descriptions.IdOf(id, stackalloc byte[Descriptions.EventIdBytesMax]));
         foreach (var field in Attributes) WriteField(json, view, field);
         var extra = view.Attributes;
+        var keys = default(LabelKeys);
         while (extra.MoveNext())
         {
-            var name = "labels." + EventText.Decode(extra.Name);
+            var name = "labels." + LabelKeys.Next(extra.Name, ref keys);
             if (extra.IsNumber) WriteAttribute(json, name, extra.Number);
             else WriteAttribute(json, name, extra.Value);
         }
