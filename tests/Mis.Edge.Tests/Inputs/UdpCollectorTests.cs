@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -59,6 +60,29 @@ public sealed class UdpCollectorTests : IAsyncDisposable
         Assert.Equal(Enumerable.Range(0, Count), received.Select(datagram => BitConverter.ToInt32(datagram.Bytes.Span)));
         Assert.Contains(64, _sink.BatchSizes);
         Assert.DoesNotContain(_sink.BatchSizes, size => size is < 1 or > 64);
+    }
+
+    [Theory]
+    [InlineData(1 << 20)]
+    [InlineData(16 << 20)]
+    public async Task The_thread_pauses_only_when_it_has_emptied_a_large_buffer(int bufferBytes)
+    {
+        if (!OperatingSystem.IsLinux()) return;
+        var pauses = new ConcurrentQueue<int>(); // After how many datagrams.
+        Bind(new()
+        {
+            ListenerId = 0,
+            EndPoint = OwnAddress.AnyPort,
+            ReceiveBufferBytes = bufferBytes,
+            Pause = () => pauses.Enqueue(_sink.BatchSizes.Sum()),
+        });
+        for (var i = 0; i < 130; i++) Send([1]); // Two full batches and a rest.
+        Run();
+        for (var i = 0; i < 130; i++) await _sink.NextDatagram();
+        Send([2]);
+        await _sink.NextDatagram();
+        var isLarge = _collector!.Counters.ReceiveBufferBytes >= 4 << 20; // The system may allow less.
+        Assert.Equal(isLarge ? [130] : [], pauses.Where(count => count <= 130));
     }
 
     [Fact]

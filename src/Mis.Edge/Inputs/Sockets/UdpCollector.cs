@@ -171,7 +171,7 @@ public sealed class UdpCollector : IDisposable
             {
                 HandOn(ReceiveBatch());
                 // Waking this thread and the host costs more than several datagrams do, so some more may arrive first.
-                if (_wasEmptied && ReceiveBufferBytes >= PauseBufferBytesMin) Thread.Sleep(1);
+                if (_wasEmptied && ReceiveBufferBytes >= PauseBufferBytesMin) _options.Pause();
             }
 
             // What arrives from now on is not waited for, and its sender could go on for ever.

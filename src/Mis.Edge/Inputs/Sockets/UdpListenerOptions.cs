@@ -23,6 +23,9 @@ public sealed record UdpListenerOptions
     /// cref="UdpListenerCounters.ReceiveBufferBytes"/> has the actual size.
     /// </summary>
     public int ReceiveBufferBytes { get; init; } = 16 * 1024 * 1024;
+
+    /// <summary>Gets how the thread waits for more datagrams after it has emptied a large buffer. Tests replace it.</summary>
+    internal Action Pause { get; init; } = static () => Thread.Sleep(1);
 }
 
 /// <summary>The counters of a UDP listener.</summary>
