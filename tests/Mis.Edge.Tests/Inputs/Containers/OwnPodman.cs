@@ -9,6 +9,8 @@ internal sealed class OwnPodman(Process process, string socket) : IAsyncDisposab
 {
     public const string Image = "localhost/shop:1";
 
+    private const string Cgroups = "/sys/fs/cgroup";
+
     // Podman also keeps locks and caches outside its root. The shell is process 1, so everything ends with its standard input.
     private const string Script = """
         for place in /run /var/lib /dev/shm; do mount -t tmpfs tmpfs $place; done
@@ -17,6 +19,9 @@ internal sealed class OwnPodman(Process process, string socket) : IAsyncDisposab
             --cgroup-manager cgroupfs --events-backend file system service --time 0 "unix://$1/engine.sock" || kill -USR1 1 &
         read -r nothing
         """;
+
+    // Control groups are not in the namespaces, and podman leaves their parent behind.
+    private readonly string _cgroup = $"massif-test-{Guid.NewGuid():N}";
 
     public string Socket => socket;
 
@@ -44,7 +49,8 @@ internal sealed class OwnPodman(Process process, string socket) : IAsyncDisposab
     /// <remarks>Podman's own limits are higher than those that a machine in a container may set.</remarks>
     public Task StartContainerAsync(string name, string script) => RunAsync(
         "run", "--detach", "--name", name, "--network", "none", "--cgroups", "no-conmon", "--log-driver", "k8s-file",
-        "--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024", Image, "/busybox", "sh", "-c", script);
+        "--cgroup-parent", $"/{_cgroup}", "--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024",
+        Image, "/busybox", "sh", "-c", script);
 
     /// <summary>Runs a command of podman in this service.</summary>
     public async Task RunAsync(params string[] arguments)
@@ -58,5 +64,15 @@ internal sealed class OwnPodman(Process process, string socket) : IAsyncDisposab
         process.StandardInput.Close();
         await process.WaitForExitAsync().WaitAsync(Wait.Hang);
         process.Dispose();
+        // Version 2 of control groups has one tree, version 1 has one for each controller.
+        foreach (var tree in Directory.GetDirectories(Cgroups).Append(Cgroups)) RemoveCgroup(Path.Combine(tree, _cgroup));
+    }
+
+    // Its files cannot be deleted; they go with the directory.
+    private static void RemoveCgroup(string path)
+    {
+        if (!Directory.Exists(path)) return;
+        foreach (var child in Directory.GetDirectories(path)) RemoveCgroup(child);
+        Directory.Delete(path);
     }
 }
