@@ -2,17 +2,17 @@ using Massif.Mis.Edge.Inputs;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 
-/// <summary>An input that runs until it is stopped or killed.</summary>
+/// <summary>An input that runs until it is stopped or killed. It can be started again after each failure, as by its edge.</summary>
 internal sealed class RunningInput : IAsyncDisposable
 {
     private readonly CancellationTokenSource _cancel = new();
     private readonly Task _running;
 
-    public RunningInput(InputOptions options, IInputSink sink, string state, TimeProvider? time = null)
+    public RunningInput(InputOptions options, IInputSink sink, string state, TimeProvider? time = null, bool restarts = false)
     {
         Input = options.Create(new(0, sink, time ?? TimeProvider.System) { StateDirectory = state, Gaps = Gaps });
-        Input.Open();
-        _running = Task.Run(() => Input.RunAsync(_cancel.Token));
+        if (!restarts) Input.Open();
+        _running = Task.Run(() => restarts ? RunWithRestartsAsync() : Input.RunAsync(_cancel.Token));
     }
 
     public IInput Input { get; }
@@ -25,6 +25,22 @@ internal sealed class RunningInput : IAsyncDisposable
         await _running.WaitAsync(Wait.Hang);
         Input.Dispose();
         _cancel.Dispose();
+    }
+
+    private async Task RunWithRestartsAsync()
+    {
+        while (!_cancel.IsCancellationRequested)
+        {
+            try
+            {
+                Input.Open();
+                await Input.RunAsync(_cancel.Token);
+            }
+            catch (IOException)
+            {
+                await Task.Delay(20); // As the supervisor pauses.
+            }
+        }
     }
 }
 

@@ -42,7 +42,7 @@ public sealed class ContainersInputTests : IAsyncDisposable
         await _engine.StartAsync();
         _engine.Run("old", "shop:1", hasTerminal: true);
         _engine.Write("old", "before the first start");
-        await using var input = new SupervisedInput(Options, _sink, _directory);
+        await using var input = Start(Options);
         await SeeAsync("before the first start");
         _engine.Run("web");
         _engine.Write("web", "one");
@@ -76,7 +76,7 @@ public sealed class ContainersInputTests : IAsyncDisposable
         _engine.Run("web");
         _engine.Run("job");
         _engine.Run("gone");
-        await using (new SupervisedInput(Options, _sink, _directory))
+        await using (Start(Options))
         {
             await WriteAsync(0);
             await _engine.StopAsync();
@@ -94,7 +94,7 @@ public sealed class ContainersInputTests : IAsyncDisposable
         }
 
         _engine.End("new", 0);
-        await using var again = new SupervisedInput(Options, _sink, _directory);
+        await using var again = Start(Options);
         await WriteAsync(2);
         await SeeAsync("container new: die, exit code 0");
         Assert.Equal(_sink.Texts.Distinct().Order(StringComparer.Ordinal), _sink.Texts.Order(StringComparer.Ordinal));
@@ -113,7 +113,7 @@ public sealed class ContainersInputTests : IAsyncDisposable
         _engine.HalfAnswers = 3;
         _engine.Run("web");
         _engine.Write("web", "one");
-        await using var input = new SupervisedInput(Options with { Excluded = ["x*"] }, _sink, _directory);
+        await using var input = Start(Options with { Excluded = ["x*"] });
         await SeeAsync("one");
         Assert.Equal(0, _engine.HalfAnswers);
         _engine.Run("xy");
@@ -137,7 +137,7 @@ public sealed class ContainersInputTests : IAsyncDisposable
         _engine.Run("job", hasTerminal: hasTerminal);
         for (var run = 0; run < 3; run++)
         {
-            await using var input = new SupervisedInput(Options with { Events = false }, _sink, _directory);
+            await using var input = Start(Options with { Events = false });
             if (run > 0) _engine.Restart("job");
             _engine.Write("job", $"begins {run}");
             _engine.Write("job", $"fatal {run}", hasBreak: false);
@@ -155,7 +155,7 @@ public sealed class ContainersInputTests : IAsyncDisposable
     public async Task The_parsers_understand_the_life_cycle()
     {
         await _engine.StartAsync();
-        await using var input = new SupervisedInput(Options, _sink, _directory);
+        await using var input = Start(Options);
         await Wait.UntilAsync(() => File.Exists(Path.Combine(_directory, "state", "position")));
         _engine.Run("web");
         _engine.End("web", 137);
@@ -183,4 +183,6 @@ public sealed class ContainersInputTests : IAsyncDisposable
     private Task SeeAsync(params string[] texts) => Wait.UntilAsync(
         () => Task.FromResult(texts.All(_sink.Texts.Contains)),
         () => $"{string.Join(" | ", texts.Except(_sink.Texts))} is missing in {string.Join(" | ", _sink.Texts)}");
+
+    private RunningInput Start(ContainersOptions options) => new(options, _sink, Path.Combine(_directory, "state"), restarts: true);
 }

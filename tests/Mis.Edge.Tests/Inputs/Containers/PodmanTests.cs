@@ -14,7 +14,8 @@ public sealed class PodmanTests
         await using var podman = await OwnPodman.StartAsync(directory.Path);
         await podman.ImportAsync();
         var sink = new MessageSink();
-        await using var input = new SupervisedInput(new ContainersOptions("containers") { Socket = podman.Socket }, sink, directory.Path);
+        var options = new ContainersOptions("containers") { Socket = podman.Socket };
+        await using var input = new RunningInput(options, sink, Path.Combine(directory.Path, "state"), restarts: true);
 
         await podman.StartContainerAsync("web", "echo one; echo two >&2; exec /busybox sleep 3600");
         await SeeAsync("container web: create", "container web: start", "one", "two");
