@@ -14,7 +14,12 @@ internal abstract class ChildProcess(string id) : IDisposable
 
     /// <summary>They make an edge faster and smaller (docs/BENCHMARKS.md). The launcher and the systemd unit have the same.</summary>
     private static readonly (string Name, string Value)[] EdgeSettings =
-        [("DOTNET_TieredPGO", "1"), ("DOTNET_GCGen0MaxBudget", "0x800000"), ("DOTNET_GCConserveMemory", "7")];
+    [
+        ("DOTNET_TieredPGO", "1"),
+        ("DOTNET_GCGen0MaxBudget", "0x800000"),
+        ("DOTNET_GCConserveMemory", "7"),
+        ("DOTNET_TC_DelaySingleProcMultiplier", "1"),
+    ];
 
     private readonly Lock _gate = new();
     private Process? _process;
