@@ -11,7 +11,7 @@ namespace Massif.Reb.Links;
 internal readonly record struct Hello(ushort ProtocolVersion, uint Epoch, ulong StartNonce, Digest DomainHash, byte Machine)
 {
     /// <summary>The version of everything that is sent in frames. Nodes with different versions refuse each other.</summary>
-    public const ushort CurrentVersion = 2;
+    public const ushort CurrentVersion = 3;
 
     /// <summary>Longest accepted body. The Hello of another version may be longer than ours, but its version must be readable.</summary>
     public const int BodyMax = 1_024;

@@ -105,7 +105,7 @@ internal sealed class LinkWorld : IAsyncDisposable
     }
 
     /// <summary>A Hello encoded by hand: {u16 protocol version, u32 epoch, u64 start nonce, domain hash, u8 machine}.</summary>
-    public static byte[] HelloFrame(DomainDescription domain, ushort version = 2)
+    public static byte[] HelloFrame(DomainDescription domain, ushort version = 3)
     {
         var body = new byte[47];
         BitConverter.TryWriteBytes(body.AsSpan(0), version);
