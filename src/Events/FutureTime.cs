@@ -19,6 +19,16 @@ public static class FutureTime
         draft.SetAttribute(Label, time - draft.TimeObserved);
     }
 
+    /// <summary>Gives a draft the time of the replayed event from which it follows, and also how far that one was ahead.</summary>
+    public static void CopyTime(in EventView from, EventDraft to)
+    {
+        ArgumentNullException.ThrowIfNull(to);
+        to.Time = from.EventTime;
+        if ((from.Flags & EventFlags.Future) == 0) return;
+        to.Flags |= EventFlags.Future;
+        to.SetAttribute(Label, AheadOf(from.Attributes));
+    }
+
     /// <summary>Returns how far the line of a flagged event was ahead, in nanoseconds.</summary>
     internal static long AheadOf(AttributeReader attributes) => attributes.Find(Label) ? attributes.Number : 0;
 }

@@ -26,6 +26,7 @@ internal static class KeptEvent
         draft ??= new();
         draft.Reset(CutText.Of(view.Raw, LineBytesMax));
         (draft.TimeObserved, draft.Time, draft.Flags) = (view.TimeObserved, view.Time, view.Flags);
+        if ((view.Flags & EventFlags.Future) != 0) FutureTime.CopyTime(view, draft);
         draft.Channel = EventChannel.Encode(EventText.Decode(view.Channel));
         var most = TextBytesMax / 2;
         while (BytesOfTexts(view, most) > TextBytesMax) most /= 2;

@@ -30,7 +30,7 @@ internal sealed class AlertEvent(string edge)
         draft.Reset(Encoding.UTF8.GetBytes($"massif {edge}: {probe.Title}"));
         (draft.TimeObserved, draft.Quality, draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
         draft.Flags |= last.Flags & (EventFlags.Replayed | EventFlags.FieldOverLimit);
-        if ((last.Flags & EventFlags.Replayed) != 0) draft.Time = last.EventTime; // The event time of replayed events.
+        if ((last.Flags & EventFlags.Replayed) != 0) FutureTime.CopyTime(last, draft);
         if (trusted.ClockStep) draft.Flags |= EventFlags.ClockStep;
         (draft.Facility, draft.Severity) = (FacilitySecurity, probe.Severity);
         (draft.Category, draft.Action, draft.Dataset) = (EventCategory.IntrusionDetection, probe.Alert, Dataset);

@@ -131,6 +131,21 @@ public sealed class ProbeHostTests : IDisposable
         Assert.Contains("replayed", alert.GetProperty("tags").EnumerateArray().Select(tag => tag.GetString()));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2_000)] // The probe keeps only a part of such an event.
+    public void An_alert_is_as_far_ahead_as_its_replayed_line(int padding)
+    {
+        var host = Open("probes: [service-stopped]");
+        var stopped = $"systemd[1]: Stopped auditd.service - Security Auditing Service{new string('x', padding)}.";
+        Datagram(host, stopped, input: 1, time: "Nov 14 23:13:20");
+        Datagram(host, "systemd[1]: Started auditd.service - Security Auditing Service.", input: 1, time: "Nov 14 23:23:20");
+        Pass(host, 5);
+        var alert = Assert.Single(Events(host), IsAlert);
+        Assert.Equal(3_600_000_000_000, alert.GetProperty("labels.ahead_ns").GetInt64());
+        Assert.Contains("future", alert.GetProperty("tags").EnumerateArray().Select(tag => tag.GetString()));
+    }
+
     public void Dispose()
     {
         _keys.Dispose();
