@@ -145,7 +145,7 @@ public sealed class LinkRefusalTests
     }
 
     [Theory]
-    [InlineData(new byte[] { 2, 0, 1, 2, 3 })] // Too short for its version.
+    [InlineData(new byte[] { 3, 0, 1, 2, 3 })] // Too short for its version.
     [InlineData(new byte[] { 1 })]
     public async Task A_malformed_hello_is_refused(byte[] body)
     {
