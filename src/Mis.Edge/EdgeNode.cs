@@ -58,7 +58,7 @@ public sealed partial class EdgeNode : INode
         _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Trouble() ?? ""));
         InputGate.AddTo(_runtime.Memory);
         _host.AddTo(_runtime.Memory);
-        _parsers = new(_runtime, options.Parsers, logger);
+        _parsers = new(_runtime, options.Parsers, options.Probes, logger);
     }
 
     /// <inheritdoc />
@@ -176,7 +176,7 @@ public sealed partial class EdgeNode : INode
 
     private string? Warning()
     {
-        var warnings = string.Join("; ", new[] { _host.PairWarning, _host.BlockingTrouble }.OfType<string>());
+        var warnings = string.Join("; ", new[] { _host.PairWarning, _host.BlockingTrouble, _parsers.Warning }.OfType<string>());
         return warnings.Length > 0 ? warnings : null;
     }
 

@@ -74,7 +74,7 @@ public sealed record EdgeOptions(
             section.Integer("partial_frames_mib", 1, 4_096, PartialFrameBytesDefault / Mebibyte) * Mebibyte)
         {
             Parsers = parsers,
-            Probes = ProbeSet.Read(section, parsers.Translator),
+            Probes = ProbeSet.Read(section, parsers),
             Pipeline = PipelineSteps.Read(section),
             Commands = CommandOptions.Read(section.Map("commands", required: false), EnforcerKinds.All),
         };

@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Probes;
 using Massif.Reb.Kernel;
 using Microsoft.Extensions.Logging;
 
@@ -12,17 +13,23 @@ namespace Massif.Mis.Edge;
 /// </summary>
 /// <param name="runtime">The node.</param>
 /// <param name="parsers">The parsers at the start.</param>
+/// <param name="probes">The probes, which depend on the parsers.</param>
 /// <param name="logger">The log of the node.</param>
-internal sealed partial class EdgeParsers(NodeRuntime<EdgeInput> runtime, ParserSet parsers, ILogger logger)
+internal sealed partial class EdgeParsers(
+    NodeRuntime<EdgeInput> runtime, ParserSet parsers, IReadOnlyList<ProbeOfFile> probes, ILogger logger)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     private volatile State _state = new(parsers, TextsOf(parsers.Refused));
     private ParserDirectory? _seen = parsers.Directory; // The state that is used or was refused.
+    private volatile string? _warning;
     private bool _isStarted;
 
     /// <summary>Gets the parsers in use.</summary>
     public ParserSet Current => _state.Parsers;
+
+    /// <summary>Gets which probes do not work with the parsers in use; null if all do.</summary>
+    public string? Warning => _warning;
 
     /// <summary>Gets the service that looks; null if the edge has no directory of its own.</summary>
     public Service? Service => parsers.Directory is { } directory ? new("parsers", cancel => WatchAsync(directory.Path, cancel)) : null;
@@ -42,6 +49,7 @@ internal sealed partial class EdgeParsers(NodeRuntime<EdgeInput> runtime, Parser
         if (!_isStarted && parsers.Refused.Count > 0)
             await RefuseAsync("files of parsers were left out at the start", parsers.Refused, cancel);
         _isStarted = true;
+        CheckProbes();
         using var timer = new PeriodicTimer(Pause);
         var before = _seen;
         while (await timer.WaitForNextTickAsync(cancel))
@@ -65,7 +73,15 @@ internal sealed partial class EdgeParsers(NodeRuntime<EdgeInput> runtime, Parser
         _state = new(next, []);
         if (change.IsEmpty) return;
         LogChanged(logger, change.Text);
+        CheckProbes();
         await TellAsync(host => host.ChangeParsers(change, runtime.Clock.Read()), cancel);
+    }
+
+    private void CheckProbes()
+    {
+        var warning = ProbeSet.WarningOf(probes, Current);
+        if (warning is not null && warning != _warning) LogProbes(logger, warning);
+        _warning = warning;
     }
 
     private async Task RefuseAsync(string what, IReadOnlyList<ConfigError> mistakes, CancellationToken cancel)
@@ -91,6 +107,9 @@ internal sealed partial class EdgeParsers(NodeRuntime<EdgeInput> runtime, Parser
 
     [LoggerMessage(Level = LogLevel.Warning, EventName = "parsers_refused", Message = "{What}: {Reason}")]
     private static partial void LogRefused(ILogger logger, string what, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, EventName = "probes_fail", Message = "{Warning}")]
+    private static partial void LogProbes(ILogger logger, string warning);
 
     private sealed record State(ParserSet Parsers, IReadOnlyList<string> Refused);
 

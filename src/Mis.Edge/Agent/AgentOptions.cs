@@ -1,6 +1,5 @@
 using System.Net;
 using Massif.Domain;
-using Massif.Get.Recognition;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
@@ -69,8 +68,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             LogLevel = map.Enum<LogThreshold>("log_level", LogThreshold.Information),
             HttpListen = map.Map("http", required: false) is { } http ? ReadHttp(http) : null,
             Parsers = parsers,
-            // An agent without probes does not load any parser.
-            Probes = ProbeSet.Read(map, map.Has("probes") ? (parsers ?? ParserSet.Standard).Translator : EventTranslator.Standard),
+            Probes = ProbeSet.Read(map, parsers),
         };
         map.End();
         return options;

@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Get.Recognition;
+using Massif.Mis.Edge.Parsers;
 
 namespace Massif.Mis.Edge.Probes;
 
@@ -16,8 +17,8 @@ public static class ProbeSet
 
     /// <summary>Reads the list <c>probes</c> of a section: names, <c>all</c>, and directories, which have a slash.</summary>
     /// <param name="section">The section.</param>
-    /// <param name="translator">The parsers of the edge, with which the examples of the probes are checked.</param>
-    public static IReadOnlyList<ProbeOfFile> Read(YamlMap section, EventTranslator translator)
+    /// <param name="parsers">The parsers of the edge, with which the examples are checked; null for those of the program.</param>
+    public static IReadOnlyList<ProbeOfFile> Read(YamlMap section, ParserSet? parsers)
     {
         ArgumentNullException.ThrowIfNull(section);
         var (probes, errors) = (new List<ProbeOfFile>(), new ConfigErrors());
@@ -39,7 +40,9 @@ public static class ProbeSet
 
         foreach (var same in probes.GroupBy(one => one.Probe.Name.Text).Where(same => same.Count() > 1))
             section.Error("probes", $"\"{same.Key}\" is there twice: {string.Join(", ", same.Select(one => one.File))}");
-        foreach (var probe in probes) Check(probe, translator, errors);
+        // Files of parsers can change while the edge runs, and must not prevent its next start. WarningOf reports what they break.
+        foreach (var probe in parsers?.Refused.Count > 0 ? [] : probes)
+            if (!Passes(probe, ParserSet.Standard)) Check(probe, (parsers ?? ParserSet.Standard).Translator, errors);
         foreach (var error in errors.Items) section.Error("probes", error.ToString());
         return probes;
     }
@@ -52,6 +55,16 @@ public static class ProbeSet
         foreach (var example in probe.Examples)
             foreach (var difference in example.Check(probe, translator)) errors.Add(probe.File, example.Line, "examples", difference);
     }
+
+    /// <summary>Returns which probes do not work as their examples say with these parsers; null if all do.</summary>
+    public static string? WarningOf(IEnumerable<ProbeOfFile> probes, ParserSet parsers)
+    {
+        var names = string.Join(", ", probes.Where(probe => !Passes(probe, parsers)).Select(probe => probe.Probe.Name.Text));
+        return names.Length == 0 ? null : $"these probes fail their examples with the parsers in use, so alerts can be wrong: {names}";
+    }
+
+    private static bool Passes(ProbeOfFile probe, ParserSet parsers) =>
+        probe.Examples.All(example => !example.Check(probe, parsers.Translator).Any());
 
     private static string Names() => string.Join(", ", Standard.Select(one => one.Probe.Name.Text));
 

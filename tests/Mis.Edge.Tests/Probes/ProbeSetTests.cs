@@ -21,6 +21,16 @@ public sealed class ProbeSetTests : IDisposable
     }
 
     [Fact]
+    public void A_probe_that_needs_a_withdrawn_parser_is_a_warning_and_no_mistake()
+    {
+        File.WriteAllText(Path.Combine(_directory, "pam.yaml"), "parser: pam\nwithdrawn: true\n");
+        var parsers = ParserSet.LoadRight(_directory, new())!;
+        Assert.Empty(Read("[all]", parsers).Mistakes);
+        Assert.EndsWith(": ssh-session", ProbeSet.WarningOf(ProbeSet.Standard, parsers), StringComparison.Ordinal);
+        Assert.Null(ProbeSet.WarningOf(ProbeSet.Standard, ParserSet.Standard));
+    }
+
+    [Fact]
     public void A_mistake_in_a_file_has_the_line_of_the_file()
     {
         Write("door.yaml", "probe: Door");
@@ -57,11 +67,11 @@ public sealed class ProbeSetTests : IDisposable
             """);
     }
 
-    private (List<string> Names, List<string> Mistakes) Read(string list)
+    private (List<string> Names, List<string> Mistakes) Read(string list, ParserSet? parsers = null)
     {
         var errors = new ConfigErrors();
         var section = YamlDocument.Parse(Path.Combine(_directory, "node.yaml"), $"probes: {list}", errors)!;
-        var probes = ProbeSet.Read(section, ParserSet.Standard.Translator);
+        var probes = ProbeSet.Read(section, parsers);
         return ([.. probes.Select(one => one.Probe.Name.Text)], [.. errors.Items.Select(error => error.ToString())]);
     }
 }
