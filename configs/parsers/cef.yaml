@@ -45,7 +45,9 @@ messages:
       - 'CEF:<_ escaped>|<labels.vendor escaped>|<labels.product escaped>|<_ escaped>|<event.code escaped>|<rule.name escaped>|<table
         severity escaped>|<pairs>'
       - 'CEF:<_ escaped>|<labels.vendor escaped>|<labels.product escaped>|<_ escaped>|<event.code escaped>|<rule.name
-        escaped>|<labels.severity escaped>|<pairs>'
+        escaped>|<labels.severity escaped without =>|<pairs>'
+      # For a product that does not escape a backslash at the end of a name.
+      - 'CEF:<_>|<labels.vendor>|<labels.product>|<_>|<event.code>|<rule.name without =>|<table severity word>|<pairs>'
     pairs: cef
     fields:
       rt: '@timestamp unix_ms, @timestamp bsd'
@@ -105,3 +107,7 @@ examples:
     fields: {source.ip: 203.0.113.9, event.outcome: failure, rule.name: Request}
   - line: 'CEF:0|Example|Gateway|7.2|100|Login of x\|5|8|src=203.0.113.9'
     fields: {source.ip: 203.0.113.9, labels.severity: high}
+  - line: 'CEF:0|Example|Gateway|7.2|100|Access to C:\|5|src=203.0.113.9 suser=alice'
+    fields: {source.ip: 203.0.113.9, rule.name: 'Access to C:\'}
+  - line: 'CEF:0|Example|Gateway|7.2|100|Login of x\|5|src=203.0.113.9 request=/a|src\=10.1.1.3'
+    fields: {source.ip: 203.0.113.9, labels.severity: medium}
