@@ -23,6 +23,9 @@ internal abstract class Condition
     /// <summary>Gets texts of which one occurs in each event for which this is true; null if there are none.</summary>
     public virtual Needles? Needles => null;
 
+    /// <summary>Gets the tags of pipelines that it tests.</summary>
+    public virtual IEnumerable<string> Tags => [];
+
     /// <summary>Returns a condition that reads only the header, and is true whenever this one is.</summary>
     public virtual Condition OfHeader() => ReadsOnlyHeader ? this : new AllOf([]);
 
@@ -38,6 +41,8 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
     public override bool ReadsTexts => parts.Any(part => part.ReadsTexts);
 
     public override bool ReadsOnlyHeader => parts.All(part => part.ReadsOnlyHeader);
+
+    public override IEnumerable<string> Tags => parts.SelectMany(part => part.Tags);
 
     public override Needles? Needles => Needles.Best(parts.Select(part => part.Needles));
 
@@ -66,6 +71,8 @@ internal sealed class AnyOf(ImmutableArray<Condition> parts) : Condition
 
     public override bool ReadsOnlyHeader => parts.All(part => part.ReadsOnlyHeader);
 
+    public override IEnumerable<string> Tags => parts.SelectMany(part => part.Tags);
+
     public override Needles? Needles => Needles.Any([.. parts.Select(part => part.Needles)]);
 
     public override Condition OfHeader() => new AnyOf([.. parts.Select(part => part.OfHeader())]);
@@ -88,6 +95,8 @@ internal sealed class Not(Condition part) : Condition
     public override bool ReadsTexts => part.ReadsTexts;
 
     public override bool ReadsOnlyHeader => part.ReadsOnlyHeader;
+
+    public override IEnumerable<string> Tags => part.Tags;
 
     public override bool Holds(in EventView view) => !part.Holds(view);
 }

@@ -11,6 +11,9 @@ public sealed class EventFilter
 
     internal Condition Condition { get; }
 
+    /// <summary>Gets the words in <c>tags</c> that it tests, without the flags.</summary>
+    public IEnumerable<string> Tags => Condition.Tags;
+
     /// <summary>Reads a condition. The error names the column of the first mistake.</summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error)
     {

@@ -38,7 +38,7 @@ internal sealed class FieldTests : IConditionMaker<Condition, ConditionField>
             new AddressInNetwork(field.Field, [.. values.Select(TokenValues.Network)]),
         FieldKind.Address => new AddressEquals(field.Field, [.. values.Select(TokenValues.Address)]),
         FieldKind.Number => new NumberEquals(field.Field, [.. values.Select(TokenValues.Number)]),
-        _ => throw NotComparable(field, values[0]),
+        _ => throw NotComparable(field, values[0], isValue: true),
     };
 
     /// <inheritdoc />
@@ -120,9 +120,9 @@ internal sealed class FieldTests : IConditionMaker<Condition, ConditionField>
 
     private static byte[] Bytes(Token value) => Encoding.UTF8.GetBytes(value.Text);
 
-    private static MistakeException NotComparable(ConditionField field, Token value) =>
+    private static MistakeException NotComparable(ConditionField field, Token value, bool isValue = false) =>
         new(value, field.Kind == FieldKind.Set
-            ? $"'{field.Name}' is a set: write '{field.Name} has {value.Text}'"
+            ? $"'{field.Name}' is a set: write '{field.Name} has {(isValue ? value.Text : "WORD")}'"
             : $"'{field.Name}' cannot be compared in a rule");
 
     /// <summary>Returns the words in the order of their numbers; a missing word is empty.</summary>

@@ -120,7 +120,7 @@ public sealed class PredicateTests
     [InlineData("source.ip == 10.0.0.0/33", 14, "'10.0.0.0/33' is not a network")]
     [InlineData("user.name matches '(?=root)'", 19, "could take very long")]
     [InlineData("user.name matches '('", 19, "is not a regular expression")]
-    [InlineData("tags like x", 6, "is a set")]
+    [InlineData("tags like x", 6, "is a set: write 'tags has WORD'")]
     [InlineData("labels. == x", 1, "there is no field 'labels.'")]
     public void Mistakes_are_told_with_their_column(string text, int column, string message)
     {

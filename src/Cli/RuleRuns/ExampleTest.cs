@@ -95,7 +95,7 @@ internal static class ExampleTest
 
     private static FieldValues? FieldsOf(ExampleLine line, out string? mistake)
     {
-        var fields = new FieldValues();
+        var fields = new FieldValues { HasAnyTags = true };
         mistake = line.Fields.Select(field => fields.Add(field.Key, field.Value)).FirstOrDefault(wrong => wrong is not null);
         return mistake is null ? fields : null;
     }

@@ -106,8 +106,11 @@ internal static class SearchCommand
         };
         field.Validators.Add(result =>
         {
-            if (result.Tokens is [{ Value: var name }] && !FieldNames.TryParse(name, out _))
+            if (result.Tokens is not [{ Value: var name }]) return;
+            if (!FieldNames.TryParse(name, out var known))
                 result.AddError($"--count-by: there is no field '{name}'; docs/RULES.md lists them.");
+            else if (known == EventField.Flags)
+                result.AddError("--count-by: an event has several tags. Count one: massif search \"tags has WORD\" --count");
         });
         return field;
     }

@@ -10,6 +10,9 @@ public sealed class FieldValues
     private readonly List<Action<EventDraft>> _values = [];
     private readonly List<string> _fields = [];
 
+    /// <summary>Gets whether <c>tags</c> can have any flags and words, with commas between them. Never for a parser.</summary>
+    public bool HasAnyTags { get; init; }
+
     /// <summary>Gets the names of the fields.</summary>
     public IReadOnlyList<string> Fields => _fields;
 
@@ -35,6 +38,8 @@ public sealed class FieldValues
             EventField.Action => AddWord(value, (draft, word) => draft.Action = word),
             EventField.Dataset => AddWord(value, (draft, word) => draft.Dataset = word),
             EventField.Level => AddLevel(value),
+            EventField.Flags when HasAnyTags =>
+                value.Split(',', StringSplitOptions.TrimEntries).Select(AddTag).FirstOrDefault(mistake => mistake is not null),
             EventField.Flags => AddFlag(value),
             _ when (int)field < 64 && FieldNames.KindOf(field) == FieldKind.Text => AddText(field, value),
             _ when (int)field < 64 && FieldNames.KindOf(field) == FieldKind.Number => AddNumber(field, value),
@@ -74,6 +79,13 @@ public sealed class FieldValues
     private string? AddFlag(string value)
     {
         if (!FlagNames.TryParse(value, out var flag) || flag != EventFlags.SameAttempt) return "a parser can only set the tag same_attempt";
+        _values.Add(draft => draft.Flags |= flag);
+        return null;
+    }
+
+    private string? AddTag(string value)
+    {
+        if (!FlagNames.TryParse(value, out var flag)) return AddWord(value, (draft, word) => draft.AddTag(word));
         _values.Add(draft => draft.Flags |= flag);
         return null;
     }

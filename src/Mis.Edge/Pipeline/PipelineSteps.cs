@@ -30,12 +30,20 @@ public static class PipelineSteps
     public static IReadOnlyList<StepOptions> Read(YamlMap section)
     {
         ArgumentNullException.ThrowIfNull(section);
-        StepOptions[] steps = [.. section.Maps("pipeline", 0, StepsMax).Select(ReadStep).OfType<StepOptions>()];
+        var (steps, tags) = (new List<StepOptions>(), new HashSet<string>(StringComparer.Ordinal));
+        foreach (var entry in section.Maps("pipeline", 0, StepsMax))
+        {
+            if (ReadStep(entry) is not { } step) continue;
+            // Only steps add words. With a misspelt one, "keep" would drop every event.
+            foreach (var word in step.If?.Tags.Except(tags) ?? []) entry.Error("if", $"no earlier step adds the tag '{word}'");
+            if (step.Kind == TagStep.Key) tags.UnionWith(((TagStep)step.Create()).Words);
+            steps.Add(step);
+        }
+
         var bytes = LabelStep.BytesOf(steps.Where(step => step.Kind == LabelStep.Key).Select(step => (LabelStep)step.Create()));
         if (bytes > EventDraft.PipelineLabelBytesMax)
             section.Error("pipeline", $"its labels need {bytes} bytes in an event", $"at most {EventDraft.PipelineLabelBytesMax}");
-        var words = TagStep.WordsOf(steps.Where(step => step.Kind == TagStep.Key).Select(step => (TagStep)step.Create()));
-        if (words > EventTags.WordsMax) section.Error("pipeline", $"has {words} different tags", $"at most {EventTags.WordsMax}");
+        if (tags.Count > EventTags.WordsMax) section.Error("pipeline", $"has {tags.Count} different tags", $"at most {EventTags.WordsMax}");
         return steps;
     }
 

@@ -9,7 +9,8 @@ internal sealed class TagStep(EventWord[] words) : PipelineStep
     /// <summary>The key that selects this kind of step.</summary>
     public const string Key = "tag";
 
-    private EventWord[] Words => words;
+    /// <summary>Gets the words that it adds.</summary>
+    public IEnumerable<string> Words => words.Select(word => word.Text);
 
     public static Func<PipelineStep> Read(YamlMap entry)
     {
@@ -18,9 +19,6 @@ internal sealed class TagStep(EventWord[] words) : PipelineStep
             : entry.Text(Key).Length > 0 && WordOf(entry, entry.Entries[Key]) is { } word ? [word] : [];
         return () => new TagStep(words);
     }
-
-    /// <summary>Returns how many different words these steps have.</summary>
-    public static int WordsOf(IEnumerable<TagStep> steps) => steps.SelectMany(step => step.Words).DistinctBy(word => word.Text).Count();
 
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival)
     {

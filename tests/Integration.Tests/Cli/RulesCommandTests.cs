@@ -72,6 +72,25 @@ public sealed class RulesCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task An_example_can_have_the_tags_of_a_pipeline()
+    {
+        var file = _directory.Write("rules.yaml", """
+            rules:
+              - id: cards
+                version: 1
+                title: A host with cards has cut a line
+                severity: low
+                where: tags has pci and tags has truncated
+                key: [host.name]
+                examples:
+                  - lines: [{fields: {tags: "dmz, pci, truncated", host.name: pay-1}}, {fields: {tags: "dmz, truncated", host.name: web-1}}]
+                    alarms: [pay-1]
+            """);
+        var result = await CommandLineTests.Run("rules", "test", file);
+        Assert.Equal((0, ""), (result.Code, result.Error));
+    }
+
+    [Fact]
     public async Task An_example_that_fails_is_named_with_its_line_and_the_file_is_refused()
     {
         var file = _directory.Write("rules.yaml", Guessing.Replace("threshold: 3", "threshold: 4", StringComparison.Ordinal));

@@ -72,6 +72,7 @@ public sealed class SearchCommandTests : OperatorCommands
     [InlineData("--count and --sql cannot be used together.", "--count", "--sql", "SELECT 1")]
     [InlineData("--since is yesterday;", "--since", "yesterday")]
     [InlineData("--count-by: there is no field 'x'", "--count-by", "x")]
+    [InlineData("--count-by: an event has several tags.", "--count-by", "tags")]
     [InlineData("--limit is 0;", "--limit", "0")]
     public async Task A_search_with_a_mistake_says_which(string mistake, params string[] arguments)
     {

@@ -18,6 +18,7 @@ public sealed class TagTests
               - {tag: [dmz, pci], if: host.name == pay-1}
               - {tag: dmz, if: host.name != pc-1}
               - {tag: cards, if: tags has pci}
+              - {tag: dm, if: host.name == none}
               - {keep: outside, if: tags has dmz and not tags has dm}
             """);
         Assert.Equal(["dmz", "pci", "cards"], Words(pipeline.Take(Login("pay-1"))));
@@ -31,7 +32,7 @@ public sealed class TagTests
     [InlineData("""web-1 app - - - {"msg": "x", "tags": "pci"}""")]
     [InlineData("""web-1 app - - [agent@32473 tags="pci"] x""")]
     public void A_sender_adds_no_word(string line) =>
-        Assert.Equal(["dmz"], Words(new TestPipeline("pipeline: [{tag: dmz}, {drop: forged, if: tags has pci}]").Take(Header + line)));
+        Assert.Equal(["dmz"], Words(new TestPipeline("pipeline: [{tag: dmz}]").Take(Header + line)));
 
     [Fact]
     public void A_user_with_the_name_of_a_word_does_not_erase_it()
@@ -56,6 +57,16 @@ public sealed class TagTests
         Assert.Equal(
             ["1 pci seen", "2 dmz seen"],
             pipeline.Released(KeptEvents.All).Select(one => $"{one.GetProperty("massif.count")} {string.Join(' ', Words(one))}"));
+    }
+
+    [Theory]
+    [InlineData("[{tag: pci}, {keep: some, if: tags has pcii}]", "pcii")]
+    [InlineData("[{drop: some, if: host.name == a or (tags has late and not tags has pci)}, {tag: pci}]", "pci")]
+    public void A_step_cannot_test_a_word_that_no_earlier_one_adds(string steps, string word)
+    {
+        var errors = new ConfigErrors();
+        TestPipeline.Read($"pipeline: {steps}", errors);
+        Assert.Equal($"no earlier step adds the tag '{word}'", Assert.Single(errors.Items).Message);
     }
 
     [Fact]
