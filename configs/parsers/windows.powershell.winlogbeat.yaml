@@ -1,6 +1,6 @@
 # Scripts that PowerShell runs on Windows machines, as Winlogbeat 7 to 9 writes them (JSON).
 parser: windows.powershell.winlogbeat
-version: 1
+version: 2
 dataset: windows.powershell
 contains: '"channel":"Microsoft-Windows-PowerShell/Operational"'
 tables:
@@ -9,7 +9,8 @@ tables:
     '4104': {event.category: process, event.action: script_run}
     '*': {event.category: process}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {winlog.channel: Microsoft-Windows-PowerShell/Operational}
     fields:
       '@timestamp': '@timestamp iso'
       winlog.computer_name: host.name

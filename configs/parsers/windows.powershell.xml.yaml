@@ -1,6 +1,6 @@
 # Scripts that PowerShell runs on Windows machines, in the XML of Windows itself.
 parser: windows.powershell.xml
-version: 1
+version: 2
 dataset: windows.powershell
 contains: '<Channel>Microsoft-Windows-PowerShell/Operational</Channel>'
 tables:

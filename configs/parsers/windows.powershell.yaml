@@ -1,6 +1,6 @@
 # Scripts that PowerShell runs on Windows machines, as NXLog writes them with to_json(), with or without a header of syslog.
 parser: windows.powershell
-version: 1
+version: 2
 dataset: windows.powershell
 contains: '"Channel":"Microsoft-Windows-PowerShell/Operational"'
 tables:
@@ -9,7 +9,8 @@ tables:
     '4104': {event.category: process, event.action: script_run}
     '*': {event.category: process}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {Channel: Microsoft-Windows-PowerShell/Operational}
     fields:
       EventTime: '@timestamp iso'
       Hostname: host.name

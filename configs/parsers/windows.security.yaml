@@ -1,7 +1,7 @@
 # The security log of Windows as NXLog writes it with to_json(), with or without a header of syslog. Events of the "Advanced security audit
 # policy". user.name is who did something, and in a login the account that was used; destination.user.name is the account that was changed.
 parser: windows.security
-version: 2
+version: 3
 dataset: windows.security
 contains: '"Channel":"Security"'
 tables:
@@ -68,13 +68,31 @@ tables:
   logon:
     '10': {network.protocol: rdp}
 messages:
-  # JSON has a backslash before a quote in a value, so no name can hold the texts between the values here.
-  - text: '{"EventTime":"<@timestamp iso>","Hostname":"<host.name>",<_>"EventID":<event.code, table account>,<_>"TargetUserName":"<destination.user.name>",<_>"SubjectUserName":"<user.name>","SubjectDomainName":"<user.domain>",<_>'
+  - pairs: json_or_cut
+    if: {Channel: Security, EventID: [4720, 4722, 4723, 4724, 4725, 4726, 4738, 4740, 4767]}
     set: {event.category: iam}
-  - text: '{"EventTime":"<@timestamp iso>","Hostname":"<host.name>",<_>"EventID":<event.code, table group>,<_>"MemberName":"<destination.user.name>","MemberSid":"<labels.member_sid>","TargetUserName":"<group.name>",<_>"SubjectUserName":"<user.name>","SubjectDomainName":"<user.domain>",<_>'
+    fields:
+      EventTime: '@timestamp iso'
+      Hostname: host.name
+      EventID: event.code, table account
+      SubjectUserName: user.name
+      SubjectDomainName: user.domain
+      TargetUserName: destination.user.name
+  - pairs: json_or_cut
+    if: {Channel: Security, EventID: [4728, 4729, 4732, 4733, 4756, 4757]}
     set: {event.category: iam}
+    fields:
+      EventTime: '@timestamp iso'
+      Hostname: host.name
+      EventID: event.code, table group
+      SubjectUserName: user.name
+      SubjectDomainName: user.domain
+      MemberName: destination.user.name
+      MemberSid: labels.member_sid
+      TargetUserName: group.name
   # In the other events, the account that was used comes after the one that asked for it, and counts.
-  - pairs: json
+  - pairs: json_or_cut
+    if: {Channel: Security}
     fields:
       EventTime: '@timestamp iso'
       Hostname: host.name
@@ -223,3 +241,6 @@ examples:
     fields:
       {'@timestamp': '2026-12-01T10:00:12.000000000Z', event.category: configuration, event.action: log_cleared, user.name: administrator,
        source.user.name: administrator, event.code: 1102, user.domain: EXAMPLE}
+  # A relay has cut the line in a padded command line.
+  - line: '{"EventTime":"2026-12-01 10:00:13","Hostname":"srv-1.example","EventID":4688,"Channel":"Security","NewProcessName":"cmd.exe","CommandLine":"cmd.exe      '
+    fields: {event.action: process_started, host.name: srv-1.example, process.executable: cmd.exe, process.command_line: ''}

@@ -1,6 +1,6 @@
 # What Sysmon sees on Windows machines, as Winlogbeat 7 to 9 writes it (JSON).
 parser: windows.sysmon.winlogbeat
-version: 1
+version: 2
 dataset: windows.sysmon
 contains: '"channel":"Microsoft-Windows-Sysmon/Operational"'
 tables:
@@ -36,7 +36,8 @@ tables:
     '255': {event.category: configuration, event.action: sysmon_failed}
     '*': {}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {winlog.channel: Microsoft-Windows-Sysmon/Operational}
     fields:
       '@timestamp': '@timestamp iso'
       winlog.computer_name: host.name

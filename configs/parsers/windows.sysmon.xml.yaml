@@ -1,6 +1,6 @@
 # What Sysmon sees on Windows machines, in the XML of Windows itself.
 parser: windows.sysmon.xml
-version: 1
+version: 2
 dataset: windows.sysmon
 contains: '<Channel>Microsoft-Windows-Sysmon/Operational</Channel>'
 tables:

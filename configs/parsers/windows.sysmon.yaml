@@ -1,6 +1,6 @@
 # What Sysmon sees on Windows machines, as NXLog writes it with to_json(), with or without a header of syslog.
 parser: windows.sysmon
-version: 1
+version: 2
 dataset: windows.sysmon
 contains: '"Channel":"Microsoft-Windows-Sysmon/Operational"'
 tables:
@@ -36,7 +36,8 @@ tables:
     '255': {event.category: configuration, event.action: sysmon_failed}
     '*': {}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {Channel: Microsoft-Windows-Sysmon/Operational}
     fields:
       EventTime: '@timestamp iso'
       Hostname: host.name

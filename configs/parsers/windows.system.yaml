@@ -1,6 +1,6 @@
 # The system log of Windows as NXLog writes it with to_json(): services, starts and stops.
 parser: windows.system
-version: 2
+version: 3
 dataset: windows.system
 contains: '"Channel":"System"'
 set:
@@ -16,7 +16,8 @@ tables:
     '7045': {event.category: configuration, event.action: service_installed}
     '*': {event.category: host}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {Channel: System}
     fields:
       EventTime: '@timestamp iso'
       Hostname: host.name

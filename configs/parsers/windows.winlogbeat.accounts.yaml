@@ -1,6 +1,6 @@
 # Changes of Windows accounts as Winlogbeat writes them: user.name changed destination.user.name.
 parser: windows.winlogbeat.accounts
-version: 1
+version: 2
 dataset: windows.security
 contains: '"task":"User Account Management"'
 set:
@@ -17,7 +17,8 @@ tables:
     '4740': {event.action: user_locked}
     '4767': {event.action: user_unlocked}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {winlog.channel: Security, winlog.task: User Account Management}
     fields:
       '@timestamp': '@timestamp iso'
       winlog.computer_name: host.name

@@ -1,6 +1,6 @@
 # Changes of Windows groups as Winlogbeat writes them: user.name added destination.user.name to group.name, or removed it.
 parser: windows.winlogbeat.groups
-version: 1
+version: 2
 dataset: windows.security
 contains: '"task":"Security Group Management"'
 set:
@@ -14,7 +14,8 @@ tables:
     '4756': {event.action: group_member_added}
     '4757': {event.action: group_member_removed}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {winlog.channel: Security, winlog.task: Security Group Management}
     fields:
       '@timestamp': '@timestamp iso'
       winlog.computer_name: host.name

@@ -1,6 +1,6 @@
 # The system log of Windows as Winlogbeat writes it: services, starts and stops.
 parser: windows.winlogbeat.system
-version: 2
+version: 3
 dataset: windows.system
 contains: '"channel":"System"'
 set:
@@ -16,7 +16,8 @@ tables:
     '7045': {event.category: configuration, event.action: service_installed}
     '*': {event.category: host}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {winlog.channel: System}
     fields:
       '@timestamp': '@timestamp iso'
       winlog.computer_name: host.name

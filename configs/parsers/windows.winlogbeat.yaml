@@ -1,7 +1,7 @@
 # The security log of Windows as Winlogbeat 7 to 9 writes it (JSON). The order of its fields differs from event to event.
 # user.name is the account that was used; source.user.name is the one that asked for it.
 parser: windows.winlogbeat
-version: 2
+version: 3
 dataset: windows.security
 contains: '"channel":"Security"'
 tables:
@@ -51,7 +51,8 @@ tables:
   logon:
     '10': {network.protocol: rdp}
 messages:
-  - pairs: json
+  - pairs: json_or_cut
+    if: {winlog.channel: Security}
     fields:
       '@timestamp': '@timestamp iso'
       winlog.computer_name: host.name

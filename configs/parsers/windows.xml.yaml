@@ -1,7 +1,7 @@
 # Windows events in the XML of Windows itself, as collectors of forwarded events write it.
 # user.name is who did something, and in a login the account that was used; destination.user.name is the account that was changed.
 parser: windows.xml
-version: 2
+version: 3
 dataset: windows.security
 contains: '<Channel>'
 tables:

@@ -314,23 +314,47 @@ rules:
         alarms: []
 
   - id: padded-command
-    version: 1
+    version: 2
     title: A program was started with values that are too long for the other rules to read
     description: >-
-      Padding can push the telling part of a command line out of the event. Read the whole line in event.original. Some build tools have
-      such command lines; make an exception for their hosts.
+      Padding can push the telling part of a command line out of the event. Read the line in event.original, or on the host if the event
+      has the tag truncated. Some build tools have such command lines; make an exception for their hosts.
     severity: medium
     attack: [T1027.010]
-    where: event.action == process_started and tags has field_over_limit
-    key: [host.name]
+    where: event.action == process_started and (tags has field_over_limit or tags has truncated)
+    key: ['host.name?'] # The cut can come before the host.
     examples:
       - lines: # A long name in the header sets the same tag as 25 KiB of padding.
           - >-
             <13>Dec  1 10:00:00 pc-7.example a-program-whose-name-is-longer-than-syslog-allows-it-to-be: {"@timestamp":"2026-12-01T10:00:00.123Z","winlog":{"channel":"Security","computer_name":"pc-7.example","event_id":"4688","event_data":{"NewProcessName":"cmd.exe"}},"event":{"code":"4688"}}
         alarms: [pc-7.example]
       - lines:
+          - '{"Hostname":"pc-7.example","EventID":4688,"Channel":"Security","Message":"A new process has been created. cmd.exe      '
+        alarms: [pc-7.example]
+      - lines:
           - fields: {event.action: process_started, host.name: pc-7.example}
           - '<13>Dec  1 10:00:00 web-1 a-program-whose-name-is-longer-than-syslog-allows-it-to-be: ready'
+        alarms: []
+
+  - id: cut-windows-event
+    version: 1
+    title: An event of Windows was cut, so the other rules cannot read all of it
+    description: >-
+      Padding can hide what happened, even that a program was started. Read the whole event on its host. If ordinary events are this long,
+      raise max_message_bytes of the input.
+    severity: medium
+    attack: [T1027.010]
+    where: >-
+      tags has truncated and event.action != process_started and (event.dataset like "windows.*" or (event.dataset == generic
+      and message like ("*winlog*", "*EventID*", "*Microsoft-Windows-*", "*CommandLine*", "*S-1-5-*", "*.exe*")))
+    key: ['host.name?']
+    examples:
+      - lines:
+          - '{"Hostname":"pc-7.example","EventID":4698,"Channel":"Security","TaskContent":"<Task>      '
+        alarms: [pc-7.example]
+      - lines:
+          - '{"Hostname":"pc-7.example","EventID":4698,"Channel":"Security","TaskContent":"<Task/>"}'
+          - '{"Hostname":"pc-7.example","EventID":4688,"Channel":"Security","CommandLine":"cmd.exe      '
         alarms: []
 
   - id: script-loads-program

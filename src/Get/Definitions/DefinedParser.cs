@@ -132,6 +132,9 @@ public sealed class DefinedParser : IMessageParser
             : form.Text.PairsOf(message, found);
         if (form.Form?.Accepts(pairs) == false) return false;
         if (form.Conditions?.Hold(form.Form!, pairs, context, draft) == false) return false;
+        var isCut = false;
+        if (form.Form?.IsValid(pairs, out isCut) == false) return false; // After the conditions, which need only the start.
+        if (isCut) draft.Flags |= EventFlags.Truncated;
         draft.Dataset = Dataset;
         _values.Apply(draft);
         form.Values.Apply(draft);

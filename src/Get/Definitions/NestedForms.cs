@@ -3,7 +3,8 @@ using System.Text.Json;
 namespace Massif.Get.Definitions;
 
 /// <summary>An object in JSON. The name of a nested value has dots: <c>alert.signature</c>. Of a list the first value counts.</summary>
-internal sealed class JsonForm : PairForm
+/// <param name="mayBeCut">Whether the object may end too early. Then the whole values before its end are read.</param>
+internal sealed class JsonForm(bool mayBeCut) : PairForm
 {
     private const int DepthMax = 16;
     private const int NameMax = 256;
@@ -12,16 +13,45 @@ internal sealed class JsonForm : PairForm
 
     internal override bool MayBegin(byte first) => first is (byte)'{' or (byte)' ';
 
-    internal override bool Accepts(ReadOnlySpan<byte> text) => text.TrimStart((byte)' ').StartsWith("{"u8) && IsObject(text);
+    internal override bool Accepts(ReadOnlySpan<byte> text) => text.TrimStart((byte)' ').StartsWith("{"u8);
+
+    internal override bool IsValid(ReadOnlySpan<byte> text, out bool isCut)
+    {
+        var reader = ReaderOf(text);
+        isCut = true;
+        try
+        {
+            while (reader.Read()) isCut = reader.CurrentDepth > 0 || reader.TokenType != JsonTokenType.EndObject;
+            return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
 
     internal override void Read(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
     {
+        try
+        {
+            ReadValues(text, ref taker);
+        }
+        catch (JsonException)
+        {
+            // Only conditions read a broken text, and IsValid refuses it after them.
+        }
+    }
+
+    private Utf8JsonReader ReaderOf(ReadOnlySpan<byte> text) => new(text, isFinalBlock: !mayBeCut, new(Options));
+
+    private void ReadValues(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
+    {
         const int Nowhere = -1; // No file names what comes after the first value of a list.
-        var reader = new Utf8JsonReader(text, Options);
+        var reader = ReaderOf(text);
         Span<byte> path = stackalloc byte[NameMax];
         Span<int> ends = stackalloc int[DepthMax + 1]; // Where the name of each open object or list ends.
         var (named, pairs) = (0, 0);
-        while (reader.Read() && pairs < PairsMax)
+        while (!taker.IsDone && reader.Read() && pairs < PairsMax)
         {
             switch (reader.TokenType)
             {
@@ -40,25 +70,6 @@ internal sealed class JsonForm : PairForm
                     named = Nowhere;
                     break;
             }
-        }
-    }
-
-    // The whole text is checked first, so that a broken one changes nothing.
-    private static bool IsObject(ReadOnlySpan<byte> text)
-    {
-        var reader = new Utf8JsonReader(text, Options);
-        try
-        {
-            while (reader.Read())
-            {
-                // Only its form matters here.
-            }
-
-            return true;
-        }
-        catch (JsonException)
-        {
-            return false;
         }
     }
 
@@ -94,6 +105,13 @@ internal sealed class XmlForm : PairForm
     internal override bool MayBegin(byte first) => first is (byte)'<' or (byte)' ';
 
     internal override bool Accepts(ReadOnlySpan<byte> text) => text.TrimStart((byte)' ').StartsWith("<"u8);
+
+    // A relay that cuts a line does not say so.
+    internal override bool IsValid(ReadOnlySpan<byte> text, out bool isCut)
+    {
+        isCut = text.LastIndexOf("</EventData>"u8) < 0 && text.IndexOf("<EventData>"u8) >= 0;
+        return true;
+    }
 
     internal override void Read(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
     {

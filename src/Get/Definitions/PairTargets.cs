@@ -62,12 +62,17 @@ public sealed class PairConditions
     {
         var taker = new PairTaker(null, this, context, draft);
         form.Read(text, ref taker);
-        return BitOperations.PopCount(taker.Held) == _names;
+        return AreAll(taker.Held);
     }
 
-    internal ulong Check(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
+    /// <summary>Returns whether these bits stand for all names.</summary>
+    internal bool AreAll(ulong names) => BitOperations.PopCount(names) == _names;
+
+    /// <summary>Returns the bit of a name if its first value is allowed, and adds it to those that were checked.</summary>
+    internal ulong Check(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value, ref ulong known)
     {
-        if (_entries.Find(name) is not { } entry) return 0;
+        if (_entries.Find(name) is not { } entry || (known & entry.Bit) != 0) return 0;
+        known |= entry.Bit;
         foreach (var one in entry.Values)
             if (value.SequenceEqual(one)) return entry.Bit;
         return 0;
@@ -80,13 +85,17 @@ public sealed class PairConditions
 internal ref struct PairTaker(PairTargets? targets, PairConditions? conditions, ReceiveContext context, EventDraft draft)
 {
     private Seen _seen;
+    private ulong _checked;
+
+    /// <summary>Gets whether further pairs change nothing.</summary>
+    public readonly bool IsDone => targets is null && conditions?.AreAll(_checked) == true;
 
     /// <summary>Gets the conditions that hold.</summary>
     public ulong Held { get; private set; }
 
     public void Take(scoped ReadOnlySpan<byte> name, scoped ReadOnlySpan<byte> value)
     {
-        if (conditions is not null) Held |= conditions.Check(name, value);
+        if (conditions is not null) Held |= conditions.Check(name, value, ref _checked);
         if (targets?.Find(name) is not { } entry || TextPattern.IsMissing(value)) return;
         var bit = 1UL << (entry.Number & 63);
         if ((_seen[entry.Number >> 6] & bit) != 0) return;
@@ -118,7 +127,8 @@ public abstract class PairForm
         ["cef"] = new CefForm(),
         ["leef"] = new LeefForm(),
         ["csv"] = new CsvForm(),
-        ["json"] = new JsonForm(),
+        ["json"] = new JsonForm(mayBeCut: false),
+        ["json_or_cut"] = new JsonForm(mayBeCut: true),
         ["xml"] = new XmlForm(),
         ["structured_data"] = StructuredData,
     };
@@ -128,6 +138,15 @@ public abstract class PairForm
 
     /// <summary>Returns whether a text has this form.</summary>
     internal abstract bool Accepts(ReadOnlySpan<byte> text);
+
+    /// <summary>Checks all of a text that was accepted, so that a broken one changes nothing.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="isCut">Whether its end is missing.</param>
+    internal virtual bool IsValid(ReadOnlySpan<byte> text, out bool isCut)
+    {
+        isCut = false;
+        return true;
+    }
 
     /// <summary>Reads the pairs of a text that was accepted.</summary>
     internal abstract void Read(scoped ReadOnlySpan<byte> text, ref PairTaker taker);

@@ -11,9 +11,31 @@ public static class GelfMessage
     {
         text = JsonParts.SkipBlanks(text);
         var length = JsonParts.LengthOfObject(text.Span);
+        if (length == 0) return ReadCut(text);
         // Some senders end a datagram with a zero byte, as over TCP.
-        var isOneObject = length > 0 && !text.Span[length..].ContainsAnyExcept(" \t\r\n\0"u8);
+        var isOneObject = !text.Span[length..].ContainsAnyExcept(" \t\r\n\0"u8);
         return isOneObject ? JsonParts.Read(text[..length], null, root => Read(root, text[..length])) : new(text, null);
+    }
+
+    // Padding can make an event of Windows longer than an input collects. The fields before the cut still say what happened, and where.
+    private static SentRecord ReadCut(ReadOnlyMemory<byte> text)
+    {
+        var length = JsonParts.LengthOfWholeFields(text.Span);
+        if (length == 0) return new(text, null);
+        byte[] closed = [.. text.Span[..length], (byte)'}'];
+        var record = JsonParts.Read(closed, null, root => WindowsRecord.FromGelf(root, StandardFields(root)) ?? default);
+        if (record.Facts is null) return new(text, null);
+        byte[] open = [.. WindowsRecord.WithLongValuesLast(record.Message).Span[..^1], .. text.Span[length..]];
+        return record with { Message = open };
+    }
+
+    private static RecordFields StandardFields(JsonElement root)
+    {
+        var fields = new RecordFields(new());
+        fields.TrySet(Fact.Host, Member(root, "host"u8)); // Before the fields of the author, which cannot change it.
+        fields.TrySet(Fact.Time, Member(root, "timestamp"u8));
+        fields.TrySet(Fact.Severity, Member(root, "level"u8));
+        return fields;
     }
 
     private static SentRecord Read(JsonElement root, ReadOnlyMemory<byte> text)
@@ -22,10 +44,7 @@ public static class GelfMessage
         var whole = Member(root, "full_message"u8);
         if (summary.IsEmpty && whole.IsEmpty) return JsonRecord.Read(root, new());
 
-        var fields = new RecordFields(new());
-        fields.TrySet(Fact.Host, Member(root, "host"u8)); // Before the fields of the author, which cannot change it.
-        fields.TrySet(Fact.Time, Member(root, "timestamp"u8));
-        fields.TrySet(Fact.Severity, Member(root, "level"u8));
+        var fields = StandardFields(root);
         if (WindowsRecord.FromGelf(root, fields) is { } windows) return windows;
         foreach (var field in root.EnumerateObject())
         {

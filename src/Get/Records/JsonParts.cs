@@ -33,6 +33,30 @@ internal static class JsonParts
         }
     }
 
+    /// <summary>Returns where the last whole field of an object without an end ends; 0 if the text is something else.</summary>
+    public static int LengthOfWholeFields(ReadOnlySpan<byte> text)
+    {
+        if (!text.StartsWith("{"u8)) return 0;
+        var reader = new Utf8JsonReader(text, isFinalBlock: false, default);
+        var length = 0;
+        try
+        {
+            reader.Read();
+            while (reader.Read())
+            {
+                if (reader.TokenType == JsonTokenType.EndObject) return 0;
+                if (!reader.TrySkip()) break;
+                length = (int)reader.BytesConsumed;
+            }
+
+            return length;
+        }
+        catch (JsonException)
+        {
+            return 0;
+        }
+    }
+
     /// <summary>
     /// Reads an object with a function. The object is a text if it is too large, is nested too deeply, or has an escape for half a
     /// character in a name, which cannot be compared with others.

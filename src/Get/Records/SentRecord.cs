@@ -35,11 +35,13 @@ public readonly record struct SentRecord(ReadOnlyMemory<byte> Message, MessageFa
     /// </summary>
     public SentRecord CutTo(int messageBytesMax)
     {
-        var leftOut = Message.Length - messageBytesMax - 1;
-        if (leftOut <= 0) return this;
+        if (Message.Length <= messageBytesMax) return this;
+        var message = WindowsRecord.WithLongValuesLast(Message);
+        var leftOut = message.Length - messageBytesMax - 1;
+        if (leftOut <= 0) return this with { Message = message };
         var facts = Facts ?? new MessageFacts { MayHaveHeader = true };
         var text = facts.Text.Length > messageBytesMax ? CutText.Of(facts.Text.Span, messageBytesMax).ToArray() : facts.Text;
-        return new(Message[..^leftOut], facts with { LeftOutBytes = leftOut, Text = text });
+        return new(message[..^leftOut], facts with { LeftOutBytes = leftOut, Text = text });
     }
 }
 

@@ -12,12 +12,15 @@ namespace Massif.Get.Records;
 /// </summary>
 internal static class WindowsRecord
 {
+    /// <summary>Most bytes of a value that keeps its place in an event that is cut. Names and usual paths are shorter.</summary>
+    private const int ShortBytesMax = 2 * 1024;
+
     /// <summary>Reads an event that NXLog sends with GELF; null if it is something else.</summary>
     /// <param name="root">The message of GELF.</param>
     /// <param name="fields">Its host, time and severity.</param>
     public static SentRecord? FromGelf(JsonElement root, RecordFields fields)
     {
-        if (!root.TryGetProperty("_EventID"u8, out _) || !root.TryGetProperty("_Channel"u8, out _)) return null;
+        if (!IsOfNxlog(root)) return null;
         var json = Begin(fields.Facts.Time, root, "host"u8);
         foreach (var field in root.EnumerateObject())
         {
@@ -37,10 +40,10 @@ internal static class WindowsRecord
         if (!root.TryGetProperty("TimeCreated"u8, out var created) || TimeOf(created) is not { } time) return null;
         fields.TrySet(Fact.Host, JsonParts.TextOf(computer));
         var json = Begin(time, root, "Computer"u8);
-        HashSet<string> taken = ["EventTime", "Hostname", .. root.EnumerateObject().Select(field => field.Name)];
+        HashSet<string> taken = ["EventTime", "Hostname", "Channel", .. root.EnumerateObject().Select(NameOf)];
         foreach (var field in root.EnumerateObject())
         {
-            if (field.Value.ValueKind == JsonValueKind.Object && field.NameEquals("EventData"u8)) WriteData(json, field.Value, taken);
+            if (field.Value.ValueKind == JsonValueKind.Object && IsNamed(field, "EventData"u8)) WriteData(json, field.Value, taken);
             else Write(json, [], JsonMarshal.GetRawUtf8PropertyName(field), field.Value);
         }
 
@@ -48,11 +51,73 @@ internal static class WindowsRecord
         return End(json, new(fields.Facts with { Time = time }));
     }
 
-    // The program that writes an event chooses the names of its data. They must not replace what Windows says of it.
+    /// <summary>
+    /// Returns an event of NXLog or Winlogbeat with its long values at the end, the longest last; any other message as it is. So a cut
+    /// takes the copies of a padded command line first, and leaves the host and the program.
+    /// </summary>
+    public static ReadOnlyMemory<byte> WithLongValuesLast(ReadOnlyMemory<byte> message)
+    {
+        if (message.IsEmpty || JsonParts.LengthOfObject(message.Span) != message.Length) return message;
+        return JsonParts.Read(message, null, root =>
+        {
+            if (!Has(root, "winlog"u8) && !(Has(root, "EventID"u8) && Has(root, "Channel"u8))) return new(message, null);
+            var json = new ArrayBufferWriter<byte>(message.Length);
+            WriteLongValuesLast(json, root);
+            return new(json.WrittenMemory, null);
+        }).Message;
+    }
+
+    private static void WriteLongValuesLast(ArrayBufferWriter<byte> json, JsonElement value)
+    {
+        var isFirst = true;
+        foreach (var field in value.EnumerateObject().OrderBy(PlaceOf))
+        {
+            json.Write(isFirst ? "{\""u8 : ",\""u8);
+            json.Write(JsonMarshal.GetRawUtf8PropertyName(field));
+            json.Write("\":"u8);
+            if (PlaceOf(field) > 0 && field.Value.ValueKind == JsonValueKind.Object) WriteLongValuesLast(json, field.Value);
+            else json.Write(JsonMarshal.GetRawUtf8Value(field.Value));
+            isFirst = false;
+        }
+
+        json.Write(isFirst ? "{}"u8 : "}"u8);
+    }
+
+    // Winlogbeat has all that the parsers need in "winlog".
+    private static int PlaceOf(JsonProperty field)
+    {
+        var length = JsonMarshal.GetRawUtf8Value(field.Value).Length;
+        return length <= ShortBytesMax ? 0 : IsNamed(field, "winlog"u8) ? 1 : length;
+    }
+
+    // Other programs have fields for an event and a channel too. NXLog writes all of these before the message, except the module.
+    private static bool IsOfNxlog(JsonElement root) =>
+        Has(root, "_EventID"u8) && Has(root, "_Channel"u8) && Has(root, "_SourceName"u8)
+        && (Has(root, "_RecordNumber"u8) || Has(root, "_ProviderGuid"u8) || Has(root, "_SourceModuleType"u8));
+
+    private static bool Has(JsonElement root, ReadOnlySpan<byte> name)
+    {
+        foreach (var field in root.EnumerateObject())
+            if (IsNamed(field, name)) return true;
+        return false;
+    }
+
+    // Names count as they are written, as in the parsers. One with an escape for half a character cannot be decoded.
+    private static bool IsNamed(JsonProperty field, ReadOnlySpan<byte> name) =>
+        JsonMarshal.GetRawUtf8PropertyName(field).SequenceEqual(name);
+
+    private static string NameOf(JsonProperty field) => Encoding.UTF8.GetString(JsonMarshal.GetRawUtf8PropertyName(field));
+
+    // The program that writes an event chooses the names of its data. They must not replace what Windows says of it, also not
+    // with escapes or in the form of Winlogbeat.
     private static void WriteData(ArrayBufferWriter<byte> json, JsonElement data, HashSet<string> taken)
     {
         foreach (var field in data.EnumerateObject())
-            Write(json, taken.Contains(field.Name) ? "EventData."u8 : [], JsonMarshal.GetRawUtf8PropertyName(field), field.Value);
+        {
+            var name = JsonMarshal.GetRawUtf8PropertyName(field);
+            var isTaken = taken.Contains(NameOf(field)) || name.Contains((byte)'\\') || name.StartsWith("winlog"u8);
+            Write(json, isTaken ? "EventData."u8 : [], name, field.Value);
+        }
     }
 
     // The local time of the machine, such as "2026-12-01 10:00:00 +0100".
