@@ -34,8 +34,9 @@ internal sealed class OpenPage : IAsyncDisposable
         // Scripts have no time limit of their own.
         await ColoursSettleAsync().WaitAsync(Wait.Hang);
         var found = (await Page.RunAxe().WaitAsync(Wait.Hang)).Violations
-            .Select(rule => $"{what}: {rule.Id}: {rule.Help}: {string.Join(" | ", rule.Nodes.Take(3).Select(node => node.Html))}");
-        Assert.Empty(found);
+            .Select(rule => $"{what}: {rule.Id}: {rule.Help}: {string.Join(" | ", rule.Nodes.Take(3).Select(node => node.Html))}")
+            .ToList();
+        Assert.True(found.Count == 0, string.Join('\n', found)); // Assert.Empty would cut off the elements.
         Assert.False(
             await Page.EvaluateAsync<bool>("document.documentElement.scrollWidth > document.documentElement.clientWidth"),
             $"{what} is wider than the screen");
@@ -48,7 +49,10 @@ internal sealed class OpenPage : IAsyncDisposable
     /// </summary>
     private Task<bool> ColoursSettleAsync() => Page.EvaluateAsync<bool>(
         """
-        () => {
+        async () => {
+          // A script gives the buttons their colours. It learns of the change in the next frame, before this callback runs
+          // (HTML section 8.1.7.3, "update the rendering"). Until then there is no transition that could be ended.
+          await new Promise(requestAnimationFrame);
           const fading = () => document.getAnimations().filter(one => one instanceof CSSTransition);
           // The end of one can start another one in a child that inherits the colour.
           for (let depth = 0; depth < 100 && fading().length > 0; depth++) fading().forEach(one => one.finish());
