@@ -1,7 +1,7 @@
 # The Common Event Format, from any product that has no parser of its own. The names of the extension are those of the "CEF Implementation
 # Standard". What an event means depends on its vendor: the kind is in event.code and rule.name, the vendor's word for it in labels.action.
 parser: cef
-version: 3
+version: 4
 dataset: cef
 tables:
   severity:
@@ -104,10 +104,13 @@ examples:
   - line: 'CEF:0|Example|Gateway|7.2|100|Login of x\|y\|src=10.1.1.3 outcome=success z|warn|src=203.0.113.9 outcome=failure'
     fields: {source.ip: 203.0.113.9, event.outcome: failure, labels.severity: warn}
   - line: 'CEF:0|Example|Gateway|7.2|100|Request|warn|src=203.0.113.9 outcome=failure request=/a|5|b'
-    fields: {source.ip: 203.0.113.9, event.outcome: failure, rule.name: Request}
+    fields: {source.ip: 203.0.113.9, event.outcome: failure, rule.name: Request, labels.ambiguous: ''}
   - line: 'CEF:0|Example|Gateway|7.2|100|Login of x\|5|8|src=203.0.113.9'
     fields: {source.ip: 203.0.113.9, labels.severity: high}
   - line: 'CEF:0|Example|Gateway|7.2|100|Access to C:\|5|src=203.0.113.9 suser=alice'
     fields: {source.ip: 203.0.113.9, rule.name: 'Access to C:\'}
   - line: 'CEF:0|Example|Gateway|7.2|100|Login of x\|5|src=203.0.113.9 request=/a|src\=10.1.1.3'
     fields: {source.ip: 203.0.113.9, labels.severity: medium}
+  # For a product that does not escape "|" in a name.
+  - line: 'CEF:0|Example|Gateway|7.2|100|Login of a|b|5|src=203.0.113.9 dst=10.1.1.9'
+    fields: {source.ip: 203.0.113.9, destination.ip: 10.1.1.9, labels.ambiguous: 'true'}

@@ -1,6 +1,6 @@
 # The Log Event Extended Format 1 and 2, from any product that has no parser of its own. Attributes of the "LEEF Guide".
 parser: leef
-version: 3
+version: 4
 dataset: leef
 tables:
   transport:
@@ -59,8 +59,8 @@ examples:
   - line: "LEEF:2.0|Example|Gateway|1.0|41|^|usrName=x\tsrc=10.1.1.3\ty^src=203.0.113.9"
     fields: {source.ip: 203.0.113.9}
   - line: "LEEF:2.0|Example|Gateway|1.0|41|src=203.0.113.9\turl=/a|src=10.1.1.3"
-    fields: {source.ip: 203.0.113.9}
+    fields: {source.ip: 203.0.113.9, labels.ambiguous: ''}
   - line: 'LEEF:1.0|Example|Gateway|1.0|41|usrName=x^src=10.1.1.3'
-    fields: {source.ip: '', user.name: 'x^src=10.1.1.3'}
+    fields: {source.ip: '', user.name: 'x^src=10.1.1.3', labels.ambiguous: 'true'}
   - line: 'LEEF:2.0|Example|Gateway|1.0|41|0x7C|usrName=x^src=10.1.1.3|src=203.0.113.9'
     fields: {source.ip: 203.0.113.9}

@@ -104,6 +104,12 @@ internal ref struct PairTaker(PairTargets? targets, PairConditions? conditions, 
             target.SetPair(value, context, draft);
     }
 
+    /// <summary>Sets <c>labels.ambiguous</c>: the text breaks the rules of its form, so values can be missing or false.</summary>
+    public readonly void MarkAmbiguous()
+    {
+        if (targets is not null) draft.AddAttribute("ambiguous"u8, "true"u8);
+    }
+
     [InlineArray(PairTargets.NamesMax / 64)]
     private struct Seen
     {

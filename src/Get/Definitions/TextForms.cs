@@ -66,6 +66,13 @@ internal sealed class CefForm : PairForm
         for (var pairs = 0; equals >= 0 && pairs < PairsMax; pairs++)
         {
             var name = text[..equals].TrimStart((byte)' ');
+            if (pairs == 0 && name.LastIndexOf((byte)'|') is >= 0 and var bar)
+            {
+                // No name has this character. The header had one that is not escaped, and it ends only here.
+                name = name[(bar + 1)..];
+                taker.MarkAmbiguous();
+            }
+
             var next = NextEquals(text, equals + 1);
             var end = next < 0 ? text.Length : text[..next].LastIndexOf((byte)' ');
             if (end <= equals) end = next < 0 ? text.Length : next; // "a==b": an equals sign that nobody has escaped.
@@ -96,6 +103,8 @@ internal sealed class LeefForm : PairForm
     internal override void Read(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
     {
         var separator = ReadSeparator(ref text);
+        // Either the product uses a separator that it does not name, or the only value imitates further pairs.
+        if (!text.Contains(separator) && text.Count((byte)'=') > 1) taker.MarkAmbiguous();
         for (var pairs = 0; pairs < PairsMax && !text.IsEmpty; pairs++)
         {
             var end = text.IndexOf(separator);

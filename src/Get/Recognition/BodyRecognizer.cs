@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Text;
+using System.Text.Json;
 using Massif.Events;
 
 namespace Massif.Get.Recognition;
@@ -7,6 +8,9 @@ namespace Massif.Get.Recognition;
 /// <summary>Recognises the format of the message text. It sets flags and does not change the text.</summary>
 internal static class BodyRecognizer
 {
+    // Every relay passes on 480 bytes with the header (RFC 5424 section 6.1). A shorter object without an end has several lines.
+    private const int CutBytesMin = 400;
+
     private static readonly SearchValues<byte> KeyBytes =
         SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."u8);
 
@@ -31,6 +35,22 @@ internal static class BodyRecognizer
         }
 
         if (draft.Parser == EventParser.Raw && IsKeyValue(message)) draft.Flags |= EventFlags.KeyValue;
+    }
+
+    /// <summary>Flags a message that no parser knows as truncated, if it is a long object in JSON without an end.</summary>
+    /// <remarks>A relay that cuts a line does not say so, and the cut can come before the value that would choose the parser.</remarks>
+    public static void ReadUnknown(ReadOnlySpan<byte> message, EventDraft draft)
+    {
+        if (message.Length < CutBytesMin || !message.StartsWith("{\""u8)) return;
+        var reader = new Utf8JsonReader(message, isFinalBlock: false, default);
+        try
+        {
+            if (reader.Read() && !reader.TrySkip()) draft.Flags |= EventFlags.Truncated;
+        }
+        catch (JsonException)
+        {
+            // It is no JSON, so nothing tells whether it is whole.
+        }
     }
 
     /// <summary>Returns the message inside "message repeated n times: [ ... ]" of rsyslog; otherwise the message itself.</summary>

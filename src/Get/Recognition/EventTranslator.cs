@@ -124,6 +124,8 @@ public sealed class EventTranslator(ParserList parsers)
         {
             throw new ParserFailedException(tried, error);
         }
+
+        BodyRecognizer.ReadUnknown(message, draft);
     }
 
     // A part of the record needs no room in the event. A text with escapes is not such a part.

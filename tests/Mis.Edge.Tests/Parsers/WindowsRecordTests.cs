@@ -88,6 +88,23 @@ public sealed class WindowsRecordTests
     }
 
     [Theory]
+    [InlineData(" ", 1_000, "", true)]
+    [InlineData("}", 1_000, "", true)]
+    [InlineData(@"\\", 1_000, @"\", true)] // In the middle of an escape.
+    [InlineData(" ", 1_000, "\"}}", true)]
+    [InlineData(" ", 1_000, "\"}}}", false)]
+    [InlineData(" ", 1_000, "\"}}} and more", false)]
+    [InlineData(" ", 1_000, "\" and no JSON", false)]
+    [InlineData(" ", 10, "", false)]
+    public void A_line_that_a_relay_has_cut_before_its_channel_is_truncated(string padding, int count, string end, bool isCut)
+    {
+        var line = """<13>Dec  1 10:00:00 pc-7 winlogbeat: {"winlog":{"event_data":{"CommandLine":"p.exe """
+            + string.Concat(Enumerable.Repeat(padding, count)) + end;
+        var read = Translate(Line(line));
+        Assert.Equal((Datasets.Generic, isCut), (read.Dataset, read.Flags.HasFlag(EventFlags.Truncated)));
+    }
+
+    [Theory]
     [InlineData(""" "x\"Channel":"Security" """)]
     [InlineData(""" "a":{"Channel":"Security"} """)]
     [InlineData(""" "a":{"Channel":"System"} """)]
