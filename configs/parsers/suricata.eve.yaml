@@ -1,6 +1,6 @@
 # Suricata 5 to 8, EVE JSON, from its file or by syslog. The events of statistics have no flow and are not read.
 parser: suricata.eve
-version: 1
+version: 2
 dataset: suricata.eve
 contains: '"flow_id":'
 tables:
@@ -52,6 +52,7 @@ tables:
     tls: {network.protocol: tls}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       timestamp: '@timestamp iso'
       event_type: table event, labels.event_type

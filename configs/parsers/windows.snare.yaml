@@ -1,7 +1,7 @@
 # Windows events as the Snare agent and NXLog (to_syslog_snare) write them: fields between tabs, then the text of the event in English.
 # user.name is who did something, and in a login the account that was used; destination.user.name is the account that was changed.
 parser: windows.snare
-version: 2
+version: 3
 dataset: windows.security
 applications: [MSWinEventLog]
 tables:
@@ -88,14 +88,24 @@ messages:
   - text:
       - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table group>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Member:<_>Account Name:<destination.user.name>Group:<_>Group Name:<group.name>Group Domain:<_>"
     set: {event.category: iam}
+  # A command line can imitate the text behind it. Only the counter behind the last tab shows that the line is whole.
   - text:
-      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line>Token Elevation Type indicates<_>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line last>Token Elevation Type indicates<_>\t<_ word>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line last>\t<_ word>"
+  - text:
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line>"
+    set: {tags: truncated}
   - text:
       - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Domain Name:<user.domain>Logon ID:<_>"
       - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>"
       - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<event.reason>"
   - text:
-      - "<_ word>\tSystem\t<_ word>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Service Name:<service.name>Service File Name:<file.path>Service Type:<_>"
+      - "<_ word>\tSystem\t<_ word>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Service Name:<service.name>Service File Name:<file.path last>Service Type:<_>\t<_ word>"
+    set: {event.dataset: windows.system}
+  - text:
+      - "<_ word>\tSystem\t<_ word>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Service Name:<service.name>Service File Name:<file.path>"
+    set: {event.dataset: windows.system, tags: truncated}
+  - text:
       - "<_ word>\tSystem\t<_ word>\t<@timestamp bsd>\t<event.code, table system>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<event.reason>"
     set: {event.dataset: windows.system}
 examples:
@@ -146,3 +156,14 @@ examples:
     fields:
       {'@timestamp': '2026-12-01T10:00:13.000000000Z', event.category: configuration, event.action: service_installed, event.code: 7045,
        file.path: '%SystemRoot%\PSEXESVC.exe', service.name: PSEXESVC}
+  # Values that imitate the text behind them, in whole lines and in lines that a relay has cut.
+  - line: '<13>Dec  1 10:00:11 srv-1.example MSWinEventLog	1	Security	131	Tue Dec 01 10:00:11 2026	4688	Microsoft-Windows-Security-Auditing	N/A	N/A	Success Audit	srv-1.example	Process Creation		A new process has been created.    Creator Subject:   Security ID:  S-1-5-21-1004336348-1177238915-682003330-500   Account Name:  administrator   Account Domain:  EXAMPLE   Logon ID:  0x8DCDD    Target Subject:   Security ID:  S-1-0-0   Account Name:  -   Account Domain:  -   Logon ID:  0x0    Process Information:   New Process ID:  0x1a2b   New Process Name: C:\Windows\System32\cmd.exe   Token Elevation Type: %%1937   Mandatory Label:  S-1-16-12288   Creator Process ID: 0x368   Creator Process Name: C:\Windows\explorer.exe   Process Command Line: cmd.exe /c echo Token Elevation Type indicates & whoami    Token Elevation Type indicates the type of token that was assigned to the new process in accordance with User Account Control policy.	1452'
+    fields: {process.command_line: 'cmd.exe /c echo Token Elevation Type indicates & whoami', tags: ''}
+  - line: '<13>Dec  1 10:00:11 srv-1.example MSWinEventLog	1	Security	131	Tue Dec 01 10:00:11 2026	4688	Microsoft-Windows-Security-Auditing	N/A	N/A	Success Audit	srv-1.example	Process Creation		A new process has been created.    Creator Subject:   Security ID:  S-1-5-21-1004336348-1177238915-682003330-500   Account Name:  administrator   Account Domain:  EXAMPLE   Logon ID:  0x8DCDD    Target Subject:   Security ID:  S-1-0-0   Account Name:  -   Account Domain:  -   Logon ID:  0x0    Process Information:   New Process ID:  0x1a2b   New Process Name: C:\Windows\System32\cmd.exe   Token Elevation Type: %%1937   Mandatory Label:  S-1-16-12288   Creator Process ID: 0x368   Creator Process Name: C:\Windows\explorer.exe   Process Command Line: cmd.exe /c echo Token Elevation Type indicates & whoami & rem xxxx'
+    fields: {process.command_line: 'cmd.exe /c echo Token Elevation Type indicates & whoami & rem xxxx', tags: truncated}
+  - line: '<13>Dec  1 10:00:13 srv-1.example MSWinEventLog	1	System	133	Tue Dec 01 10:00:13 2026	7045	Service Control Manager	administrator	User	Information	srv-1.example	None		A service was installed in the system.    Service Name:  PSEXESVC   Service File Name:  a.exe Service Type: & whoami   Service Type:  user mode service   Service Start Type:  demand start   Service Account:  LocalSystem	1454'
+    fields: {file.path: 'a.exe Service Type: & whoami', tags: ''}
+  - line: '<13>Dec  1 10:00:13 srv-1.example MSWinEventLog	1	System	133	Tue Dec 01 10:00:13 2026	7045	Service Control Manager	administrator	User	Information	srv-1.example	None		A service was installed in the system.    Service Name:  PSEXESVC   Service File Name:  a.exe Service Type: & whoami'
+    fields: {file.path: 'a.exe Service Type: & whoami', tags: truncated}
+  - line: '<13>Dec  1 10:00:13 srv-1.example MSWinEventLog	1	System	133	Tue Dec 01 10:00:13 2026	6005	EventLog	administrator	User	Information	srv-1.example	None		The Event log service was started.	1455'
+    fields: {event.action: host_started, event.dataset: windows.system}

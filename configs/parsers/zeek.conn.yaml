@@ -1,6 +1,6 @@
 # Zeek: connections, written when they end (conn.log in JSON).
 parser: zeek.conn
-version: 1
+version: 2
 dataset: zeek.conn
 contains: '"conn_state":'
 set: {event.category: network}
@@ -15,6 +15,7 @@ tables:
     '*': {event.action: disconnected}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

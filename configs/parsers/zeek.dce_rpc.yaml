@@ -1,11 +1,12 @@
 # Zeek: calls of procedures on Windows machines (dce_rpc.log in JSON).
 parser: zeek.dce_rpc
-version: 1
+version: 2
 dataset: zeek.dce_rpc
 contains: '"named_pipe":'
 set: {event.category: network, event.action: procedure_called, network.protocol: dcerpc}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

@@ -1,11 +1,12 @@
 # Zeek: questions to name servers (dns.log in JSON).
 parser: zeek.dns
-version: 2
+version: 3
 dataset: zeek.dns
 contains: '"trans_id":'
 set: {event.category: network, event.action: dns_query, network.protocol: dns}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

@@ -1,11 +1,12 @@
 # Zeek: requests to web servers (http.log in JSON).
 parser: zeek.http
-version: 2
+version: 3
 dataset: zeek.http
 contains: '"request_body_len":'
 set: {event.category: web, event.action: http_request, network.protocol: http}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

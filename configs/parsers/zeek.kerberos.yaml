@@ -1,6 +1,6 @@
 # Zeek: requests for tickets (kerberos.log in JSON).
 parser: zeek.kerberos
-version: 1
+version: 2
 dataset: zeek.kerberos
 contains: '"request_type":'
 set: {event.category: authentication, event.action: ticket_requested, network.protocol: kerberos}
@@ -11,6 +11,7 @@ tables:
 messages:
   - pairs: json
     if: {request_type: [AS, TGS]}
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

@@ -1,11 +1,12 @@
 # Zeek: what the scripts of Zeek report (notice.log in JSON).
 parser: zeek.notice
-version: 1
+version: 2
 dataset: zeek.notice
 contains: '"actions":["Notice::'
 set: {event.category: intrusion_detection, event.action: alert}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

@@ -1,11 +1,12 @@
 # Zeek: connections to desktops of Windows machines (rdp.log in JSON).
 parser: zeek.rdp
-version: 1
+version: 2
 dataset: zeek.rdp
 contains: '"cert_count":'
 set: {event.category: network, event.action: connected, network.protocol: rdp}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

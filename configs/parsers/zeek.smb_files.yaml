@@ -1,6 +1,6 @@
 # Zeek: files that somebody used on a share (smb_files.log in JSON).
 parser: zeek.smb_files
-version: 1
+version: 2
 dataset: zeek.smb_files
 contains: '"action":"SMB::'
 set: {event.category: file, network.protocol: smb}
@@ -14,6 +14,7 @@ tables:
     '*': {event.action: share_accessed}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

@@ -1,6 +1,6 @@
 # Zeek: SSH connections. Zeek guesses from the size of the packets whether a login succeeded (ssh.log in JSON).
 parser: zeek.ssh
-version: 1
+version: 2
 dataset: zeek.ssh
 contains: '"auth_attempts":'
 set: {event.category: network, event.action: connected, network.protocol: ssh}
@@ -10,6 +10,7 @@ tables:
     'false': {event.category: authentication, event.action: login, event.outcome: failure}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

@@ -1,6 +1,6 @@
 # Zeek: TLS handshakes (ssl.log in JSON).
 parser: zeek.ssl
-version: 1
+version: 2
 dataset: zeek.ssl
 contains: '"ssl_history":'
 set: {event.category: network, event.action: connected, network.protocol: tls}
@@ -10,6 +10,7 @@ tables:
     'false': {event.outcome: failure}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       uid: labels.connection

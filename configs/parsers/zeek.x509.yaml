@@ -1,11 +1,12 @@
 # Zeek: certificates (x509.log in JSON).
 parser: zeek.x509
-version: 1
+version: 2
 dataset: zeek.x509
 contains: '"certificate.serial":'
 set: {event.category: network, event.action: certificate_seen, network.protocol: tls}
 messages:
   - pairs: json
+    lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       ts: '@timestamp unix, @timestamp iso'
       fingerprint: labels.fingerprint

@@ -337,7 +337,7 @@ rules:
         alarms: []
 
   - id: cut-windows-event
-    version: 1
+    version: 2
     title: An event of Windows was cut, so the other rules cannot read all of it
     description: >-
       Padding can hide what happened, even that a program was started. Read the whole event on its host. If ordinary events are this long,
@@ -345,12 +345,16 @@ rules:
     severity: medium
     attack: [T1027.010]
     where: >-
-      tags has truncated and event.action != process_started and (event.dataset like "windows.*" or (event.dataset == generic
+      (tags has truncated or tags has field_over_limit) and event.action != process_started
+      and (event.dataset like "windows.*" or (event.dataset == generic and tags has truncated
       and message like ("*winlog*", "*EventID*", "*Microsoft-Windows-*", "*CommandLine*", "*S-1-5-*", "*.exe*")))
     key: ['host.name?']
     examples:
       - lines:
           - '{"Hostname":"pc-7.example","EventID":4698,"Channel":"Security","TaskContent":"<Task>      '
+        alarms: [pc-7.example]
+      - lines: # The line is whole, but the path of the service does not fit into its field.
+          - fields: {event.dataset: windows.system, event.action: service_installed, host.name: pc-7.example, tags: field_over_limit}
         alarms: [pc-7.example]
       - lines: # A relay has cut it before the channel, which chooses the parser.
           - >-

@@ -7,6 +7,9 @@ namespace Massif.Get.Definitions;
 /// <summary>Fixed values that a parser gives to fields, such as <c>event.action: login</c>.</summary>
 public sealed class FieldValues
 {
+    /// <summary>The flags that a parser can set. The others are about the header.</summary>
+    internal const EventFlags ParserFlags = EventFlags.SameAttempt | EventFlags.Truncated;
+
     private readonly List<Action<EventDraft>> _values = [];
     private readonly List<string> _fields = [];
 
@@ -75,10 +78,11 @@ public sealed class FieldValues
         return $"'{value}' is not one of {string.Join(", ", allowed)}";
     }
 
-    // A second line about the same attempt must not count twice in rules.
+    // A second line about the same attempt must not count twice in rules. A line that lacks its usual end was cut on the way.
     private string? AddFlag(string value)
     {
-        if (!FlagNames.TryParse(value, out var flag) || flag != EventFlags.SameAttempt) return "a parser can only set the tag same_attempt";
+        if (!FlagNames.TryParse(value, out var flag) || (flag & ParserFlags) == 0)
+            return "a parser can only set the tag same_attempt or truncated";
         _values.Add(draft => draft.Flags |= flag);
         return null;
     }

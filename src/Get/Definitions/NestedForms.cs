@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Get.Parsers;
 
 namespace Massif.Get.Definitions;
 
@@ -81,19 +82,8 @@ internal sealed class JsonForm(bool mayBeCut) : PairForm
         return length + name.Length;
     }
 
-    private static ReadOnlySpan<byte> ValueOf(in Utf8JsonReader reader)
-    {
-        if (!reader.ValueIsEscaped) return reader.ValueSpan;
-        var plain = new byte[reader.ValueSpan.Length];
-        try
-        {
-            return plain.AsSpan(0, reader.CopyString(plain));
-        }
-        catch (InvalidOperationException)
-        {
-            return reader.ValueSpan; // An escape that stands for half a character, or bytes that are not UTF-8.
-        }
-    }
+    private static ReadOnlySpan<byte> ValueOf(in Utf8JsonReader reader) =>
+        reader.ValueIsEscaped ? JsonEscapes.Remove(reader.ValueSpan) : reader.ValueSpan;
 }
 
 /// <summary>

@@ -48,6 +48,8 @@ public sealed class PairConditions
     public const int NamesMax = 64;
 
     private readonly ByteMap<Entry> _entries = new();
+    private readonly List<byte[]> _forbiddenEnds = []; // The last part of each name that must be missing.
+    private ulong _forbidden;
     private int _names;
 
     /// <summary>Adds a name with its allowed values.</summary>
@@ -57,12 +59,22 @@ public sealed class PairConditions
         _entries.Add(Encoding.UTF8.GetBytes(name), new(1UL << _names++, [.. values.Select(Encoding.UTF8.GetBytes)]));
     }
 
+    /// <summary>Adds a name that must be missing.</summary>
+    public void Forbid(string name)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        _forbidden |= 1UL << _names;
+        _forbiddenEnds.Add(Encoding.UTF8.GetBytes(name[(name.LastIndexOf('.') + 1)..]));
+        Add(name, []);
+    }
+
     /// <summary>Returns whether the pairs of a text have these values.</summary>
     internal bool Hold(PairForm form, ReadOnlySpan<byte> text, scoped in ReceiveContext context, EventDraft draft)
     {
+        if (AreAll(_forbidden) && form is JsonForm && !MayHaveForbidden(text)) return true; // Saves reading the object once more.
         var taker = new PairTaker(null, this, context, draft);
         form.Read(text, ref taker);
-        return AreAll(taker.Held);
+        return AreAll(taker.Held | (_forbidden & ~taker.Checked));
     }
 
     /// <summary>Returns whether these bits stand for all names.</summary>
@@ -76,6 +88,13 @@ public sealed class PairConditions
         foreach (var one in entry.Values)
             if (value.SequenceEqual(one)) return entry.Bit;
         return 0;
+    }
+
+    private bool MayHaveForbidden(ReadOnlySpan<byte> text)
+    {
+        foreach (var end in _forbiddenEnds)
+            if (text.IndexOf(end) >= 0) return true;
+        return false;
     }
 
     private sealed record Entry(ulong Bit, byte[][] Values);
@@ -92,6 +111,9 @@ internal ref struct PairTaker(PairTargets? targets, PairConditions? conditions, 
 
     /// <summary>Gets the conditions that hold.</summary>
     public ulong Held { get; private set; }
+
+    /// <summary>Gets the conditions whose names the message has.</summary>
+    public readonly ulong Checked => _checked;
 
     public void Take(scoped ReadOnlySpan<byte> name, scoped ReadOnlySpan<byte> value)
     {

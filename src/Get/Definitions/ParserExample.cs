@@ -60,8 +60,7 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
         ArgumentNullException.ThrowIfNull(name);
         if (FieldNames.TryParse(name, out var field))
         {
-            // The one flag that a parser sets. The others are about the header.
-            if (field == EventField.Flags) return string.Concat(FlagNames.NamesOf(view.Flags & EventFlags.SameAttempt));
+            if (field == EventField.Flags) return string.Join(", ", FlagNames.NamesOf(view.Flags & FieldValues.ParserFlags));
             if (FieldNames.KindOf(field) == FieldKind.Time)
                 return view.TryGetNumber(field, out var time) ? TimeText(time) : "";
             Span<byte> text = stackalloc byte[1024];

@@ -115,19 +115,6 @@ internal static class JsonParts
     public static ReadOnlySpan<byte> TextOf(JsonElement value)
     {
         var whole = JsonMarshal.GetRawUtf8Value(value);
-        if (value.ValueKind != JsonValueKind.String) return whole;
-        var text = whole[1..^1];
-        if (!text.Contains((byte)'\\')) return text;
-        var reader = new Utf8JsonReader(whole);
-        reader.Read();
-        var plain = new byte[text.Length];
-        try
-        {
-            return plain.AsSpan(0, reader.CopyString(plain));
-        }
-        catch (InvalidOperationException)
-        {
-            return text; // An escape that stands for half a character.
-        }
+        return value.ValueKind == JsonValueKind.String ? JsonEscapes.Remove(whole[1..^1]) : whole;
     }
 }

@@ -178,11 +178,26 @@ public static class ParserFile
 
     private static PairConditions? ConditionsOf(YamlMap map, bool hasPairs)
     {
-        if (!hasPairs) map.Refuse("if", "only with pairs");
-        if (!hasPairs || map.Map("if", required: false) is not { } section) return null;
+        if (!hasPairs)
+        {
+            map.Refuse("if", "only with pairs");
+            map.Refuse("lacks", "only with pairs");
+            return null;
+        }
+
+        var section = map.Map("if", required: false);
+        var lacks = map.Entries.ContainsKey("lacks") ? TextsOrOne(map, "lacks") : [];
+        var needs = section?.Entries.Keys.ToList() ?? [];
+        if (needs.Count + lacks.Count == 0) return null;
         var conditions = new PairConditions();
-        if (section.Entries.Count > PairConditions.NamesMax) map.Error("if", $"at most {PairConditions.NamesMax} names");
-        else foreach (var name in section.Entries.Keys) conditions.Add(name, TextsOrOne(section, name));
+        if (needs.Count + lacks.Count > PairConditions.NamesMax)
+        {
+            map.Error(section is null ? "lacks" : "if", $"at most {PairConditions.NamesMax} names");
+            return conditions;
+        }
+
+        foreach (var name in needs) conditions.Add(name, TextsOrOne(section!, name));
+        foreach (var name in lacks) conditions.Forbid(name);
         return conditions;
     }
 

@@ -153,6 +153,8 @@ public sealed class SentLinesTests
     [InlineData("")]
     [InlineData("""{"\ud800 in a long name":1,"message":"a"}""", """{"\ud800 in a long name":1,"message":"a"}""")]
     [InlineData("""{"message":"half \ud800 of a character"}""", """half \ud800 of a character""")]
+    [InlineData("""{"message":"a\\b \ud800\u0041 \udc00\ud800 \"c\" \ud800"}""", """a\b \ud800A \udc00\ud800 "c" \ud800""")]
+    [InlineData("""{"message":"a\b\f\n\r\t\/\u00e9\u4E2D\ud83d\ude00\\u0041"}""", "a\b\f\n\r\t/é中😀\\u0041")]
     public void Nothing_is_lost(string sent, params string[] messages) =>
         Assert.Equal(messages, SentLines.Read(Encoding.UTF8.GetBytes(sent)).Select(one => Encoding.UTF8.GetString(one.Message.Span)));
 

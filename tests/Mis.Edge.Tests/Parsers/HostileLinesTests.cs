@@ -64,13 +64,13 @@ public sealed class HostileLinesTests
     }
 
     [Theory]
-    [InlineData("\\ud800")]
-    [InlineData("\\n\u00FF")]
-    public void A_value_in_JSON_that_is_no_text_is_kept_as_it_is(string value)
+    [InlineData("\\n\\ud800", "\n\\ud800")]
+    [InlineData("\\n\u00FF", "\n\u00FF")]
+    public void The_part_of_a_value_in_JSON_that_is_no_text_is_kept_as_it_is(string value, string kept)
     {
         Read(Encoding.Latin1.GetBytes(Suricata.Replace("VALUE", value, StringComparison.Ordinal)));
         Assert.Equal("suricata.eve", _draft.ParserName!.Text);
-        Assert.Equal(value, Encoding.Latin1.GetString(_draft.Text(EventField.DnsQuestion)));
+        Assert.Equal(kept, Encoding.Latin1.GetString(_draft.Text(EventField.DnsQuestion)));
     }
 
     private static byte[] Repeated(ReadOnlySpan<byte> start, ReadOnlySpan<byte> part, ReadOnlySpan<byte> end, int most)

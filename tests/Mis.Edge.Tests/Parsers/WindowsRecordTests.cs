@@ -118,6 +118,9 @@ public sealed class WindowsRecordTests
     [InlineData(""" "task":"Security Group Management" """)]
     [InlineData(""" "Channel":"Security" """)]
     [InlineData(""" "winlog":{"channel":"Security","event_id":"1102"} """)]
+    [InlineData(""" "flow_id":"1","event_type":"alert","src_ip":"10.1.1.3" """)]
+    [InlineData(""" "conn_state":"S0","named_pipe":"a","trans_id":1,"request_body_len":1,"request_type":"AS","cert_count":1 """)]
+    [InlineData(""" "actions":["Notice::a"],"action":"SMB::a","auth_attempts":1,"ssl_history":"a","certificate.serial":"1" """)]
     public void The_data_of_an_event_cannot_choose_its_channel(string data)
     {
         string[] lines =
@@ -159,6 +162,16 @@ public sealed class WindowsRecordTests
         var read = Translate(isGelf ? GelfMessage.Read(Encoding.UTF8.GetBytes(Gelf(4625, Data))) : Line(FluentBit(4625, Data)));
         Assert.Equal(("dc-1", 1_795_176_001_000_000_000), (Text(read, EventField.Host), read.Time));
         Assert.Equal(("alice", true), (Text(read, EventField.UserName), read.Has(EventField.SourceAddress)));
+    }
+
+    [Theory]
+    [InlineData(@"\ud800")]
+    [InlineData("é")] // One byte, as an agent writes it in Windows-1252.
+    public void A_bad_character_leaves_no_other_escape_in_a_command_line(string bad)
+    {
+        var line = $$"""{"Hostname":"dc-1","EventID":4688,"Channel":"Security","CommandLine":"reg save hklm\\sam {{bad}}"}""";
+        var read = Translate(new(Encoding.Latin1.GetBytes(line), null));
+        Assert.StartsWith(@"reg save hklm\sam ", Text(read, EventField.ProcessCommandLine), StringComparison.Ordinal);
     }
 
     private static SentRecord Line(string text) => SentLines.Read(Encoding.UTF8.GetBytes(text)).Single();
