@@ -12,8 +12,11 @@ namespace Massif.Integration.Tests.BadDays;
 public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
 {
     private const int Lines = 10_000;
+    private const int Few = 500;
     // The default window of omrelp, and the message that rsyslog was handing to it when the connection broke.
     private const int RelpWindow = 128 + 1;
+
+    private static readonly string[] Ways = ["tcp", "tls", "tls12", "openssl", "relp", "relp-tls"];
 
     private readonly LiveDomain _domain;
     private readonly TestCertificates _certificates;
@@ -59,10 +62,10 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     {
         var edge = _domain.StartProcess("edge1");
         await StartRsyslogAsync();
-        await SendAsync(0);
+        await SendAsync(0, Lines);
         await _domain.MetricAsync("edge1", metrics => Acknowledged(metrics) > 0, "acknowledges nothing");
         edge.Kill();
-        await SendAsync(1);
+        await SendAsync(Lines, Lines);
         _domain.StartProcess("edge1");
         foreach (var name in new[] { "relp", "relp-tls" })
         {
@@ -76,11 +79,12 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     {
         var edge = _domain.StartProcess("edge1");
         await StartRsyslogAsync();
-        var sending = SendAsync(0);
-        await _domain.MetricAsync("edge1", metrics => metrics.Sum("massif_events_received_total") > Lines / 10, "receives nothing");
+        // A stop has a time limit. So all handshakes are over before it, and few lines are on their way during it.
+        await SendAsync(0, Lines);
+        foreach (var name in Ways) await StoredAsync(name, Lines);
+        await SendAsync(Lines, Few);
         Assert.Equal(0, await edge.TerminateAsync());
-        await sending;
-        await SendAsync(1);
+        await SendAsync(Lines + Few, Lines - Few);
         _domain.StartProcess("edge1");
         // Without acknowledgements rsyslog repeats the last line when it connects again.
         foreach (var name in new[] { "tcp", "tls", "tls12", "openssl" })
@@ -91,24 +95,24 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     private static double Acknowledged(MetricsText metrics) => metrics.Sum("massif_listener_acknowledged_messages_total");
 
     /// <summary>Waits until every line is in the spool at least once, and returns all that are there.</summary>
-    private async Task<List<string>> StoredAsync(string name)
+    private async Task<List<string>> StoredAsync(string name, int count = 2 * Lines)
     {
         var (lines, missing) = (new List<string>(), 0);
         await Wait.UntilAsync(
             () =>
             {
                 lines = EventLines.InSpool(_domain.DataOf("edge1"), $"over {name}.");
-                missing = (2 * Lines) - lines.Select(line => line[(line.IndexOf("line-", StringComparison.Ordinal))..]).Distinct().Count();
+                missing = count - lines.Select(line => line[(line.IndexOf("line-", StringComparison.Ordinal))..]).Distinct().Count();
                 return Task.FromResult(missing == 0);
             },
             () => $"{missing} lines over {name} are missing. {_domain.LastWords("edge1")}");
         return lines;
     }
 
-    private async Task SendAsync(int part)
+    private async Task SendAsync(int first, int count)
     {
-        var file = _domain.At($"lines-{part}");
-        var lines = Enumerable.Range(part * Lines, Lines).Select(i => string.Create(CultureInfo.InvariantCulture, $"line-{i:D6}"));
+        var file = _domain.At($"lines-{first}");
+        var lines = Enumerable.Range(first, count).Select(i => string.Create(CultureInfo.InvariantCulture, $"line-{i:D6}"));
         await File.WriteAllLinesAsync(file, lines);
         var result = await Shell.RunAsync("logger", ["--socket", _domain.At("log"), "--tag", "massif-test", "--file", file]);
         Assert.True(result.Code == 0, result.Error);
@@ -116,8 +120,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
 
     private async Task StartRsyslogAsync()
     {
-        var names = new[] { "tcp", "tls", "tls12", "openssl", "relp", "relp-tls" };
-        var templates = names.Select(name => $"""
+        var templates = Ways.Select(name => $"""
             template(name="{name}" type="string"
                 string="<%PRI%>1 %TIMESTAMP:::date-rfc3339% %HOSTNAME% %APP-NAME% - - - %msg:2:$% over {name}.")
             """);

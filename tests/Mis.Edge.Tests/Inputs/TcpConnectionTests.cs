@@ -8,23 +8,22 @@ namespace Massif.Mis.Edge.Tests.Inputs;
 
 public sealed class TcpConnectionTests
 {
+    private static TcpListenerOptions Plain => new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort };
+
     /// <summary>The system can report bytes that were read before. Here the test takes them away, which has the same effect.</summary>
     [Fact]
     public async Task A_reader_that_finds_no_bytes_leaves_its_place_while_it_waits_and_counts_as_quiet()
     {
-        using Socket listener = new(SocketType.Stream, ProtocolType.Tcp), sender = new(SocketType.Stream, ProtocolType.Tcp);
-        listener.Bind(OwnAddress.AnyPort);
-        listener.Listen();
-        await sender.ConnectAsync(listener.LocalEndPoint!);
-        using var socket = await listener.AcceptAsync();
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var socket = await ConnectAsync(sender);
         var (time, entries) = (new FakeTimeProvider(), 0);
         var sink = new RecordingSink();
         sink.OnEnter = _ => Task.FromResult(Interlocked.Increment(ref entries) == 1 ? socket.Receive(new byte[1]) : 0);
         sink.OnChunk = _ => sink.Entered == 1 ? Task.CompletedTask : throw new InvalidOperationException("A chunk has no place.");
         var connection = new TcpConnection(socket, 1, (IPEndPoint)sender.LocalEndPoint!, time);
-        await connection.StartAsync(new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort });
-        time.Advance(TimeSpan.FromSeconds(1));
+        await connection.StartAsync(Plain);
         var reading = connection.ReadToEndAsync(sink, _ => { });
+        time.Advance(TimeSpan.FromSeconds(1));
 
         await sender.SendAsync("a"u8.ToArray());
         await Wait.UntilAsync(() => Volatile.Read(ref entries) == 1 && connection.QuietFor > TimeSpan.Zero && sink.Entered == 0);
@@ -33,5 +32,77 @@ public sealed class TcpConnectionTests
         sender.Shutdown(SocketShutdown.Send);
         Assert.Equal(CloseReason.ByPeer, await reading.WaitAsync(Wait.Hang));
         Assert.Equal(0, sink.Entered);
+    }
+
+    [Fact]
+    public async Task A_sender_is_not_quiet_while_the_edge_is_late()
+    {
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var socket = await ConnectAsync(sender);
+        var (time, quiet) = (new FakeTimeProvider(), TcpListenerCollector.QuietBeforeEnd);
+        var connection = new TcpConnection(socket, 1, (IPEndPoint)sender.LocalEndPoint!, time);
+        Assert.False(IsQuietLater(), "before its handshake has ended");
+        await connection.StartAsync(Plain);
+        Assert.False(IsQuietLater(), "before the sink knows it");
+
+        var reading = connection.ReadToEndAsync(new RecordingSink(), _ => { });
+        Assert.False(connection.IsQuietFor(quiet), "when reading begins");
+        Assert.True(IsQuietLater());
+        sender.Shutdown(SocketShutdown.Send);
+        await reading.WaitAsync(Wait.Hang);
+
+        bool IsQuietLater()
+        {
+            time.Advance(quiet);
+            return connection.IsQuietFor(quiet);
+        }
+    }
+
+    [Fact]
+    public async Task A_sender_with_unread_bytes_is_not_quiet()
+    {
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var socket = await ConnectAsync(sender);
+        var connection = new TcpConnection(socket, 1, (IPEndPoint)sender.LocalEndPoint!, new FakeTimeProvider());
+        await connection.StartAsync(Plain);
+        Assert.True(connection.IsQuietFor(TimeSpan.Zero));
+        await sender.SendAsync("a"u8.ToArray());
+        await Wait.UntilAsync(() => socket.Available > 0);
+        Assert.False(connection.IsQuietFor(TimeSpan.Zero));
+    }
+
+    [Fact]
+    public async Task A_sender_learns_of_a_stop_that_began_during_its_handshake()
+    {
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var socket = await ConnectAsync(sender);
+        var connection = new TcpConnection(socket, 1, (IPEndPoint)sender.LocalEndPoint!, new FakeTimeProvider());
+        connection.EndSoon();
+        await connection.StartAsync(Plain);
+        Assert.Equal(0, await sender.ReceiveAsync(new byte[1]).WaitAsync(Wait.Hang));
+    }
+
+    [Fact]
+    public async Task A_stop_reads_the_connections_that_were_not_accepted_yet()
+    {
+        var sink = new RecordingSink();
+        using var collector = TcpListenerCollector.Bind(Plain, sink, new FakeTimeProvider());
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await sender.ConnectAsync(collector.LocalEndPoint);
+        await sender.SendAsync("line"u8.ToArray());
+        sender.Shutdown(SocketShutdown.Send); // On loopback all of it has arrived when this returns.
+        await collector.RunAsync(new(canceled: true)).WaitAsync(Wait.Hang);
+        Assert.True(sink.HasChunk);
+        Assert.Equal("line"u8.ToArray(), (await sink.NextChunk()).Bytes);
+    }
+
+    /// <summary>Connects a sender, and returns the other end.</summary>
+    private static async Task<Socket> ConnectAsync(Socket sender)
+    {
+        using var listener = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        listener.Bind(OwnAddress.AnyPort);
+        listener.Listen();
+        await sender.ConnectAsync(listener.LocalEndPoint!);
+        return await listener.AcceptAsync();
     }
 }

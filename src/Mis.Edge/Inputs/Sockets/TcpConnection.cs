@@ -77,7 +77,9 @@ internal sealed class TcpConnection
 
         _isTls = options.Tls is not null;
         _replies = options.Replies?.Invoke(Id, _stream, _closed.Token);
-        _isStarted = true;
+        _isStarted = _waitsForSink = true; // The sink learns of the connection before anything is read.
+        Interlocked.MemoryBarrier(); // Either this sees the stop, or EndSoon sees the start.
+        if (ReasonOr(CloseReason.ByPeer) == CloseReason.Stopping) EndSoon();
     }
 
     /// <summary>Reads until the end, sends the answers that are left, and returns the reason. Does not throw on network errors.</summary>
@@ -85,6 +87,7 @@ internal sealed class TcpConnection
     /// <param name="received">Called with the number of bytes received.</param>
     public async Task<CloseReason> ReadToEndAsync(IInputSink sink, Action<int> received)
     {
+        BeginToWait();
         CloseReason? end;
         do end = await ReadNextAsync(sink, received);
         while (end is null);
@@ -112,6 +115,11 @@ internal sealed class TcpConnection
             // It has just ended.
         }
     }
+
+    /// <summary>
+    /// Returns whether the sender has been quiet for this long. A busy machine is late with handshakes and reads, which is no silence.
+    /// </summary>
+    public bool IsQuietFor(TimeSpan time) => _isStarted && UnreadBytes() == 0 && QuietFor >= time;
 
     /// <summary>Closes it from this side; only the first reason is kept. Thread-safe.</summary>
     public void Close(CloseReason reason)
@@ -183,9 +191,14 @@ internal sealed class TcpConnection
         }
 
         if (_replies is not null && await _replies.TookAsync(chunk) is { } end) return end;
+        BeginToWait();
+        return null;
+    }
+
+    private void BeginToWait()
+    {
         Interlocked.Exchange(ref _heardAt, _time.GetTimestamp());
         _waitsForSink = false;
-        return null;
     }
 
     /// <summary>Adds the TLS records that have arrived already, because a read returns one. Returns the new number of bytes.</summary>
@@ -217,16 +230,17 @@ internal sealed class TcpConnection
         }
     }
 
-    private int NextBytes()
+    private int NextBytes() => _isTls ? TlsRecordBytes : Math.Clamp(UnreadBytes(), 1, ChunkBytes);
+
+    private int UnreadBytes()
     {
-        if (_isTls) return TlsRecordBytes;
         try
         {
-            return Math.Clamp(_socket.Available, 1, ChunkBytes);
+            return _socket.Available;
         }
         catch (Exception end) when (end is SocketException or ObjectDisposedException)
         {
-            return 1; // The next read says that it has ended.
+            return 0; // The next read says that it has ended.
         }
     }
 

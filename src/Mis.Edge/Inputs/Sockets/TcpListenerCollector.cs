@@ -27,7 +27,6 @@ public sealed class TcpListenerCollector : IDisposable
     // Connections that had sent nothing when they were added, oldest first. Some may have sent data since.
     private readonly LinkedList<TcpConnection> _silent = new();
     private int _leaving;
-    private bool _stopping;
 
     private long _accepted;
     private long _refusedLimit;
@@ -85,7 +84,6 @@ public sealed class TcpListenerCollector : IDisposable
     {
         _listener = Listen(LocalEndPoint);
         _sinkFailed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        lock (_gate) _stopping = false;
     }
 
     /// <summary>Returns how many connections were refused or closed for a reason.</summary>
@@ -101,6 +99,8 @@ public sealed class TcpListenerCollector : IDisposable
         var accepting = AcceptAsync(stop.Token);
         await Task.WhenAny(accepting, _sinkFailed.Task);
         await stop.CancelAsync();
+        await accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        AdmitWaiting();
         _listener.Dispose();
         await EndAllAsync();
         await accepting;
@@ -162,6 +162,25 @@ public sealed class TcpListenerCollector : IDisposable
         }
     }
 
+    /// <summary>The kernel has opened these connections already, so their senders may have written.</summary>
+    private void AdmitWaiting()
+    {
+        try
+        {
+            _listener.Blocking = false;
+            for (var i = 0; i <= Backlog && _listener.Poll(0, SelectMode.SelectRead); i++)
+            {
+                var socket = _listener.Accept();
+                socket.Blocking = true; // It has the mode of the listener, which a stream refuses.
+                Admit(socket);
+            }
+        }
+        catch (Exception end) when (end is SocketException or ObjectDisposedException)
+        {
+            Interlocked.Increment(ref _acceptFailures);
+        }
+    }
+
     private void Admit(Socket socket)
     {
         if (!TryPrepare(socket, out var peer))
@@ -179,9 +198,9 @@ public sealed class TcpListenerCollector : IDisposable
 
         lock (_gate)
         {
-            if (_stopping || !HasRoom(peer.Address))
+            if (!HasRoom(peer.Address))
             {
-                if (!_stopping) Interlocked.Increment(ref _refusedLimit);
+                Interlocked.Increment(ref _refusedLimit);
                 socket.Dispose();
                 return;
             }
@@ -284,20 +303,20 @@ public sealed class TcpListenerCollector : IDisposable
     private async Task EndAllAsync()
     {
         (TcpConnection Connection, Task Served)[] all;
-        lock (_gate)
-        {
-            _stopping = true;
-            all = [.. _open.Values];
-        }
-
+        lock (_gate) all = [.. _open.Values];
         var began = _time.GetTimestamp();
         foreach (var (connection, _) in all) connection.EndSoon();
         var served = Task.WhenAll(all.Select(entry => entry.Served));
+        HashSet<TcpConnection> quiet = [];
         while (_sink.ReadsToTheEnd && !served.IsCompleted && !_sinkFailed.Task.IsFaulted && _time.GetElapsedTime(began) < LongestEnd)
         {
             await Task.WhenAny(served, Task.Delay(EndInterval, _time));
             foreach (var (connection, _) in all)
-                if (connection.QuietFor >= QuietBeforeEnd) connection.Close(CloseReason.Stopping);
+            {
+                // Twice in a row, because the first time another thread may just have taken bytes from the socket.
+                if (!connection.IsQuietFor(QuietBeforeEnd)) quiet.Remove(connection);
+                else if (!quiet.Add(connection)) connection.Close(CloseReason.Stopping);
+            }
         }
 
         foreach (var (connection, _) in all) connection.Close(CloseReason.Stopping);
