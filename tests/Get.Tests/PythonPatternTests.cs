@@ -20,12 +20,31 @@ public sealed class PythonPatternTests
     [InlineData(@"^(\()?(?(1)(\d+)\)|(\w+))$", "(12)", "(|12|")]
     [InlineData(@"^(\()?(?(1)(\d+)\)|(\w+))$", "(ab", null)]
     [InlineData(@"^(<)?(\w+)(?(1)>)$", "ab", "|ab")]
+    [InlineData(@"(?=(?:a*)*b)(a)", "ab", "a")] // A round that reads nothing ends its loop.
+    [InlineData(@"(?=(a))ax|ab", "ab", "")]
+    [InlineData(@"(?=(a+))a*b\1", "baaabac", "a")] // A look that fits is not tried in another way.
+    [InlineData(@"(\w+) \1", "Ab aB", "Ab")]
+    [InlineData(@"(a)?b\1", "b", null)]
+    [InlineData(@"^(?:(a+)a*,|\1;)+$", "aa,a;", "a")] // The group comes from the round before.
+    [InlineData(@"(a)$", "a\n", "a")]
+    [InlineData(@"\B(\w)", "ab", "b")]
     public void The_groups_are_those_of_Python(string regexp, string text, string? groups)
     {
         var (pattern, matcher) = (PythonPattern.Parse(regexp, out _)!, new PatternMatcher(text, 10_000));
         Assert.Equal(groups, matcher.Fits(pattern) ? string.Join('|', Enumerable.Range(1, pattern.Groups).Select(matcher.Group)) : null);
         Assert.False(matcher.IsOverLimit);
     }
+
+    [Theory]
+    [InlineData(@"(a\x0a?)\nb", "a\nb", "a")]
+    [InlineData(@"a(\s*)\nb", "a \nb", " ")]
+    [InlineData(@"a\n(?<=\s)b", "a\nb", null)]
+    [InlineData(@"(\s)x\1\nb", "\rx\r\nb", null)]
+    [InlineData(@"a\nb*", "a", null)]
+    [InlineData(@"(a)\n(b)\1", "a\nbb", "a|b")]
+    [InlineData(@"(a*)b\n(a*)b", "ab\nab", "a|a")]
+    public void Each_part_of_an_expression_for_several_lines_sees_only_its_line(string regexp, string text, string? groups) =>
+        The_groups_are_those_of_Python(regexp, text, groups);
 
     [Theory]
     [InlineData(@"(a|aa)+b", false)]
@@ -39,6 +58,15 @@ public sealed class PythonPatternTests
         Assert.False(matcher.Fits(PythonPattern.Parse(regexp, out _)!));
         Assert.Equal(isOverLimit, matcher.IsOverLimit);
     }
+
+    [Theory]
+    [InlineData(@"x(?:a?){2000}")] // The memory for the choices is cleared.
+    [InlineData(@"^(a{2000})(?:(?=\1)a)*b")] // A long group is compared many times.
+    public void An_instruction_with_much_work_counts_as_many_steps(string regexp) => AssertOverLimit(regexp, new('a', 8_000));
+
+    [Fact]
+    public void The_groups_that_are_cleared_for_each_line_count_as_steps() =>
+        AssertOverLimit($@"x{string.Concat(Enumerable.Repeat("()", 500))}\nx", new('\n', 1_000));
 
     [Theory]
     [InlineData(@"(a", "has a '(' without ')'")]
@@ -60,4 +88,11 @@ public sealed class PythonPatternTests
 
     [Fact]
     public void Groups_inside_each_other_do_not_fill_the_stack() => Assert.Null(PythonPattern.Parse(new('(', 9_000), out _));
+
+    private static void AssertOverLimit(string regexp, string text)
+    {
+        var matcher = new PatternMatcher(text, 100_000);
+        Assert.False(matcher.Fits(PythonPattern.Parse(regexp, out _)!));
+        Assert.True(matcher.IsOverLimit);
+    }
 }
