@@ -210,6 +210,25 @@ public sealed class SearchTests
     }
 
     [Theory]
+    [InlineData(EventFlags.None, "dmz,pci")]
+    [InlineData(EventFlags.NoPri, "no_pri,dmz,pci")]
+    public void Sql_has_the_tags_of_a_pipeline_behind_the_flags(EventFlags flags, string tags)
+    {
+        using var archive = new TestArchive();
+        var (draft, batch) = (new EventDraft(), new BatchBuilder());
+        draft.Reset("line"u8);
+        (draft.TimeObserved, draft.Flags) = (TestArchive.Received, flags);
+        draft.AddTag(EventWord.Of("dmz"));
+        draft.AddTag(EventWord.Of("pci"));
+        Assert.True(batch.TryAdd(draft));
+        archive.Add(batch.Build());
+        archive.Open.Commit(2);
+        Assert.Equal(
+            $$"""{"rows":[{"tags":"{{tags}}"}],"more":false}""",
+            archive.Ask(archive.All() with { Result = SearchResult.Rows, Sql = "SELECT tags FROM events" }));
+    }
+
+    [Theory]
     [InlineData("DROP TABLE events")]
     [InlineData("DELETE FROM events")]
     [InlineData("SELECT 1; DELETE FROM events")]

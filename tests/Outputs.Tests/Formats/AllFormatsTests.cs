@@ -69,6 +69,28 @@ public sealed class AllFormatsTests
         Assert.Contains(tags, Samples.Text(to => Create(name).Write(to, encoded.View, new("edge1", 7, 1, 0))), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("ocsf", "\"tags\":[\"no_pri\",\"dmz\"]")]
+    [InlineData("otel", "[{\"stringValue\":\"no_pri\"},{\"stringValue\":\"dmz\"}]")]
+    public void A_login_has_its_flags_before_the_tags_of_a_pipeline(string name, string tags)
+    {
+        var (draft, encoded) = (new EventDraft(), new EncodedEvent());
+        draft.Reset("line"u8);
+        (draft.Action, draft.Flags) = (EventActions.Login, EventFlags.NoPri);
+        draft.AddTag(EventWord.Of("dmz"));
+        encoded.Set(draft);
+        Assert.Contains(tags, Samples.Text(to => Create(name).Write(to, encoded.View, new("edge1", 7, 1, 0))), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("cef")]
+    [InlineData("leef")]
+    public void A_record_without_tags_of_a_pipeline_has_no_key_for_them(string name)
+    {
+        var record = Assert.Single(Samples.Records(Create(name), [Encoding.UTF8.GetBytes(Samples.FailedLogin)]));
+        Assert.DoesNotContain("tags", Encoding.UTF8.GetString(record.Bytes.Span), StringComparison.Ordinal);
+    }
+
     private static void AssertOne(string record, string id, string text)
     {
         Assert.Contains(id, record, StringComparison.Ordinal);
