@@ -76,6 +76,42 @@ public sealed class ChangedParsersTests : IDisposable
                 .Select(one => one.Action == "refused" ? one.Action : one.Message));
     }
 
+    [Fact]
+    public async Task The_health_names_the_probes_that_need_a_withdrawn_parser_until_it_is_back()
+    {
+        const string Warning = "these probes fail their examples with the parsers in use, so alerts can be wrong: ";
+        var (pam, sshd) = (_made.At("parsers", "pam.yaml"), _made.At("parsers", "sshd.yaml"));
+        await File.WriteAllTextAsync(pam, "parser: pam\nwithdrawn: true\n");
+        await File.AppendAllTextAsync(_made.Node("edge1"), $"  parsers: {_made.At("parsers")}\n"); // A new edge has all probes.
+        var (config, errors) = NodeConfig.Load(_made.Node("edge1"), EdgeOptions.Read);
+        Assert.Empty(errors);
+        using var _ = config;
+        await using var node = await NodeHost.StartAsync(
+            "edge1", (actors, _) => EdgeNode.StartAsync(config!, actors, NullLogger.Instance), NullLogger.Instance);
+        using var http = new HttpClient { Timeout = Wait.Hang };
+        await UntilAsync(NamesProbe);
+        File.Delete(pam);
+        await UntilAsync(health => !health.Contains(Warning, StringComparison.Ordinal));
+        await File.WriteAllTextAsync(sshd, "parser: sshd\nwithdrawn: true\n");
+        await UntilAsync(NamesProbe);
+
+        static bool NamesProbe(string health) =>
+            health.Split(Warning) is [_, var names] && names.Contains("ssh-session", StringComparison.Ordinal);
+
+        async Task UntilAsync(Func<string, bool> isSo)
+        {
+            var health = "";
+            await Wait.UntilAsync(
+                async () =>
+                {
+                    // No core runs, so the status is not that of success.
+                    using var answer = await http.GetAsync(new Uri($"http://{config!.Options.HttpListen}/healthz"));
+                    return isSo(health = await answer.Content.ReadAsStringAsync());
+                },
+                () => $"the health is still: {health}");
+        }
+    }
+
     public void Dispose() => _made.Dispose();
 
     private static string Parser(int version) => $$"""
