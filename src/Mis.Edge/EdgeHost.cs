@@ -145,7 +145,8 @@ public sealed partial class EdgeHost : IInputHost
         if (_waiting is not null) bound.Add("messages at the access points", WaitingMessages.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
         bound.Add("records of audit systems", AuditRecords.MemoryBytes);
-        if (_options.Parsers.PluginBytes is > 0 and var bytes) bound.Add("expressions of plug-ins of OSSIM", bytes);
+        var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
+        if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("expressions of plug-ins of OSSIM", bytes);
         if (_pipeline is not null) bound.Add("windows of the pipeline", _pipeline.MemoryBytes);
         if (_probes is not null) bound.Add("states of the probes", _probes.MemoryBytes);
         foreach (var stream in _streams.All) stream.AddTo(bound);

@@ -131,12 +131,39 @@ public sealed class OssimPluginTests
 
     [Theory]
     [InlineData(@"a**", "its regexp repeats nothing")]
+    [InlineData(@"first\n?second", @"its regexp has a count behind the line break \n, which must come exactly once")]
     [InlineData(@"%(header)s up", "its regexp needs the option 'header', which is missing")]
     public void A_section_that_cannot_be_used_is_named_with_the_reason_and_the_others_are_used(string regexp, string reason)
     {
         var plugin = Plugin($"[config]\nsource=log\n\n[bad]\nregexp={regexp}\n[good]\nregexp=good\nplugin_id=1\n");
         Assert.Equal((2, 1), (plugin.Sections, plugin.UsedSections));
         Assert.Equal(new PluginNote(4, "bad", "is not used", reason), Assert.Single(plugin.Notes));
+    }
+
+    [Theory]
+    [InlineData(@"literal C:\\n", @"literal C:\n", true)]
+    [InlineData(@"literal C:\\n", @"literal C:\x", false)]
+    [InlineData(@"literal C:\\\n\n", @"literal C:\x", true)]
+    public void Only_line_breaks_are_cut_from_the_end_of_an_expression(string regexp, string message, bool isRead)
+    {
+        var plugin = Plugin($"[config]\n[one]\nregexp={regexp}\n");
+        Assert.Empty(plugin.Notes);
+        Assert.Equal(isRead, Translate(plugin, $"<13>Nov 20 12:00:01 h a: {message}").ParserName is not null);
+    }
+
+    [Theory]
+    [InlineData(@"\IPV6_MAP|\HOSTNAME|\HOSTNAME", @"\IPV6_MAP \HOSTNAME")]
+    [InlineData(@"\SYSLOG_WY_DATE", @"\SYSLOG_WY_DATE")] // Python reads \S.
+    [InlineData(@"\SYSLOG_DATE_SHORT", @"\SYSLOG_DATE_SHORT")] // It begins with a known one.
+    [InlineData(@"\IPv4", @"\IPv4")]
+    [InlineData(@"\IPV4_IMPR_\PORT \Type C:\\WINDOWS [\SA-Z]\S", "")]
+    public void An_unknown_alias_is_named_and_the_rest_of_its_section_is_used(string part, string unknown)
+    {
+        var plugin = Plugin($"[config]\n[one]\nregexp=from (\\IPV4|{part})\nsrc_ip={{$1}}\n");
+        Assert.Equal(
+            unknown.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(alias => $"is used without the alias {alias}"),
+            plugin.Notes.Where(note => !note.IsCondition).Select(note => note.Effect));
+        Assert.Equal("1.2.3.4", Format(Translate(plugin, "<13>Nov 20 12:00:01 h a: from 1.2.3.4"), EventField.SourceAddress));
     }
 
     // Python 2.7 gave the expected values.
@@ -266,6 +293,31 @@ public sealed class OssimPluginTests
         var draft = Translate(plugin, $"<13>Dec  1 10:00:00 gate doord: badge {new string('x', padding)} {new string('7', sections)}");
         Assert.Equal(isOverLimit ? null : plugin.Name, draft.ParserName);
         Assert.Equal(isOverLimit, Labels(draft).Contains("parser_over_limit=ossim.doors"));
+    }
+
+    [Theory]
+    [InlineData(1, 0, false)]
+    [InlineData(1, 600, true)]
+    [InlineData(1, 8_000, true)]
+    [InlineData(20, 600, true)]
+    public void Sections_that_are_given_up_hide_no_line_from_a_later_one_and_the_event_says_so(int sections, int padding, bool isOverLimit)
+    {
+        const string Slow = @"regexp=(?P<h>\S+) webd: (?P<ip>\IPV4) (?P<u>\S+) again (?P=h)";
+        var slow = string.Concat(Enumerable.Range(1, sections).Select(i => $"[a{i}]\n{Slow}\n"));
+        var plugin = Plugin($"[config]\n{slow}[b]\nregexp=webd: denied (\\IPV4)\nsrc_ip={{$1}}\n");
+        var draft = Translate(plugin, $"<13>Nov 20 12:00:01 h webd: denied 1.2.3.4 again /{new string('a', padding)}");
+        Assert.Equal(("b", "1.2.3.4"), (Text(draft, EventField.RuleName), Format(draft, EventField.SourceAddress)));
+        Assert.Equal(isOverLimit ? ["parser_over_limit=ossim.doors"] : [], Labels(draft));
+    }
+
+    [Fact]
+    public void A_long_line_gets_its_own_section_although_many_later_ones_could_fit()
+    {
+        var later = string.Concat(Enumerable.Range(1, 100).Select(i => $"[b{i}]\nregexp=badge\n"));
+        var plugin = Plugin($"[config]\n[a]\nregexp=badge \\w+ 7$\n{later}");
+        var draft = Translate(plugin, $"<13>Nov 20 12:00:01 h a: badge {new string('x', 7_000)} 7");
+        Assert.Equal("a", Text(draft, EventField.RuleName));
+        Assert.Empty(Labels(draft));
     }
 
     private static OssimPlugin Plugin(string text)

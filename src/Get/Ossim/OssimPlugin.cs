@@ -22,7 +22,7 @@ public sealed record PluginNote(int Line, string Section, string Effect, string 
 /// <summary>A plug-in of OSSIM's agent, which finds values in lines with regular expressions.</summary>
 /// <remarks>
 /// The sections are tried in the order of their names, as the agent does, and the first that fits counts. The steps of the expressions are
-/// limited for each line.
+/// limited for each line, and no section can use up the share of a later one.
 /// </remarks>
 public sealed class OssimPlugin : IMessageParser
 {
@@ -119,36 +119,53 @@ public sealed class OssimPlugin : IMessageParser
     {
         ArgumentNullException.ThrowIfNull(draft);
         Span<char> room = stackalloc char[LogFileLine.Room(message, draft)];
+        Span<int> candidates = stackalloc int[_rules.Length];
         var isOfLog = _ownsAll || IsOfLog(context.Known);
         var isOwn = isOfLog || (context.PeerAddress is { } sender && _senders.Contains(sender));
-        var isOverLimit = false;
+        var (isGivenUp, hasText) = (false, false);
         // The plug-in may be for a log with other headers or none, for example that of a web server. Its own file is first read as it is.
         foreach (var asWritten in (ReadOnlySpan<bool>)[isOfLog, !isOfLog])
         {
             var length = asWritten ? LogFileLine.WriteOwn(message, draft, room) : LogFileLine.Write(message, context, draft, room);
-            if (length > 0 && TryRead(room[..length], isOwn, context, draft, ref isOverLimit)) return true;
-        }
-
-        if (isOverLimit) ParserFailures.AddOverLimit(Name, context, draft);
-        return false;
-    }
-
-    private bool TryRead(ReadOnlySpan<char> line, bool isOwn, scoped in ReceiveContext context, EventDraft draft, ref bool isOverLimit)
-    {
-        var matcher = default(PatternMatcher);
-        foreach (var rule in _rules)
-        {
-            if ((rule.FitsAnyLine && !isOwn) || !rule.MayFit(line)) continue;
-            matcher ??= new(line.ToString(), StepsMax);
-            if (!matcher.Fits(rule.Pattern)) continue;
+            var count = length == 0 ? 0 : FindCandidates(room[..length], isOwn, candidates);
+            if (count == 0) continue;
+            hasText = true;
+            var matcher = new PatternMatcher(room[..length].ToString(), StepsMax);
+            if (FirstThatFits(candidates[..count], matcher, ref isGivenUp) is not { } rule) continue;
+            if (isGivenUp) ParserFailures.AddOverLimit(Name, context, draft); // The section that was given up may be the right one.
             draft.Dataset = Name;
             rule.Set(matcher, context, draft);
             return true;
         }
 
         // A line that was cut counts only if it has the text of a section. Otherwise every long line would count for every plug-in.
-        isOverLimit |= matcher is not null && (matcher.IsOverLimit || draft.Raw.Length > LogFileLine.LengthMax);
+        if (isGivenUp || (hasText && draft.Raw.Length > LogFileLine.LengthMax)) ParserFailures.AddOverLimit(Name, context, draft);
         return false;
+    }
+
+    /// <summary>Writes the numbers of the sections that may fit a line, and returns how many there are.</summary>
+    private int FindCandidates(ReadOnlySpan<char> line, bool isOwn, Span<int> candidates)
+    {
+        var count = 0;
+        for (var i = 0; i < _rules.Length; i++)
+            if ((isOwn || !_rules[i].FitsAnyLine) && _rules[i].MayFit(line)) candidates[count++] = i;
+        return count;
+    }
+
+    // Half of the steps are kept in equal shares, so that no line can use up what the later sections need. The other half goes to those
+    // that need it first: with shares alone, the right section would give up a long line only because many others follow it.
+    private PluginRule? FirstThatFits(ReadOnlySpan<int> candidates, PatternMatcher matcher, ref bool isGivenUp)
+    {
+        var share = StepsMax / 2 / candidates.Length;
+        matcher.StepsLeft = StepsMax - (share * candidates.Length);
+        foreach (var i in candidates)
+        {
+            matcher.StepsLeft = Math.Max(0, matcher.StepsLeft) + share;
+            if (matcher.Fits(_rules[i].Pattern)) return _rules[i];
+            isGivenUp |= matcher.IsOverLimit;
+        }
+
+        return null;
     }
 
     private bool IsOfLog(MessageFacts? known)

@@ -18,7 +18,10 @@ internal sealed class PatternMatcher(string text, int steps)
     private int _end;
     private int _left = steps;
 
-    /// <summary>Gets whether the steps are used up. Nothing fits any more.</summary>
+    /// <summary>Gets or sets how many steps it may still take.</summary>
+    public int StepsLeft { get => _left; set => _left = value; }
+
+    /// <summary>Gets whether the steps are used up. Nothing fits until it gets new ones.</summary>
     public bool IsOverLimit => _left < 0;
 
     /// <summary>Returns the text of a group of the expression that has fitted; empty if the group has not taken part.</summary>

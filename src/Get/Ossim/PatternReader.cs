@@ -26,6 +26,7 @@ internal sealed class PatternReader(string text)
     ];
 
     private readonly Dictionary<string, int> _names = new(StringComparer.Ordinal);
+    private readonly List<string> _unknownAliases = [];
     private int _at;
     private int _depth;
     private int _groups;
@@ -41,6 +42,8 @@ internal sealed class PatternReader(string text)
         var (lines, needed, length) = (new List<(Instruction[], int)>(), Array.Empty<string>(), 0);
         do
         {
+            if (lines.Count > 0 && ReadCount() is not null)
+                throw new FormatException(@"has a count behind the line break \n, which must come exactly once");
             _groupsBefore = _groups;
             var line = ReadChoices();
             Limit(length += line.Code.Length);
@@ -48,7 +51,8 @@ internal sealed class PatternReader(string text)
             needed = PatternCode.Rarer(needed, line.Needed);
         }
         while (Skip(@"\n"));
-        return IsAtEnd ? new(lines, needed, _names, _groups, _slots) : throw new FormatException("has a ')' without '('");
+        if (!IsAtEnd) throw new FormatException("has a ')' without '('");
+        return new(lines, needed, _names, _groups, _slots) { UnknownAliases = [.. _unknownAliases.Distinct()] };
     }
 
     private static (string, PatternCode) Alias(string name, string pattern) => (name, new PatternReader(pattern).ReadChoices());
@@ -141,6 +145,7 @@ internal sealed class PatternReader(string text)
     /// <summary>Reads what follows a backslash, unless it stands for one character.</summary>
     private PatternCode? ReadSpecial()
     {
+        NoteUnknownAlias();
         foreach (var (name, code) in Aliases ?? []) // They are null while they are read themselves.
             if (Skip(name)) return code;
         if (ReadClass() is { } set) return PatternCode.Of(set);
@@ -148,6 +153,16 @@ internal sealed class PatternReader(string text)
         if (text[_at] is 'A' or 'Z' or 'b' or 'B') return new([new(Operation.Place, text[_at++])], 0, []);
         var isOctal = text[_at] == '0' || (_at + 3 <= text.Length && !text.AsSpan(_at, 3).ContainsAnyExceptInRange('0', '7'));
         return isOctal || !char.IsAsciiDigit(text[_at]) ? null : Again(ReadWhile(char.IsAsciiDigit, 2));
+    }
+
+    // It is no mistake: Python reads \SRC as \S and two letters, and in (\IPV4|\HOSTNAME) the other choice still fits.
+    private void NoteUnknownAlias()
+    {
+        if (text.AsSpan(_at) is not [>= 'A' and <= 'Z', >= 'A' and <= 'Z', ..]) return;
+        var start = _at;
+        var name = ReadWhile(static one => char.IsAsciiLetterOrDigit(one) || one == '_', text.Length).TrimEnd('_');
+        _at = start;
+        if (!Array.Exists(Aliases, alias => alias.Name == name)) _unknownAliases.Add($@"\{name}");
     }
 
     private CharacterSet? ReadClass()

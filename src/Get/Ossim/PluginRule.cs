@@ -69,7 +69,7 @@ internal sealed class PluginRule
     public static PluginRule? Read(PluginSection section, IReadOnlyDictionary<string, PluginSection> all, List<PluginNote> notes)
     {
         var regexp = section.Options["regexp"];
-        while (regexp.EndsWith("\\n", StringComparison.Ordinal)) regexp = regexp[..^2];
+        while (EndsWithLineBreak(regexp)) regexp = regexp[..^2];
         var reason = PluginText.MissingOption(regexp) is { } missing ? $"its regexp needs the option '{missing}', which is missing" : null;
         if (reason is not null || PythonPattern.Parse(regexp, out reason) is not { } pattern)
         {
@@ -88,6 +88,8 @@ internal sealed class PluginRule
             if (reason is not null) notes.Add(new(section.Line, section.Name, $"is used without {option}", reason));
         }
 
+        foreach (var alias in pattern.UnknownAliases)
+            notes.Add(new(section.Line, section.Name, $"is used without the alias {alias}", "it is unknown, so its name is read as text"));
         if (pattern.Lines.Count > 1)
             notes.Add(new(section.Line, section.Name, PluginNote.OnlyJoined, $"its regexp is for {pattern.Lines.Count} lines"));
         if (rule.FitsAnyLine) notes.Add(new(section.Line, section.Name, PluginNote.OnlyItsLog, "its regexp could fit lines of any device"));
@@ -128,6 +130,10 @@ internal sealed class PluginRule
         var at = draft.Raw.IndexOf(value);
         target.Set(at < 0 ? value : draft.Raw.Slice(at, value.Length), context, draft); // A part of the line takes no room of its own.
     }
+
+    // Two backslashes stand for one, so only an odd number of them makes a line break of the n.
+    private static bool EndsWithLineBreak(ReadOnlySpan<char> regexp) =>
+        regexp is [.. var before, 'n'] && (before.Length - before.TrimEnd('\\').Length) % 2 == 1;
 
     // An option of [DEFAULT] can be there only to be inserted into expressions.
     private static bool IsPartOf(string text, string regexp) =>

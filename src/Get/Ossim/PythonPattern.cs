@@ -12,6 +12,9 @@ namespace Massif.Get.Ossim;
 internal sealed record PythonPattern(
     IReadOnlyList<(Instruction[] Code, int Memories)> Lines, string[] Needed, Dictionary<string, int> Names, int Groups, int Slots)
 {
+    /// <summary>Gets what looks like an alias of OSSIM's agent but is no known one, such as <c>\HOSTNAME</c>.</summary>
+    public IReadOnlyList<string> UnknownAliases { get; init; } = [];
+
     /// <summary>Gets about how much memory it takes at most, in bytes.</summary>
     public int MemoryBytes => Lines.Sum(line => (32 * line.Code.Length) + (400 * line.Code.DistinctBy(one => one.Set).Count()));
 

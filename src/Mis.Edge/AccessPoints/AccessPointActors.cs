@@ -5,7 +5,8 @@ namespace Massif.Mis.Edge.AccessPoints;
 /// <summary>The access points of a running edge: an actor for each. They get the bundles in turn.</summary>
 internal sealed class AccessPointActors : IAccessPoints
 {
-    private const int Most = 4; // Every event also passes the host, which limits what more could add.
+    /// <summary>Most access points. Every event also passes the host, which limits what more could add.</summary>
+    public const int Most = 4;
 
     private readonly Worker<MessageBundle>[] _workers;
     private int _next;

@@ -23,7 +23,7 @@ internal sealed class AgentProbes(IReadOnlyList<ProbeOfFile> probes, ParserSet p
     private readonly EncodedEvent _alert = new();
 
     /// <summary>Gets the memory that the probes and their parsers can use, in bytes.</summary>
-    public long MemoryBytes => _probes.MemoryBytes + AuditRecords.MemoryBytes + parsers.PluginBytes;
+    public long MemoryBytes => _probes.MemoryBytes + AuditRecords.MemoryBytes + parsers.PluginBytes(threads: 1);
 
     /// <summary>Gets when <see cref="Advance"/> has something to do; null if there is nothing.</summary>
     public Instant? NextDeadline => _probes.NextDeadline;

@@ -31,9 +31,10 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
     /// <summary>Gets the mistakes because of which <see cref="LoadRight"/> has left out files.</summary>
     public IReadOnlyList<ConfigError> Refused { get; private init; } = [];
 
-    /// <summary>Gets the most memory that the expressions of plug-ins can take, in bytes.</summary>
-    public long PluginBytes =>
-        Files.Sum(one => one.Plugin?.MemoryBytes ?? 0) is > 0 and var bytes ? bytes + OssimPlugin.LineBytes : 0;
+    /// <summary>Returns the most memory that the expressions of plug-ins can take, in bytes.</summary>
+    /// <param name="threads">How many threads read lines at the same time.</param>
+    public long PluginBytes(int threads) =>
+        Files.Sum(one => one.Plugin?.MemoryBytes ?? 0) is > 0 and var bytes ? bytes + ((long)threads * OssimPlugin.LineBytes) : 0;
 
     /// <summary>
     /// Adds the parsers (<c>*.yaml</c>) and plug-ins of OSSIM (<c>*.cfg</c>) of a directory. A parser with the name of one in the program

@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Get.Framing.Relp;
+using Massif.Get.Ossim;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
@@ -168,6 +169,22 @@ public sealed class AccessPointTests : IDisposable
         for (var i = 0; i < 100; i++) edge.Host.Step(new(EdgeInputKind.Message, Bytes: "x"u8.ToArray(), Known: known), edge.Now);
         var waiting = 100 - edge.Counters.Of("massif_events_received_total").Value;
         Assert.InRange(waiting * known.EstimateBytes(), 1, WaitingMessages.MemoryBytes);
+    }
+
+    [Fact]
+    public void The_memory_for_plug_ins_has_room_for_a_line_at_the_host_and_at_each_access_point()
+    {
+        var file = PluginFile.Parse("gate.cfg", "[config]\n[one]\nregexp=gate\n", new())!;
+        using var accessPoints = new TestAccessPoints(Pace.Ahead, 4);
+        Assert.Equal((1, 5), (Lines(null), Lines(accessPoints)));
+
+        long Lines(IAccessPoints? helpers)
+        {
+            using var edge = new Edge(_test, "", ParserSet.Of([file]), helpers);
+            var bound = new MemoryBound();
+            edge.Host.AddTo(bound);
+            return bound.Items.Single(item => item.What == "expressions of plug-ins of OSSIM").Bytes / OssimPlugin.LineBytes;
+        }
     }
 
     public void Dispose() => _test.Dispose();
