@@ -974,7 +974,7 @@ components:
         rules_digest: { type: string, description: SHA-256 of the rules in hex. }
         alarms: { type: integer, description: Alarms since the beginning. }
         alarms_changing: { type: integer, description: Alarms with events that no revision has yet. }
-        events_delivered: { type: integer, description: Events since the process started. }
+        events_delivered: { type: integer, description: Events since the process started or the epoch began. }
         journal_bytes: { type: integer }
         disk_trouble: { type: string, description: Why the disk accepts no new data; absent if it does. }
         archive_trouble: { type: string, description: Why no new events can be searched here; absent if they can. }

@@ -47,12 +47,6 @@ public sealed record SearchScope(ulong First, ulong Last)
     public override int GetHashCode() => HashCode.Combine(First, Last, Channels.Count);
 }
 
-/// <summary>Since when the replicas have events, because they have deleted earlier ones.</summary>
-/// <param name="Channel">The channel; null for all others.</param>
-/// <param name="What">Which events these are, to begin a sentence.</param>
-/// <param name="Time">When an edge received the oldest one.</param>
-public sealed record KeptSince(string? Channel, string What, DateTimeOffset Time);
-
 /// <summary>A search in the events that the replicas keep.</summary>
 public sealed record SearchRequest
 {
@@ -142,4 +136,10 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
 {
     /// <summary>Gets whether the same question about fewer positions has no better answer.</summary>
     internal bool IsFinal { get; init; }
+
+    /// <summary>Gets the positions that each replica with an archive claimed to have. Empty if the request named positions.</summary>
+    internal IReadOnlyList<SearchScope> Claims { get; init; } = [];
+
+    /// <summary>Gets how many replicas did not say what they have.</summary>
+    internal int Silent { get; init; }
 }

@@ -12,6 +12,7 @@ namespace Massif.Client;
 internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] replicas)
 {
     private const int ChannelsMax = 64;
+    private const string NoArchive = "answers 503: ";
 
     private static readonly string[] Refusals = ["answers 400: ", "answers 422: "]; // A wrong question, or one that takes too long.
     private static readonly TimeSpan LongestSearch = TimeSpan.FromSeconds(40); // A replica stops after 30 s.
@@ -31,10 +32,13 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         }
 
         var answer = default(SearchAnswer);
-        foreach (var scope in ScopesOf([.. ranges.Select(one => one.Range).OfType<SearchScope>()]))
+        SearchScope[] claims = [.. ranges.Select(one => one.Range).OfType<SearchScope>()];
+        var unknown = ranges.Count(one => one.Range is null && one.Trouble?.StartsWith(NoArchive, StringComparison.Ordinal) != true);
+        foreach (var scope in ScopesOf(claims))
         {
             answer = await AskAsync(request, scope with { Last = Math.Min(scope.Last, request.Scope?.Last ?? scope.Last) }, cancel);
-            if (answer.IsFinal) return answer; // Otherwise a liar has claimed more than it has.
+            // If it is not final, a liar has claimed more than it has.
+            if (answer.IsFinal) return answer with { Claims = claims, Silent = unknown };
         }
 
         return answer ?? new(null, new(0, 0), [], "fewer than f + 1 replicas have the same events");

@@ -213,23 +213,50 @@ public sealed class VotingClient : IDisposable
     }
 
     /// <summary>
-    /// Returns since when a search had events to look at, if older ones were deleted. So a reader knows that an answer about an earlier
-    /// time is not complete.
+    /// Returns since when a search had events to look at, if older ones were deleted or too few replicas answered for them. So a reader
+    /// knows that an answer about an earlier time is not complete.
     /// </summary>
-    /// <param name="scope">What the answer of the search says.</param>
+    /// <param name="answer">The answer of the search; of one with pages, the first.</param>
     /// <param name="cancel">Ends the question.</param>
-    public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchScope scope, CancellationToken cancel)
+    public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchAnswer answer, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(scope);
-        var kept = new List<KeptSince>();
-        if (scope.First > scope.Last) return kept;
-        var names = string.Join(", ", scope.Channels.Keys.Select(name => $"\"{name}\""));
-        if (scope.First > 1 && await OldestAsync(scope, names.Length == 0 ? null : $"not massif.channel in ({names})", cancel) is { } time)
-            kept.Add(new(null, names.Length == 0 ? "Events" : "Events of other channels", time));
+        ArgumentNullException.ThrowIfNull(answer);
+        var (scope, kept) = (answer.Scope, new List<KeptSince>());
+        if (answer.Json is null) return kept;
+        if (scope.First > scope.Last)
+        {
+            // New replicas have nothing yet. If no replica has ever had anything, the domain is new.
+            var have = answer.Claims.Count(claim => claim.First <= claim.Last);
+            if (have > 0 || (answer.Silent > 0 && answer.Claims.Any(claim => claim.First > 1)))
+                kept.Add(new(null, null, have, answer.Silent, _options.OneCorrect));
+            return kept;
+        }
+
+        if (scope.First > 1)
+        {
+            var names = string.Join(", ", scope.Channels.Keys.Select(name => $"\"{name}\""));
+            var time = await OldestAsync(scope, names.Length == 0 ? null : $"not massif.channel in ({names})", cancel);
+            var others = Since(null, time, range => range.First) with { What = names.Length == 0 ? "Events" : "Events of other channels" };
+            if (time is null && others.IsIncomplete)
+            {
+                // Without a time, searches for the last minutes would be incomplete too. An event of any channel gives one.
+                var later = scope.Channels.RemoveRange(scope.Channels.Keys.Where(name => scope.FirstOf(name) < scope.First));
+                others = others with { Time = await OldestAsync(scope with { Channels = later }, null, cancel) };
+            }
+
+            if (time is not null || others.Have + others.Silent > 0) kept.Add(others);
+        }
+
         foreach (var (name, first) in scope.Channels)
             if (first > 1 && await OldestAsync(scope, $"massif.channel == \"{name}\"", cancel) is { } own)
-                kept.Add(new(name, $"Events of the channel {name}", own));
+                kept.Add(Since(name, own, range => range.FirstOf(name)) with { What = $"Events of the channel {name}" });
         return kept;
+
+        KeptSince Since(string? channel, DateTimeOffset? time, Func<SearchScope, ulong> firstOf)
+        {
+            var have = answer.Claims.Count(claim => firstOf(claim) < firstOf(scope) && firstOf(claim) <= claim.Last);
+            return new(channel, time, have, answer.Silent, _options.OneCorrect);
+        }
     }
 
     private async Task<DateTimeOffset?> OldestAsync(SearchScope scope, string? where, CancellationToken cancel)

@@ -92,7 +92,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         }
     }
 
-    /// <summary>Gets the number of events applied since the start of the process.</summary>
+    /// <summary>Gets the number of events applied since the start of the process or of the epoch.</summary>
     public long EventsApplied => _correlated.Value;
 
     /// <inheritdoc />

@@ -61,13 +61,21 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         _replicas.Deliver(1, FakeReplica.Logins(0, 1));
         _replicas.Deliver(2, FakeReplica.Logins(10, 1));
         for (var i = 0; i < 4; i++) await _replicas.ArchiveAsync(i, last: 2);
-        Assert.Empty(await _client.KeptSinceAsync(new(1, 2), default));
-        Assert.Empty(await _client.KeptSinceAsync(new(1, 0), default));
+        Assert.Empty(await KeptSinceAsync(new(1, 2)));
+        Assert.Empty(await KeptSinceAsync(new(1, 0)));
         var first = (await _client.SearchAsync(new() { Scope = new(1, 1) }, default)).Json!.Value.GetProperty("events")[0];
-        var kept = await _client.KeptSinceAsync(new(2, 2), default);
-        Assert.Equal([new(null, "Events", first.GetProperty("event.created").GetDateTimeOffset() + TimeSpan.FromSeconds(10))], kept);
-        var channel = await _client.KeptSinceAsync(new(1, 2) { Channels = Firsts(("events", 2)) }, default);
-        Assert.Equal([new("events", "Events of the channel events", kept[0].Time)], channel);
+        var kept = await KeptSinceAsync(new(2, 2));
+        Assert.Equal([new(null, first.GetProperty("event.created").GetDateTimeOffset() + TimeSpan.FromSeconds(10), 0, 0, 2)], kept);
+        var channel = await KeptSinceAsync(new(1, 2) { Channels = Firsts(("events", 2)) });
+        Assert.Equal([kept[0] with { Channel = "events", What = "Events of the channel events" }], channel);
+
+        // Here no event is of another channel.
+        var answer = await _client.SearchAsync(new() { Scope = new(2, 2) { Channels = Firsts(("events", 1)) } }, default);
+        var others = Assert.Single(await _client.KeptSinceAsync(answer with { Silent = 2 }, default));
+        Assert.Equal((kept[0].Time, true), (others.Time, others.IsIncomplete));
+
+        async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchScope scope) =>
+            await _client.KeptSinceAsync(await _client.SearchAsync(new() { Scope = scope }, default), default);
     }
 
     [Fact]

@@ -23,6 +23,9 @@ internal sealed class TestReplicas : IAsyncDisposable
 
     public FakeReplica[] Replicas { get; }
 
+    /// <summary>Gets archives that single replicas have instead of the common one.</summary>
+    public EventArchive?[] OwnArchives { get; } = new EventArchive?[4];
+
     public ClientOptions Options { get; private set; } = null!;
 
     /// <summary>Gets how often replicas closed the stream of a client that did not read.</summary>
@@ -91,5 +94,5 @@ internal sealed class TestReplicas : IAsyncDisposable
         Domain.Trust,
         Replicas[replica],
         _limits,
-        archive: () => _archives[replica]?.Archive ?? _archive);
+        archive: () => _archives[replica]?.Archive ?? OwnArchives[replica] ?? _archive);
 }

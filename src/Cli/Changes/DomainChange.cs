@@ -39,6 +39,7 @@ internal sealed class DomainChange(DomainSession session, ParseResult parse, boo
         if (session.ReadKey() is not var (id, signature)) return ExitCodes.Usage;
         using var owned = signature;
         Explain(next);
+        if (EarlierEvents.Warning(session.Domain, next) is { } warning) session.Say(warning);
         if (!yes && !Confirms()) return ExitCodes.Failed;
 
         var decision = SignedText.Sign(

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Massif.Cli.Commands;
 using Massif.Domain;
 using Massif.Mis.Edge;
 
@@ -25,6 +26,7 @@ internal static class Membership
                     return Refuse(session, $"{id} has no address: add --address {id}=HOST");
                 if (!HostPort.TryParse(new HostPort(host, 1).ToString(), out var parsed) || parsed.IsAny || parsed.Host != host)
                     return Refuse(session, $"{host} is not an address that other nodes can reach, such as 10.0.0.1 (without a port).");
+                if (AddressWarning.OfNewNode(session.Domain, id, host) is { } unreachable) return Refuse(session, unreachable);
                 var node = NewNode.Make(session.Domain, others, role, id, host, ports);
                 made.Add(node);
                 nodes = DomainEdit.Add(nodes, node.Node with { Since = session.Domain.Epoch + 1 });

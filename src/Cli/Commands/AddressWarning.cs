@@ -36,6 +36,17 @@ internal static class AddressWarning
         return Of(outside is null ? hosts : hosts.Append((node!.Id, outside.ToString())));
     }
 
+    /// <summary>Returns why a new node at a host could not reach the cores of a domain, and what helps; null if it could.</summary>
+    public static string? OfNewNode(DomainDescription domain, string id, string host)
+    {
+        var cores = domain.Replicas.Where(core => core.Addresses.All(address => IsLoopback(address.Host))).Select(core => core.Id).ToList();
+        if (IsLoopback(host) || cores.Count == 0) return null;
+        return $"Nothing was changed: {id} at {host} could not reach {List(cores)} on loopback. If {id} runs on the same machine, use " +
+            "--address 127.0.0.1. Otherwise first give the cores and relays addresses that other machines can reach: put 0.0.0.0 into " +
+            "bus.listen and core.api_listen of their node.yaml, and restart them. Then: massif domain show --yaml > new.yaml, change " +
+            "the addresses there, and massif domain apply new.yaml";
+    }
+
     private static bool IsLoopback(string host) =>
         IPAddress.TryParse(host, out var address) ? IPAddress.IsLoopback(address) : host == "localhost";
 

@@ -56,7 +56,8 @@ internal static class SearchCommand
             "search",
             "Find events that the replicas have kept. Each answer is what f+1 replicas give identically; a replica that differs is named on " +
             "standard error. Times are those that the rules use. Events can be found some seconds after they were agreed on. Exit code 0 " +
-            "also when nothing is found; 1: fewer than f+1 replicas give the same answer.")
+            "also when nothing is found; 1: fewer than f+1 replicas give the same answer, or too few answered for a part of the time. " +
+            "In that case it prints what it found in the rest.")
         {
             where, since, until, count, countBy, sql, limit, json, csv, parquet, domain, timeout,
         };

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Massif.Archive.Sql;
 using Massif.Cep;
 using Massif.Cli.Commands;
@@ -26,9 +27,13 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
+    private IReadOnlyList<KeptSince> _kept = []; // Only those that matter for this search.
+
     private TextWriter Text { get; } = PipeOutput.Of(parse);
 
     private TextWriter Error => parse.InvocationConfiguration.Error;
+
+    private bool IsIncomplete => _kept.Any(kept => kept.IsIncomplete);
 
     /// <summary>Runs the command.</summary>
     public static async Task<int> RunAsync(
@@ -46,6 +51,26 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     }
 
     private async Task<int> RunAsync(CancellationToken cancel)
+    {
+        if (await PrintAsync(cancel) is not ExitCodes.Ok and var code) return code;
+        foreach (var kept in _kept)
+        {
+            await Error.WriteLineAsync(kept.Sentence(time => time.ToString("u", CultureInfo.InvariantCulture)));
+            if (form.Json && kept.IsIncomplete) await Text.WriteLineAsync(JsonOf(kept));
+        }
+
+        return IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
+    }
+
+    private static string JsonOf(KeptSince kept)
+    {
+        var gap = new JsonObject { ["before"] = kept.Time?.UtcDateTime, ["have"] = kept.Have, ["silent"] = kept.Silent };
+        gap["needed"] = kept.Needed;
+        if (kept.Channel is not null) gap["channel"] = kept.Channel;
+        return new JsonObject { ["incomplete"] = gap }.ToJsonString();
+    }
+
+    private async Task<int> PrintAsync(CancellationToken cancel)
     {
         if (form.Csv || form.Parquet is not null) return await ExportAsync(cancel);
         if (request.Kind != SearchKind.Events) return await PrintOneAsync(cancel);
@@ -89,6 +114,9 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
                 continue;
             }
 
+            // The newest ones are the same whatever came before them.
+            if (all.NewestFirst && json.GetProperty("events").EnumerateArray().LastOrDefault() is { ValueKind: JsonValueKind.Object } last)
+                _kept = [.. _kept.Where(kept => kept.Concerns(last.GetProperty("event.created").GetDateTimeOffset()))];
             if (!form.IsForPrograms) await Error.WriteLineAsync("There are earlier ones. --limit N shows more, --count how many.");
             return ExitCodes.Ok;
         }
@@ -114,7 +142,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private async Task SayNothingFoundAsync()
     {
-        await Error.WriteLineAsync("No such events.");
+        if (!IsIncomplete) await Error.WriteLineAsync("No such events.");
         await SuggestAsync();
     }
 
@@ -169,9 +197,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
             await Error.WriteLineAsync("searching ... (Ctrl-C ends it)");
         var found = await answer;
         Output.Notes(parse, found.Replicas);
-        foreach (var (_, what, oldest) in page.Scope is null ? await client.KeptSinceAsync(found.Scope, cancel) : [])
-            if (!(request.Since >= oldest))
-                await Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{what} before {oldest:u} are not kept any more."));
+        if (page.Scope is null) _kept = [.. (await client.KeptSinceAsync(found, cancel)).Where(kept => kept.Concerns(request.Since))];
         return found;
     }
 

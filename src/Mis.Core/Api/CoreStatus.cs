@@ -50,7 +50,7 @@ public sealed record CoreStatus
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
     public required int AlarmsChanging { get; init; }
 
-    /// <summary>Gets the number of events delivered since the process started.</summary>
+    /// <summary>Gets the number of events delivered since the process started or the epoch began.</summary>
     public required long EventsDelivered { get; init; }
 
     /// <summary>Gets the bytes of the journal on disk.</summary>

@@ -44,9 +44,9 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     }
 
     /// <inheritdoc cref="VotingClient.KeptSinceAsync"/>
-    public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchScope scope, CancellationToken cancel)
+    public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchAnswer answer, CancellationToken cancel)
     {
-        var kept = await Task.Run(() => client.KeptSinceAsync(scope, cancel), cancel);
+        var kept = await Task.Run(() => client.KeptSinceAsync(answer, cancel), cancel);
         return [.. kept.Where(one => one.Channel is null || visitor.Channels is not { } channels || channels.Contains(one.Channel))];
     }
 

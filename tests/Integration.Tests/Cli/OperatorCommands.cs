@@ -1,3 +1,4 @@
+using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Edge;
@@ -15,6 +16,9 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
     private readonly CoreApi?[] _apis = new CoreApi?[4];
     private readonly KeptArchive?[] _archives = new KeptArchive?[4];
     internal FakeReplica[] Replicas { get; } = [.. Enumerable.Range(1, 4).Select(i => new FakeReplica($"core{i}", alarmsKept))];
+
+    /// <summary>Gets archives that a test fills itself, one for each replica.</summary>
+    protected EventArchive?[] OwnArchives { get; } = new EventArchive?[4];
 
     protected string DomainDirectory => Path.Combine(DirectoryPath, "domain");
 
@@ -41,7 +45,7 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
                 new DomainTrust(config.Domain, config.Identity.Authority),
                 Replicas[i],
                 PatientLimits.Value,
-                archive: () => _archives[i]?.Archive);
+                archive: () => _archives[i]?.Archive ?? OwnArchives[i]);
         }
     }
 
@@ -62,6 +66,7 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
     {
         GC.SuppressFinalize(this);
         foreach (var config in Configs) config.Dispose();
+        foreach (var archive in OwnArchives) archive?.Dispose();
         Directory.Delete(DirectoryPath, recursive: true);
     }
 

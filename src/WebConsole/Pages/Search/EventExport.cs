@@ -41,9 +41,12 @@ internal static class EventExport
         for (var sent = 0; sent < EventsMax;)
         {
             var answer = await client.SearchAsync(request, cancel);
-            if (answer.Json is not { } page)
+            var gap = request.Scope is null
+                ? (await client.KeptSinceAsync(answer, cancel)).FirstOrDefault(kept => kept.IsIncomplete && kept.Concerns(span.Since))
+                : null;
+            if (answer.Json is not { } page || gap is not null)
             {
-                // A file that ends early would look complete, so the browser must see a broken one.
+                // A file that lacks events would look complete, so the browser must see a broken one.
                 if (context.Response.HasStarted)
                 {
                     context.Abort();
@@ -51,7 +54,7 @@ internal static class EventExport
                 }
 
                 context.Response.StatusCode = StatusCodes.Status502BadGateway;
-                await context.Response.WriteAsync(answer.Trouble ?? "", cancel);
+                await context.Response.WriteAsync(gap?.Sentence(Text.DateClock) ?? answer.Trouble ?? "", cancel);
                 return;
             }
 

@@ -1,0 +1,34 @@
+using System.Globalization;
+
+namespace Massif.Client;
+
+/// <summary>Since when a search had events to look at, and what the replicas said about earlier ones.</summary>
+/// <param name="Channel">The channel; null for all others.</param>
+/// <param name="Time">When an edge received the oldest one; null if the search had none to look at.</param>
+/// <param name="Have">How many replicas claim to have earlier ones.</param>
+/// <param name="Silent">How many did not say what they have.</param>
+/// <param name="Needed">How many must give the same answer: f + 1.</param>
+public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, int Silent, int Needed)
+{
+    /// <summary>Gets which events these are, to begin a sentence.</summary>
+    public string What { get; init; } = "Events";
+
+    /// <summary>
+    /// Gets whether the answer may lack events that f + 1 replicas have. Faulty ones alone cannot cause that, with claims or with silence.
+    /// </summary>
+    public bool IsIncomplete => Have + Silent >= Needed;
+
+    /// <summary>Returns whether the earlier events matter for a search from a time on; null for all times.</summary>
+    public bool Concerns(DateTimeOffset? since) => !(since >= Time);
+
+    /// <summary>Returns the sentence for people.</summary>
+    /// <param name="format">Writes a time.</param>
+    public string Sentence(Func<DateTimeOffset, string> format)
+    {
+        ArgumentNullException.ThrowIfNull(format);
+        var events = Time is { } time ? $"{What} before {format(time)}" : "Earlier events";
+        if (Have + Silent == 0) return $"{events} are not kept any more.";
+        var numbers = string.Create(CultureInfo.InvariantCulture, $"have them: {Have}, did not answer: {Silent}, needed: {Needed}");
+        return $"{events} were not searched: too few cores answered for them ({numbers}).";
+    }
+}
