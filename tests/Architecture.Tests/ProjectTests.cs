@@ -21,6 +21,15 @@ public sealed class ProjectTests
     }
 
     [Fact]
+    public void Every_role_gets_optimised_code_with_one_processor()
+    {
+        var packaging = Path.Combine(Repository.Root, "packaging");
+        Assert.All(
+            [.. Directory.GetFiles(Path.Combine(packaging, "systemd"), "*.service"), Path.Combine(packaging, "Dockerfile")],
+            file => Assert.Contains("DOTNET_TC_DelaySingleProcMultiplier=1", File.ReadAllText(file), StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void References_are_those_of_the_table_in_the_architecture_document()
     {
         var table = ReferenceTable.Read();

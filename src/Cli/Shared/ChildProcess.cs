@@ -18,7 +18,6 @@ internal abstract class ChildProcess(string id) : IDisposable
         ("DOTNET_TieredPGO", "1"),
         ("DOTNET_GCGen0MaxBudget", "0x800000"),
         ("DOTNET_GCConserveMemory", "7"),
-        ("DOTNET_TC_DelaySingleProcMultiplier", "1"),
     ];
 
     private readonly Lock _gate = new();
@@ -68,6 +67,7 @@ internal abstract class ChildProcess(string id) : IDisposable
             var start = Describe();
             start.RedirectStandardInput = true; // Stays open while this program runs; see --stop-with-input.
             start.Environment["DOTNET_EnableDiagnostics"] = "0"; // Otherwise a killed process leaves its debugger sockets behind.
+            start.Environment.TryAdd("DOTNET_TC_DelaySingleProcMultiplier", "1"); // For one processor, see docs/BENCHMARKS.md.
             foreach (var (name, value) in IsEdge ? EdgeSettings : []) start.Environment.TryAdd(name, value);
             _process = Process.Start(start) ?? throw new InvalidOperationException($"{id} did not start.");
             Starts++;
