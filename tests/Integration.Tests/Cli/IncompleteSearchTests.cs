@@ -12,11 +12,10 @@ public sealed class IncompleteSearchTests : OperatorCommands
     public async Task A_search_fails_if_a_stopped_core_may_be_the_one_that_is_missing_for_older_events()
     {
         Keep(1, 1, 2, 2);
-        var (code, output, error) = await RunAsync("search", "--count");
-        Assert.Equal((0, "4\n"), (code, output));
+        await WhenAllAnswerAsync(run => run is (0, "4\n", _), "search", "--count");
         await StopAsync(1);
 
-        (code, output, error) = await RunAsync("search", "192.0.2.1");
+        var (code, output, error) = await RunAsync("search", "192.0.2.1");
         Assert.Equal((1, ""), (code, output));
         Assert.DoesNotContain("No such events", error, StringComparison.Ordinal);
         Assert.EndsWith(OneIsAway, error, StringComparison.Ordinal);
@@ -48,9 +47,8 @@ public sealed class IncompleteSearchTests : OperatorCommands
     public async Task One_core_cannot_make_a_search_fail_with_a_claim_or_with_silence()
     {
         Keep(1, 2, 2, 2);
-        Assert.Equal(
-            (0, "2\n", $"{TooFew} (have them: 1, did not answer: 0, needed: 2).\n"),
-            OnlyLastNote(await RunAsync("search", "--count", "--json")));
+        await WhenAllAnswerAsync(
+            run => run is (0, "2\n", $"{TooFew} (have them: 1, did not answer: 0, needed: 2).\n"), "search", "--count", "--json");
         await StopAsync(0);
         Assert.Equal(
             (0, "2\n", $"{TooFew} (have them: 0, did not answer: 1, needed: 2).\n"), OnlyLastNote(await RunAsync("search", "--count")));
@@ -60,8 +58,15 @@ public sealed class IncompleteSearchTests : OperatorCommands
     public async Task Events_are_not_kept_any_more_if_every_core_with_an_archive_says_so()
     {
         Keep(2, 2);
-        Assert.Equal(
-            (0, "2\n", "Events before 1970-01-01 00:00:20Z are not kept any more.\n"), OnlyLastNote(await RunAsync("search", "--count")));
+        await WhenAllAnswerAsync(
+            run => run is (0, "2\n", "Events before 1970-01-01 00:00:20Z are not kept any more.\n"), "search", "--count");
+    }
+
+    /// <summary>A search waits only briefly for the last of four cores. On a busy machine it can be late, and counts as silent.</summary>
+    private async Task WhenAllAnswerAsync(Func<(int, string, string), bool> isRight, params string[] arguments)
+    {
+        var run = default((int, string, string));
+        await Wait.UntilAsync(async () => isRight(run = OnlyLastNote(await RunAsync(arguments))), () => $"the search still gives {run}");
     }
 
     private static (int, string, string) OnlyLastNote((int Code, string Output, string Error) run) =>
