@@ -44,18 +44,19 @@ internal sealed class OpenPage : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends all changes of colour. After a change from light to dark, buttons fade for a tenth of a second, and what is measured on the
-    /// way has no contrast. Waiting is no way: inside of closed details a transition never ends (CSS Containment Level 2).
+    /// Waits until the page has its final colours. What is measured on the way from light to dark has no contrast. Style sheets follow the
+    /// system at once, but a script gives the buttons their colours, some frames later on a busy machine. It marks the body when it has.
     /// </summary>
     private Task<bool> ColoursSettleAsync() => Page.EvaluateAsync<bool>(
         """
         async () => {
-          // A script gives the buttons their colours. It learns of the change in the next frame, before this callback runs
-          // (HTML section 8.1.7.3, "update the rendering"). Until then there is no transition that could be ended.
-          await new Promise(requestAnimationFrame);
-          const fading = () => document.getAnimations().filter(one => one instanceof CSSTransition);
-          // The end of one can start another one in a child that inherits the colour.
-          for (let depth = 0; depth < 100 && fading().length > 0; depth++) fading().forEach(one => one.finish());
+          // Without transitions. Waiting for their end is no way: inside of closed details they never end (CSS Containment Level 2).
+          const sheet = new CSSStyleSheet();
+          sheet.replaceSync("* { transition: none !important; }");
+          document.adoptedStyleSheets.push(sheet);
+          const { dataset } = document.body;
+          const isLate = () => (dataset.theme === "dark") !== matchMedia("(prefers-color-scheme: dark)").matches;
+          while (dataset.fluent && isLate()) await new Promise(requestAnimationFrame);
           return true;
         }
         """);
