@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
@@ -16,11 +17,12 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     // The default window of omrelp, and the message that rsyslog was handing to it when the connection broke.
     private const int RelpWindow = 128 + 1;
 
-    private static readonly string[] Ways = ["tcp", "tls", "tls12", "openssl", "relp", "relp-tls"];
+    private static readonly string[] WithoutAnswers = ["tcp", "tls", "tls12", "openssl"];
+    private static readonly string[] WithAnswers = ["relp", "relp-tls"];
 
     private readonly LiveDomain _domain;
     private readonly TestCertificates _certificates;
-    private readonly List<Process> _started = [];
+    private readonly Dictionary<string, (Process Process, ConcurrentQueue<string?> Errors)> _senders = [];
 
     public RsyslogSenderTests()
     {
@@ -48,7 +50,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in _started)
+        foreach (var (process, _) in _senders.Values)
         {
             if (!process.HasExited) process.Kill();
             process.Dispose();
@@ -61,13 +63,13 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     public async Task After_a_crash_of_the_edge_RELP_repeats_only_what_was_not_acknowledged()
     {
         var edge = _domain.StartProcess("edge1");
-        await StartRsyslogAsync();
+        foreach (var name in WithAnswers) await StartRsyslogAsync(name);
         await SendAsync(0, Lines);
         await _domain.MetricAsync("edge1", metrics => Acknowledged(metrics) > 0, "acknowledges nothing");
         edge.Kill();
         await SendAsync(Lines, Lines);
         _domain.StartProcess("edge1");
-        foreach (var name in new[] { "relp", "relp-tls" })
+        foreach (var name in WithAnswers)
         {
             var lines = await StoredAsync(name);
             Assert.InRange(lines.Count - (2 * Lines), 0, RelpWindow);
@@ -78,18 +80,17 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     public async Task A_clean_stop_of_the_edge_loses_nothing_that_rsyslog_has_written()
     {
         var edge = _domain.StartProcess("edge1");
-        await StartRsyslogAsync();
+        foreach (var name in WithoutAnswers.Concat(WithAnswers)) await StartRsyslogAsync(name);
         // A stop has a time limit. So all handshakes are over before it, and few lines are on their way during it.
         await SendAsync(0, Lines);
-        foreach (var name in Ways) await StoredAsync(name, Lines);
+        foreach (var name in _senders.Keys) await StoredAsync(name, Lines);
         await SendAsync(Lines, Few);
         Assert.Equal(0, await edge.TerminateAsync());
         await SendAsync(Lines + Few, Lines - Few);
         _domain.StartProcess("edge1");
         // Without acknowledgements rsyslog repeats the last line when it connects again.
-        foreach (var name in new[] { "tcp", "tls", "tls12", "openssl" })
-            Assert.InRange((await StoredAsync(name)).Count - (2 * Lines), 0, 1);
-        foreach (var name in new[] { "relp", "relp-tls" }) Assert.InRange((await StoredAsync(name)).Count - (2 * Lines), 0, RelpWindow);
+        foreach (var name in WithoutAnswers) Assert.InRange((await StoredAsync(name)).Count - (2 * Lines), 0, 1);
+        foreach (var name in WithAnswers) Assert.InRange((await StoredAsync(name)).Count - (2 * Lines), 0, RelpWindow);
     }
 
     private static double Acknowledged(MetricsText metrics) => metrics.Sum("massif_listener_acknowledged_messages_total");
@@ -105,7 +106,8 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
                 missing = count - lines.Select(line => line[(line.IndexOf("line-", StringComparison.Ordinal))..]).Distinct().Count();
                 return Task.FromResult(missing == 0);
             },
-            () => $"{missing} lines over {name} are missing. {_domain.LastWords("edge1")}");
+            () => $"{missing} lines over {name} are missing. {string.Join('\n', _senders[name].Errors.Distinct())}\n"
+                + _domain.LastWords("edge1"));
         return lines;
     }
 
@@ -114,51 +116,68 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
         var file = _domain.At($"lines-{first}");
         var lines = Enumerable.Range(first, count).Select(i => string.Create(CultureInfo.InvariantCulture, $"line-{i:D6}"));
         await File.WriteAllLinesAsync(file, lines);
-        var result = await Shell.RunAsync("logger", ["--socket", _domain.At("log"), "--tag", "massif-test", "--file", file]);
-        Assert.True(result.Code == 0, result.Error);
+        var results = await Task.WhenAll(_senders.Keys.Select(
+            name => Shell.RunAsync("logger", ["--socket", _domain.At($"{name}.socket"), "--tag", "massif-test", "--file", file])));
+        Assert.All(results, result => Assert.True(result.Code == 0, result.Error));
     }
 
-    private async Task StartRsyslogAsync()
+    /// <summary>Starts an rsyslog that sends in one way, and opens no other socket.</summary>
+    /// <remarks>
+    /// When the edge ends a connection, rsyslog 8.2302 closes the descriptor first and ends TLS on its number afterwards. If another thread
+    /// has got this number in between, the driver ossl reads from that socket and never returns. Other actions open sockets, and so do
+    /// the messages of rsyslog about itself unless it processes them internally.
+    /// </remarks>
+    private async Task StartRsyslogAsync(string name)
     {
-        var templates = Ways.Select(name => $"""
-            template(name="{name}" type="string"
-                string="<%PRI%>1 %TIMESTAMP:::date-rfc3339% %HOSTNAME% %APP-NAME% - - - %msg:2:$% over {name}.")
-            """);
-        const string Queue = """queue.type="LinkedList" queue.size="100000" action.resumeRetryCount="-1" action.resumeInterval="1" """;
-        // rsyslog takes TLS 1.3 by default.
-        var overTls = new[] { ("tls", "gtls", ""), ("tls12", "gtls", "NORMAL:-VERS-ALL:+VERS-TLS1.2"), ("openssl", "ossl", "") };
-        await File.WriteAllTextAsync(_domain.At("rsyslog.conf"), $"""
-            global(workDirectory="{_domain.At(".")}" DefaultNetstreamDriverCAFile="{_certificates.Authority}"
+        var (settings, socket) = (_domain.At($"{name}.conf"), _domain.At($"{name}.socket"));
+        await File.WriteAllTextAsync(settings, $"""
+            global(workDirectory="{_domain.At(".")}" processInternalMessages="on" DefaultNetstreamDriverCAFile="{_certificates.Authority}"
                 DefaultNetstreamDriverCertFile="{_certificates.Certificate("client")}"
                 DefaultNetstreamDriverKeyFile="{_certificates.Key("client")}")
             module(load="imuxsock" SysSock.Use="off")
             module(load="omrelp")
-            input(type="imuxsock" Socket="{_domain.At("log")}" CreatePath="off" RateLimit.Interval="0")
-            {string.Join('\n', templates)}
+            input(type="imuxsock" Socket="{socket}" CreatePath="off" RateLimit.Interval="0")
+            template(name="line" type="string"
+                string="<%PRI%>1 %TIMESTAMP:::date-rfc3339% %HOSTNAME% %APP-NAME% - - - %msg:2:$% over {name}.")
             if $syslogtag != "massif-test:" then stop
-            action(type="omfwd" {To("syslog-tcp")} protocol="tcp" template="tcp" {Queue})
-            {string.Join('\n', overTls.Select(OverTls))}
-            action(type="omrelp" {To("relp")} template="relp" {Queue})
-            action(type="omrelp" {To("relp-tls")} template="relp-tls" {Queue} tls="on" tls.cacert="{_certificates.Authority}"
-                tls.mycert="{_certificates.Certificate("client")}" tls.myprivkey="{_certificates.Key("client")}"
-                tls.authmode="name" tls.permittedpeer="{TestCertificates.ServerName}")
+            action({ActionOf(name)} template="line"
+                queue.type="LinkedList" queue.size="100000" action.resumeRetryCount="-1" action.resumeInterval="1")
 
             """);
-        var rsyslog = Shell.Start("/usr/sbin/rsyslogd", ["-n", "-f", _domain.At("rsyslog.conf"), "-i", _domain.At("rsyslog.pid")]);
-        _started.Add(rsyslog);
-        await Wait.UntilAsync(
-            () => Task.FromResult(File.Exists(_domain.At("log"))), () => $"rsyslog does not run, ended: {rsyslog.HasExited}");
+        var rsyslog = Shell.Start("/usr/sbin/rsyslogd", ["-n", "-f", settings, "-i", _domain.At($"{name}.pid")]);
+        var errors = new ConcurrentQueue<string?>();
+        _senders.Add(name, (rsyslog, errors));
+        rsyslog.ErrorDataReceived += (_, line) => errors.Enqueue(line.Data);
+        rsyslog.BeginErrorReadLine();
+        await Wait.UntilAsync(() => Task.FromResult(File.Exists(socket)), () => $"rsyslog does not run: {string.Join('\n', errors)}");
+    }
 
-        string OverTls((string Name, string Driver, string Priority) way) => $"""
-            action(type="omfwd" {To("tls")} protocol="tcp" tcp_framing="octet-counted" template="{way.Name}" {Queue}
-                StreamDriver="{way.Driver}" StreamDriverMode="1" StreamDriverAuthMode="x509/name"
+    private string ActionOf(string name)
+    {
+        return name switch
+        {
+            "tcp" => $"""type="omfwd" {To("syslog-tcp")} protocol="tcp" """,
+            "tls" => OverTls("gtls"), // rsyslog takes TLS 1.3 by default.
+            "tls12" => $"""{OverTls("gtls")} gnutlsPriorityString="NORMAL:-VERS-ALL:+VERS-TLS1.2" """,
+            "openssl" => OverTls("ossl"),
+            "relp" => $"""type="omrelp" {To("relp")}""",
+            "relp-tls" => $"""
+                type="omrelp" {To("relp-tls")} tls="on" tls.cacert="{_certificates.Authority}"
+                    tls.mycert="{_certificates.Certificate("client")}" tls.myprivkey="{_certificates.Key("client")}"
+                    tls.authmode="name" tls.permittedpeer="{TestCertificates.ServerName}"
+                """,
+            _ => throw new ArgumentOutOfRangeException(nameof(name)),
+        };
+
+        string OverTls(string driver) => $"""
+            type="omfwd" {To("tls")} protocol="tcp" tcp_framing="octet-counted"
+                StreamDriver="{driver}" StreamDriverMode="1" StreamDriverAuthMode="x509/name"
                 StreamDriverPermittedPeers="{TestCertificates.ServerName}"
-                {(way.Priority.Length > 0 ? $"gnutlsPriorityString=\"{way.Priority}\"" : "")})
             """;
 
-        string To(string name)
+        string To(string listenerName)
         {
-            var listener = _domain.Listener(name);
+            var listener = _domain.Listener(listenerName);
             return string.Create(CultureInfo.InvariantCulture, $"target=\"{listener.Address}\" port=\"{listener.Port}\"");
         }
     }
