@@ -83,17 +83,33 @@ public sealed class TcpConnectionTests
     }
 
     [Fact]
-    public async Task A_stop_reads_the_connections_that_were_not_accepted_yet()
+    public async Task A_stop_reads_the_connections_that_were_not_accepted_yet_also_beyond_the_limit()
     {
         var sink = new RecordingSink();
-        using var collector = TcpListenerCollector.Bind(Plain, sink, new FakeTimeProvider());
-        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        await sender.ConnectAsync(collector.LocalEndPoint);
-        await sender.SendAsync("line"u8.ToArray());
-        sender.Shutdown(SocketShutdown.Send); // On loopback all of it has arrived when this returns.
+        using var collector = TcpListenerCollector.Bind(Plain with { ConnectionsMax = 1 }, sink, new FakeTimeProvider());
+        for (var i = 0; i < 3; i++)
+        {
+            using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            await sender.ConnectAsync(collector.LocalEndPoint);
+            await sender.SendAsync("line"u8.ToArray()); // On loopback all of it has arrived when this returns.
+        }
+
         await collector.RunAsync(new(canceled: true)).WaitAsync(Wait.Hang);
-        Assert.True(sink.HasChunk);
+        Assert.Equal(3 * 4, collector.Counters.Bytes);
         Assert.Equal("line"u8.ToArray(), (await sink.NextChunk()).Bytes);
+    }
+
+    /// <summary>A connection that has not sent anything is the first that is closed to make room.</summary>
+    [Fact]
+    public async Task A_connection_has_sent_as_soon_as_its_bytes_have_arrived()
+    {
+        using var sender = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var socket = await ConnectAsync(sender);
+        var connection = new TcpConnection(socket, 1, OwnAddress.AnyPort, new FakeTimeProvider());
+        Assert.False(connection.HasSent);
+        await sender.SendAsync("line"u8.ToArray());
+        await socket.ReceiveAsync(new byte[1], SocketFlags.Peek);
+        Assert.True(connection.HasSent);
     }
 
     /// <summary>Connects a sender, and returns the other end.</summary>

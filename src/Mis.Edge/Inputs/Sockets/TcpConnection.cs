@@ -28,6 +28,7 @@ internal sealed class TcpConnection
     private long _heardAt;
     private int _closeReason = None;
     private volatile bool _waitsForSink;
+    private bool _hasRead;
     private volatile bool _hasSent;
     private volatile bool _isStarted;
 
@@ -49,8 +50,8 @@ internal sealed class TcpConnection
     /// <summary>Gets more about a <see cref="CloseReason.ProtocolError"/>, for the log.</summary>
     public string? Detail => _replies?.Detail;
 
-    /// <summary>Gets whether it has ever sent a byte of data.</summary>
-    public bool HasSent => _hasSent;
+    /// <summary>Gets whether it has sent a byte of data, or bytes that are not read yet.</summary>
+    public bool HasSent => _hasSent || UnreadBytes() > 0 || _hasSent; // A read may take the bytes in between.
 
     /// <summary>Gets the place in the listener's list of silent connections; the listener uses it under its lock.</summary>
     public LinkedListNode<TcpConnection> Silent { get; }
@@ -156,7 +157,7 @@ internal sealed class TcpConnection
         var wait = _startedWait is { } started ? new(started) : ReceiveAsync(Memory<byte>.Empty);
         _startedWait = null;
         if (await wait == Ended) return CloseReason.Broken;
-        _waitsForSink = true;
+        _hasSent = _waitsForSink = true;
         ReadOnlyMemory<byte> chunk;
         await sink.Enter(Id);
         var hasPlace = true;
@@ -178,8 +179,8 @@ internal sealed class TcpConnection
             if (count <= 0) return count == Ended ? CloseReason.Broken : CloseReason.ByPeer;
             if (_isTls && lent is not null) count = await AddRecordsAsync(lent, count);
             chunk = buffer.AsMemory(0, count);
-            if (!_hasSent && !_isTls && ConnectionStart.IsTls(chunk.Span)) return CloseReason.UnexpectedTls;
-            _hasSent = _waitsForSink = true;
+            if (!_hasRead && !_isTls && ConnectionStart.IsTls(chunk.Span)) return CloseReason.UnexpectedTls;
+            _hasRead = _waitsForSink = true;
             if (!hasPlace) await sink.Enter(Id);
             hasPlace = true;
             received(count);

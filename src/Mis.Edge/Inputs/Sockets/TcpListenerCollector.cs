@@ -158,11 +158,13 @@ public sealed class TcpListenerCollector : IDisposable
                 continue;
             }
 
-            Admit(socket);
+            Admit(socket, isStopping: false);
         }
     }
 
-    /// <summary>The kernel has opened these connections already, so their senders may have written.</summary>
+    /// <summary>
+    /// The kernel has opened these connections already, so their senders may have written. All end soon, so none has to make room.
+    /// </summary>
     private void AdmitWaiting()
     {
         try
@@ -172,7 +174,7 @@ public sealed class TcpListenerCollector : IDisposable
             {
                 var socket = _listener.Accept();
                 socket.Blocking = true; // It has the mode of the listener, which a stream refuses.
-                Admit(socket);
+                Admit(socket, isStopping: true);
             }
         }
         catch (Exception end) when (end is SocketException or ObjectDisposedException)
@@ -181,7 +183,7 @@ public sealed class TcpListenerCollector : IDisposable
         }
     }
 
-    private void Admit(Socket socket)
+    private void Admit(Socket socket, bool isStopping)
     {
         if (!TryPrepare(socket, out var peer))
         {
@@ -198,7 +200,7 @@ public sealed class TcpListenerCollector : IDisposable
 
         lock (_gate)
         {
-            if (!HasRoom(peer.Address))
+            if (!isStopping && !HasRoom(peer.Address))
             {
                 Interlocked.Increment(ref _refusedLimit);
                 socket.Dispose();
