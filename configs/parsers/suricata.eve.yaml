@@ -1,6 +1,6 @@
 # Suricata 5 to 8, EVE JSON, from its file or by syslog. The events of statistics have no flow and are not read.
 parser: suricata.eve
-version: 2
+version: 3
 dataset: suricata.eve
 contains: '"flow_id":'
 tables:
@@ -51,7 +51,7 @@ tables:
     tftp: {network.protocol: tftp}
     tls: {network.protocol: tls}
 messages:
-  - pairs: json
+  - pairs: json_or_cut # An attacker chooses how long the end of an alert is.
     lacks: [EventID, winlog.channel] # A program on Windows chooses the names of the data in its events.
     fields:
       timestamp: '@timestamp iso'
@@ -134,3 +134,5 @@ examples:
        source.port: 56119, destination.ip: 198.51.100.80, destination.port: 80, url.domain: www.example, url.path: '/login?user=a',
        http.request.method: POST, http.response.status_code: 302, user_agent.original: Mozilla/5.0, observer.ingress.interface.name: eth1,
        labels.connection: 2115002772430095, labels.event_type: http, labels.transport: tcp}
+  - line: '{"timestamp":"2026-12-01T10:00:00.488362+0000","flow_id":1,"event_type":"alert","src_ip":"203.0.113.9","alert":{"signature_id":7,"signature":"A program is fetched"},"http":{"url":"/a.exe?AAAAAAAA'
+    fields: {event.action: alert, source.ip: 203.0.113.9, rule.name: A program is fetched, tags: truncated}

@@ -1,7 +1,7 @@
 # Windows events as the Snare agent and NXLog (to_syslog_snare) write them: fields between tabs, then the text of the event in English.
 # user.name is who did something, and in a login the account that was used; destination.user.name is the account that was changed.
 parser: windows.snare
-version: 3
+version: 4
 dataset: windows.security
 applications: [MSWinEventLog]
 tables:
@@ -71,6 +71,8 @@ tables:
     '4624': {}
   refused:
     '4625': {}
+  blank: # Agents put different numbers of spaces between sentences.
+    '-': {}
   logon:
     '10': {network.protocol: rdp}
 messages:
@@ -88,12 +90,23 @@ messages:
   - text:
       - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table group>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>Member:<_>Account Name:<destination.user.name>Group:<_>Group Name:<group.name>Group Domain:<_>"
     set: {event.category: iam}
-  # A command line can imitate the text behind it. Only the counter behind the last tab shows that the line is whole.
+  # A command line can imitate the text behind it. So that text is left out only if it is the explanation of Windows, word for word. Only
+  # the counter behind the last tab shows that the line is whole. Windows before 10 does not name the creator.
   - text:
-      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line last>Token Elevation Type indicates<_>\t<_ word>"
-      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line last>\t<_ word>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_ without Process Command Line:><optional>Creator Process Name:<process.parent.executable></optional>Process Command Line:<process.command_line last>Token Elevation Type indicates
+        the type of token that was assigned to the new process in accordance with User Account Control policy.<optional><table blank>Type 1
+        is a full token with no privileges removed or groups disabled.<table blank>A full token is only used if User Account Control is
+        disabled or if the user is the built-in Administrator account or a service account.<table blank>Type 2 is an elevated token with no
+        privileges removed or groups disabled.<table blank>An elevated token is used when User Account Control is enabled and the user
+        chooses to start the program using Run as administrator.<table blank>An elevated token is also used when an application is
+        configured to always require administrative privilege or to always require maximum privilege, and the user is a member of the
+        Administrators group.<table blank>Type 3 is a limited token with administrative privileges removed and administrative groups
+        disabled.<table blank>The limited token is used when User Account Control is enabled, the application does not require
+        administrative privilege, and the user does not choose to start the program using Run as
+        administrator.</optional><table blank>\t<_ word>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_ without Process Command Line:><optional>Creator Process Name:<process.parent.executable></optional>Process Command Line:<process.command_line last>\t<_ word>"
   - text:
-      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_>Creator Process Name:<process.parent.executable>Process Command Line:<process.command_line>"
+      - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Account Domain:<user.domain>Logon ID:<_>New Process Name:<process.executable>Token Elevation Type:<_ without Process Command Line:><optional>Creator Process Name:<process.parent.executable></optional>Process Command Line:<process.command_line>"
     set: {tags: truncated}
   - text:
       - "<_ word>\tSecurity\t<_ word>\t<@timestamp bsd>\t<event.code, table event>\t<_>\t<_>\t<_>\t<_>\t<host.name>\t<_>\t<_>Subject:<_>Account Name:<user.name>Domain Name:<user.domain>Logon ID:<_>"
@@ -157,6 +170,10 @@ examples:
       {'@timestamp': '2026-12-01T10:00:13.000000000Z', event.category: configuration, event.action: service_installed, event.code: 7045,
        file.path: '%SystemRoot%\PSEXESVC.exe', service.name: PSEXESVC}
   # Values that imitate the text behind them, in whole lines and in lines that a relay has cut.
+  - line: '<13>Dec  1 10:00:11 srv-1.example MSWinEventLog	1	Security	131	Tue Dec 01 10:00:11 2026	4688	Microsoft-Windows-Security-Auditing	N/A	N/A	Success Audit	srv-1.example	Process Creation		A new process has been created.    Creator Subject:   Security ID:  S-1-5-21-1004336348-1177238915-682003330-500   Account Name:  administrator   Account Domain:  EXAMPLE   Logon ID:  0x8DCDD    Target Subject:   Security ID:  S-1-0-0   Account Name:  -   Account Domain:  -   Logon ID:  0x0    Process Information:   New Process ID:  0x1a2b   New Process Name: C:\Windows\System32\cmd.exe   Token Elevation Type: %%1937   Mandatory Label:  S-1-16-12288   Creator Process ID: 0x368   Creator Process Name: C:\Windows\explorer.exe   Process Command Line: cmd.exe /c echo Token Elevation Type indicates the type of token that was assigned to the new process in accordance with User Account Control policy. & whoami	1452'
+    fields: {process.command_line: 'cmd.exe /c echo Token Elevation Type indicates the type of token that was assigned to the new process in accordance with User Account Control policy. & whoami', tags: ''}
+  - line: '<13>Dec  1 10:00:11 srv-1.example MSWinEventLog	1	Security	131	Tue Dec 01 10:00:11 2026	4688	Microsoft-Windows-Security-Auditing	N/A	N/A	Success Audit	srv-1.example	Process Creation		A new process has been created.    Creator Subject:   Security ID:  S-1-5-21-1004336348-1177238915-682003330-500   Account Name:  administrator   Account Domain:  EXAMPLE   Logon ID:  0x8DCDD    Target Subject:   Security ID:  S-1-0-0   Account Name:  -   Account Domain:  -   Logon ID:  0x0    Process Information:   New Process ID:  0x1a2b   New Process Name: C:\Windows\System32\cmd.exe   Token Elevation Type: %%1937   Creator Process ID: 0x368   Process Command Line: cmd.exe /c whoami & rem Creator Process Name: a Process Command Line: b    Token Elevation Type indicates the type of token that was assigned to the new process in accordance with User Account Control policy.    Type 1 is a full token with no privileges removed or groups disabled.  A full token is only used if User Account Control is disabled or if the user is the built-in Administrator account or a service account.    Type 2 is an elevated token with no privileges removed or groups disabled.  An elevated token is used when User Account Control is enabled and the user chooses to start the program using Run as administrator.  An elevated token is also used when an application is configured to always require administrative privilege or to always require maximum privilege, and the user is a member of the Administrators group.    Type 3 is a limited token with administrative privileges removed and administrative groups disabled.  The limited token is used when User Account Control is enabled, the application does not require administrative privilege, and the user does not choose to start the program using Run as administrator.	1452'
+    fields: {process.command_line: 'cmd.exe /c whoami & rem Creator Process Name: a Process Command Line: b', process.parent.executable: '', tags: ''}
   - line: '<13>Dec  1 10:00:11 srv-1.example MSWinEventLog	1	Security	131	Tue Dec 01 10:00:11 2026	4688	Microsoft-Windows-Security-Auditing	N/A	N/A	Success Audit	srv-1.example	Process Creation		A new process has been created.    Creator Subject:   Security ID:  S-1-5-21-1004336348-1177238915-682003330-500   Account Name:  administrator   Account Domain:  EXAMPLE   Logon ID:  0x8DCDD    Target Subject:   Security ID:  S-1-0-0   Account Name:  -   Account Domain:  -   Logon ID:  0x0    Process Information:   New Process ID:  0x1a2b   New Process Name: C:\Windows\System32\cmd.exe   Token Elevation Type: %%1937   Mandatory Label:  S-1-16-12288   Creator Process ID: 0x368   Creator Process Name: C:\Windows\explorer.exe   Process Command Line: cmd.exe /c echo Token Elevation Type indicates & whoami    Token Elevation Type indicates the type of token that was assigned to the new process in accordance with User Account Control policy.	1452'
     fields: {process.command_line: 'cmd.exe /c echo Token Elevation Type indicates & whoami', tags: ''}
   - line: '<13>Dec  1 10:00:11 srv-1.example MSWinEventLog	1	Security	131	Tue Dec 01 10:00:11 2026	4688	Microsoft-Windows-Security-Auditing	N/A	N/A	Success Audit	srv-1.example	Process Creation		A new process has been created.    Creator Subject:   Security ID:  S-1-5-21-1004336348-1177238915-682003330-500   Account Name:  administrator   Account Domain:  EXAMPLE   Logon ID:  0x8DCDD    Target Subject:   Security ID:  S-1-0-0   Account Name:  -   Account Domain:  -   Logon ID:  0x0    Process Information:   New Process ID:  0x1a2b   New Process Name: C:\Windows\System32\cmd.exe   Token Elevation Type: %%1937   Mandatory Label:  S-1-16-12288   Creator Process ID: 0x368   Creator Process Name: C:\Windows\explorer.exe   Process Command Line: cmd.exe /c echo Token Elevation Type indicates & whoami & rem xxxx'

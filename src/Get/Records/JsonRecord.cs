@@ -69,11 +69,11 @@ internal static class JsonRecord
 
     /// <summary>
     /// Returns the field with the text. An event of Windows has one too, but its parsers need the other fields; those of NXLog and Fluent
-    /// Bit call it "Message", and Winlogbeat has the fields in "winlog".
+    /// Bit call it "Message", and Winlogbeat has the fields in "winlog". A program on Windows can give its data any of the names below.
     /// </summary>
     private static JsonElement? MessageOf(JsonElement value)
     {
-        if (value.TryGetProperty("winlog"u8, out _)) return null;
+        if (WindowsRecord.IsEvent(value)) return null;
         foreach (var name in (ReadOnlySpan<string>)["message", "log", "MESSAGE"])
         {
             if (value.TryGetProperty(name, out var text) && text.ValueKind == JsonValueKind.String && !text.ValueEquals(""u8)) return text;

@@ -15,6 +15,9 @@ internal static class WindowsRecord
     /// <summary>Most bytes of a value that keeps its place in an event that is cut. Names and usual paths are shorter.</summary>
     private const int ShortBytesMax = 2 * 1024;
 
+    /// <summary>Returns whether an object is an event of Windows as Winlogbeat, NXLog or Fluent Bit writes it.</summary>
+    public static bool IsEvent(JsonElement root) => Has(root, "winlog"u8) || (Has(root, "EventID"u8) && Has(root, "Channel"u8));
+
     /// <summary>Reads an event that NXLog sends with GELF; null if it is something else.</summary>
     /// <param name="root">The message of GELF.</param>
     /// <param name="fields">Its host, time and severity.</param>
@@ -60,7 +63,7 @@ internal static class WindowsRecord
         if (message.IsEmpty || JsonParts.LengthOfObject(message.Span) != message.Length) return message;
         return JsonParts.Read(message, null, root =>
         {
-            if (!Has(root, "winlog"u8) && !(Has(root, "EventID"u8) && Has(root, "Channel"u8))) return new(message, null);
+            if (!IsEvent(root)) return new(message, null);
             var json = new ArrayBufferWriter<byte>(message.Length);
             WriteLongValuesLast(json, root);
             return new(json.WrittenMemory, null);

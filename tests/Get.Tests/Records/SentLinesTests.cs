@@ -67,6 +67,25 @@ public sealed class SentLinesTests
         Assert.Null(Assert.Single(Events(Web))[EventField.Host]);
     }
 
+    [Theory]
+    [InlineData("message")]
+    [InlineData("log")]
+    [InlineData("MESSAGE")]
+    public void Data_in_an_event_of_Windows_is_not_read_as_a_line_of_its_own(string name)
+    {
+        var sent = $$"""{"Hostname":"PC1","EventID":1000,"Channel":"Application","{{name}}":"<38>1 - bastion sshd - - - Accepted"}""";
+        var read = Assert.Single(Events(sent));
+        Assert.Equal(("PC1", sent), (read[EventField.Host], Encoding.UTF8.GetString(read.View.Raw)));
+    }
+
+    [Fact]
+    public void A_name_with_half_a_character_loses_nothing()
+    {
+        var read = Assert.Single(Events("""{"\ud800 in a long name":1,"message":"a"}"""));
+        Assert.Equal("a", Encoding.UTF8.GetString(read.View.Raw));
+        Assert.Single(Labels(read));
+    }
+
     [Fact]
     public void Labels_that_do_not_fit_leave_the_object_whole()
     {
@@ -151,7 +170,6 @@ public sealed class SentLinesTests
     [InlineData("{\n\"a\": 1\nx", "{", "\"a\": 1", "x")]
     [InlineData("[]")]
     [InlineData("")]
-    [InlineData("""{"\ud800 in a long name":1,"message":"a"}""", """{"\ud800 in a long name":1,"message":"a"}""")]
     [InlineData("""{"message":"half \ud800 of a character"}""", """half \ud800 of a character""")]
     [InlineData("""{"message":"a\\b \ud800\u0041 \udc00\ud800 \"c\" \ud800"}""", """a\b \ud800A \udc00\ud800 "c" \ud800""")]
     [InlineData("""{"message":"a\b\f\n\r\t\/\u00e9\u4E2D\ud83d\ude00\\u0041"}""", "a\b\f\n\r\t/é中😀\\u0041")]
