@@ -32,7 +32,7 @@ public sealed class Replica
         Order = Kernel.Add(new OrderProtocol(Kernel, Start, Broadcast, Transfer, Past));
         Voters = Kernel.Add(new VoterProtocol(Kernel, Start, Broadcast) { LacksState = () => Order!.LacksStart });
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
-        Kernel.Add(new CommandProtocol(Kernel, commands));
+        Kernel.Add(new CommandProtocol(Kernel, commands) { LacksState = () => Order.LacksStart });
         Kernel.Add(deliveries);
         foreach (var application in ordered) Kernel.Add(application);
         Kernel.Add(feed); // The last one, because it takes what the others make.

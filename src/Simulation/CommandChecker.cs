@@ -31,6 +31,11 @@ internal sealed class CommandChecker(DomainWorld world)
     public void Observe(CoreProcess core)
     {
         var (book, order) = (core.Host!.Commands, core.Host.Replica.Order);
+        // With f Byzantine replicas, one such signature is enough to lift every block.
+        Demand.That(
+            !order.LacksStart || core.Host.Replica.Kernel.Parts.Counters.Of("massif_command_states_sent_total").Value == 0,
+            "NoEmptyBook",
+            $"{core.Name} signs a state before it has the book with which the epoch began");
         if (order.LacksStart || order.Core.Applied is not { } agreed) return;
         var (height, change) = _seen.GetValueOrDefault(core);
         if (height == agreed.Height) return;

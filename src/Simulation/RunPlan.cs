@@ -89,7 +89,8 @@ internal sealed record RunPlan
         var quorums = Quorums.ForGroupOf(settings.Replicas);
         var scenario = DrawScenario(prng);
         if (settings.Scenario is { } wanted and < Scenario.Epochs) scenario = wanted;
-        if (settings.Scenario == Scenario.Commands) scenario = Scenario.Lines; // Only they have the whole host of an edge.
+        if (settings.Scenario is Scenario.Commands or Scenario.CommandsInEpochs)
+            scenario = Scenario.Lines; // Only they have the whole host of an edge.
         if (settings.Scenario == Scenario.Outputs && prng.Chance(50)) scenario = Scenario.Lines; // Only lines bring alarms.
         if (settings.Scenario is Scenario.OldDecisions or Scenario.StolenEdge or Scenario.GivenUpRestart)
             settings = settings with { Byzantine = settings.Byzantine ?? 1 + prng.Below(quorums.Faults) };
@@ -105,7 +106,7 @@ internal sealed record RunPlan
             Scenario.OldDecisions => plan.WithOldDecisions(),
             Scenario.StolenEdge => plan.WithTheft(),
             Scenario.GivenUpRestart => plan.WithGivenUpRestart(),
-            Scenario.Commands => plan.WithCommands(prng),
+            Scenario.Commands or Scenario.CommandsInEpochs => plan.WithCommands(prng),
             null when plan.EpochChanges > 0 => prng.Below(4) switch
             {
                 0 => plan.WithOldDecisions(),

@@ -48,6 +48,9 @@ public enum Scenario
     /// and claim other times.
     /// </summary>
     Commands,
+
+    /// <summary>As <see cref="Commands"/>, and members and keys change as in <see cref="Epochs"/>.</summary>
+    CommandsInEpochs,
 }
 
 /// <summary>One run of the simulated domain.</summary>

@@ -33,6 +33,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Pair, 4, 200)]
     [InlineData(Scenario.Commands, 4, 12)]
     [InlineData(Scenario.Commands, 7, 3)]
+    [InlineData(Scenario.CommandsInEpochs, 4, 8)]
     public void Every_promise_holds_in_each_scenario(Scenario scenario, int replicas, int seeds)
     {
         var outcome = SeedRunner.Run(seed => DomainWorld.Run(new(seed, replicas, scenario)), from: 10_000, count: seeds);

@@ -38,6 +38,9 @@ public sealed class CommandProtocol : IProtocol
         book.Replaced = _edges.Clear;
     }
 
+    /// <summary>Gets whether this replica still lacks the state with which the epoch began.</summary>
+    public required Func<bool> LacksState { get; init; }
+
     /// <inheritdoc />
     public string Name => "commands";
 
@@ -58,6 +61,12 @@ public sealed class CommandProtocol : IProtocol
         if (_kernel.Parts.Domain[node].Role != NodeRole.Edge)
         {
             _onQuestion.Count(Verdict.NotEntitled);
+            return true;
+        }
+
+        if (LacksState())
+        {
+            _onQuestion.Count(Verdict.Early); // The book is empty. Signed for the new epoch, it would lift every block.
             return true;
         }
 
