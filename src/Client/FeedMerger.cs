@@ -3,6 +3,12 @@ using Massif.Events;
 
 namespace Massif.Client;
 
+/// <summary>A part of the feed that f + 1 replicas have not confirmed.</summary>
+/// <param name="From">The place at which it begins.</param>
+/// <param name="To">The place behind it.</param>
+/// <param name="MayBeKept">Whether replicas that did not answer could still confirm some of it.</param>
+internal readonly record struct PassedGap(FeedPlace From, FeedPlace To, bool MayBeKept);
+
 /// <summary>Follows all replicas with one connection to each, and merges their feeds into one.</summary>
 internal sealed class FeedMerger : IAsyncDisposable
 {
@@ -15,7 +21,7 @@ internal sealed class FeedMerger : IAsyncDisposable
     private readonly HashSet<int> _liars = [];
     private readonly Lock _gate = new();
     private FeedPlace _place;
-    private (FeedPlace From, FeedPlace To)? _gap;
+    private PassedGap? _gap;
     private long? _blockedSince;
     private TimeSpan _patience = Timeout.InfiniteTimeSpan;
 
@@ -51,7 +57,7 @@ internal sealed class FeedMerger : IAsyncDisposable
     public Queue<TailEntry> News { get; } = new();
 
     /// <summary>Gets the gap before the item that was taken last; null if there is none.</summary>
-    public (FeedPlace From, FeedPlace To)? Gap { get; private set; }
+    public PassedGap? Gap { get; private set; }
 
     /// <summary>Takes the next item if f + 1 replicas have sent it alike. Also returns false when a gap has ended.</summary>
     public bool TryTake(out FeedMessage item)
@@ -119,7 +125,7 @@ internal sealed class FeedMerger : IAsyncDisposable
             return false;
         }
 
-        _gap = (_gap?.From ?? _vote.Place, end);
+        _gap = new(_gap?.From ?? _vote.Place, end, _gap?.MayBeKept == true || _vote.MayBeKept(end));
         _vote.PassGap(end);
         return true;
     }

@@ -99,6 +99,13 @@ internal sealed class FeedVote(int replicas, int oneCorrect, FeedPlace start)
     /// <summary>Returns whether a replica could still confirm something before the end of a gap.</summary>
     public bool MayHave(int replica, FeedPlace gapEnd) => Needs(replica) && !_voters[replica].Next.SaysNothingUpTo(gapEnd);
 
+    /// <summary>
+    /// Returns whether f + 1 replicas may still have something before the end of a gap: they have sent it, or nothing at all. Faulty ones
+    /// alone cannot cause that.
+    /// </summary>
+    public bool MayBeKept(FeedPlace gapEnd) =>
+        _voters.Count(voter => voter.Next.Kind != FeedMessageKind.Gap && !voter.Next.SaysNothingUpTo(gapEnd)) >= oneCorrect;
+
     /// <summary>Moves on behind a gap, because nobody can confirm what was in it.</summary>
     public void PassGap(FeedPlace gapEnd)
     {

@@ -12,13 +12,13 @@ public sealed class Tail
     private readonly ReplicaConnection[] _replicas;
     private readonly FeedQueries _queries;
     private readonly HashSet<TailEntry> _told = []; // While too few replicas answer, so that each trouble is told once.
-    private Func<FeedPlace>? _reached;
+    private FeedPlace? _reached; // Not the place of the merger, which can be ahead of what was returned.
 
     internal Tail(TailRequest request, ClientOptions options, ReplicaConnection[] replicas) =>
         (_request, _options, _replicas, _queries) = (request, options, replicas, new(options, replicas));
 
     /// <summary>Gets the cursor with which reading can go on behind the last entry; null if it has not begun.</summary>
-    public string? Next => _reached?.Invoke().ToString();
+    public string? Next => _reached?.ToString();
 
     /// <summary>Runs until cancelled.</summary>
     public async IAsyncEnumerable<TailEntry> RunAsync([EnumeratorCancellation] CancellationToken cancel)
@@ -33,14 +33,20 @@ public sealed class Tail
         }
 
         await using var feeds = new FeedMerger(_request, _options, _replicas, start.Value);
-        _reached = () => feeds.Place;
+        _reached = start;
         while (news.TryDequeue(out var one)) yield return one;
         while (true)
         {
             var isItem = feeds.TryTake(out var item);
             while (feeds.News.TryDequeue(out var one)) yield return one;
-            if (feeds.Gap is var (from, to))
-                yield return new(null, null, Describe(from, to, await _queries.CountAsync(from, to, cancel)));
+            if (feeds.Gap is { } gap)
+            {
+                var events = await _queries.CountAsync(gap.From, gap.To, cancel);
+                _reached = gap.To;
+                yield return new(null, null, Describe(gap, events));
+            }
+
+            _reached = feeds.Place;
             if (!isItem && feeds.Gap is null) await feeds.WaitAsync(cancel);
             else if (isItem) yield return item.Text is { } json ? new(json, null, null) : new(null, null, DescribeSkipped(item.Place));
         }
@@ -58,7 +64,7 @@ public sealed class Tail
         return found?.Place;
     }
 
-    private static string Describe(FeedPlace from, FeedPlace to, long? events)
+    private static string Describe(PassedGap gap, long? events)
     {
         var what = events switch
         {
@@ -66,7 +72,10 @@ public sealed class Tail
             1 => "1 event",
             { } count => string.Create(CultureInfo.InvariantCulture, $"{count:N0} events"),
         };
-        return $"gap: {what} between {from} and {to} {(events is null or 1 ? "is" : "are")} not kept any more";
+        var subject = $"gap: {what} between {gap.From} and {gap.To} {(events is null or 1 ? "is" : "are")}";
+        return gap.MayBeKept
+            ? $"{subject} left out, because too few cores answered; when they are back, read again from {gap.From}"
+            : $"{subject} not kept any more";
     }
 
     private string DescribeSkipped(FeedPlace place) =>

@@ -145,10 +145,29 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         foreach (var replica in _replicas.Replicas) replica.Forget(2);
         _replicas.Replicas[0].Forget(3);
         _replicas.Replicas[1].Forget(3);
-        await using var tail = _client.OpenTail(new(TailKind.Events) { From = "beginning" }).RunAsync(_patience.Token).GetAsyncEnumerator();
+        var opened = _client.OpenTail(new(TailKind.Events) { From = "beginning" });
+        await using var tail = opened.RunAsync(_patience.Token).GetAsyncEnumerator();
         Assert.True(await tail.MoveNextAsync());
         Assert.Equal("gap: 2 events between 1.0 and 3.0 are not kept any more", tail.Current.News);
+        Assert.Equal("3.0", opened.Next); // A reader that ends here has not got the next event.
         foreach (var seq in new[] { 3, 4, 5 }) Assert.Equal($"edge1/7/{seq}/0", await NextAsync(tail));
+    }
+
+    [Fact]
+    public async Task What_a_stopped_replica_could_confirm_is_not_told_as_deleted()
+    {
+        for (ulong seq = 1; seq <= 2; seq++) _replicas.Deliver(seq, FakeReplica.Logins(100 * (long)seq, 1));
+        _replicas.Replicas[2].Forget(1);
+        _replicas.Replicas[3].Forget(1);
+        await _replicas.StopAsync(1);
+        using var client = new VotingClient(_replicas.Options with { LongestTimeout = TimeSpan.FromSeconds(2) }); // Then it goes on.
+        await using var tail = client.OpenTail(new(TailKind.Events) { From = "beginning" }).RunAsync(_patience.Token).GetAsyncEnumerator();
+        do Assert.True(await tail.MoveNextAsync());
+        while (tail.Current.Replica is not null);
+        Assert.EndsWith(
+            "between 1.0 and 2.0 is left out, because too few cores answered; when they are back, read again from 1.0",
+            tail.Current.News,
+            StringComparison.Ordinal);
     }
 
     [Theory]
