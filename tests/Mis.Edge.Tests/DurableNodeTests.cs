@@ -16,7 +16,7 @@ public sealed class DurableNodeTests : IDisposable
 
     public DurableNodeTests()
     {
-        _made = new(options => options with { PickPort = _ports.Next });
+        _made = new(options => options with { Address = OwnAddress.Value.ToString(), PickPort = _ports.Next });
         _ports.Dispose();
     }
 

@@ -74,15 +74,25 @@ public sealed class EdgePipelineTests
         await File.WriteAllLinesAsync(domain.At("all.log"), ["<13>1 - pc-1 app - - - pci", "<13>1 - pay-1 app - - - paid"]);
         await domain.AgreeAsync(alarms: 1);
 
-        var found = "";
-        await Wait.UntilAsync(
-            async () => (found = (await domain.CommandAsync("search", "tags has pci", "--json")).Output).Length > 0,
-            () => "nothing is found");
-        var one = JsonSerializer.Deserialize<JsonElement>(found);
+        var one = JsonSerializer.Deserialize<JsonElement>(await FindAsync("tags has pci", "--json"));
         Assert.Equal("paid", one.GetProperty("message").GetString());
         Assert.Equal(["nil_timestamp", "dmz", "pci"], one.GetProperty("tags").Deserialize<string[]>()!);
-        var table = await domain.CommandAsync("search", "--sql", "SELECT tags FROM events WHERE message = 'paid'");
-        Assert.Contains("nil_timestamp,dmz,pci", table.Output, StringComparison.Ordinal);
+        var table = await FindAsync("--sql", "SELECT message, tags FROM events WHERE message = 'paid'");
+        Assert.Contains("nil_timestamp,dmz,pci", table, StringComparison.Ordinal);
+
+        // Each archive has the event at a time of its own.
+        async Task<string> FindAsync(params string[] arguments)
+        {
+            var (code, output, error) = (0, "", "");
+            await Wait.UntilAsync(
+                async () =>
+                {
+                    (code, output, error) = await domain.CommandAsync(["search", .. arguments]);
+                    return code == 0 && output.Contains("paid", StringComparison.Ordinal);
+                },
+                () => $"the search still gives {code}: {output}{error}");
+            return output;
+        }
     }
 
     private static double Received(Telemetry.MetricsText metrics) => metrics.Sum("massif_events_received_total");

@@ -1,6 +1,6 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Text;
+using Massif.Domain;
 using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Gelf;
@@ -100,9 +100,8 @@ public sealed class SyslogNgTests
 
     private static IPEndPoint FreeAddress()
     {
-        using var free = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        free.Bind(OwnAddress.AnyPort);
-        return (IPEndPoint)free.LocalEndPoint!;
+        using var ports = new FreePorts();
+        return new(OwnAddress.Value, ports.Next());
     }
 
     private static string Text(ReadOnlyMemory<byte> bytes) => Encoding.UTF8.GetString(bytes.Span);

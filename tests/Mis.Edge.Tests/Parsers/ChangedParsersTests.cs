@@ -22,7 +22,7 @@ public sealed class ChangedParsersTests : IDisposable
 
     public ChangedParsersTests()
     {
-        _made = new(options => options with { PickPort = _ports.Next });
+        _made = new(options => options with { Address = OwnAddress.Value.ToString(), PickPort = _ports.Next });
         _ports.Dispose();
         Directory.CreateDirectory(_made.At("parsers"));
         _file = _made.At("parsers", "door.yaml");
@@ -104,9 +104,16 @@ public sealed class ChangedParsersTests : IDisposable
             await Wait.UntilAsync(
                 async () =>
                 {
-                    // No core runs, so the status is not that of success.
-                    using var answer = await http.GetAsync(new Uri($"http://{config!.Options.HttpListen}/healthz"));
-                    return isSo(health = await answer.Content.ReadAsStringAsync());
+                    try
+                    {
+                        // No core runs, so the status is not that of success.
+                        using var answer = await http.GetAsync(new Uri($"http://{config!.Options.HttpListen}/healthz"));
+                        return isSo(health = await answer.Content.ReadAsStringAsync());
+                    }
+                    catch (HttpRequestException)
+                    {
+                        return false; // The edge closes a connection whose request is late, as on a busy machine.
+                    }
                 },
                 () => $"the health is still: {health}");
         }
