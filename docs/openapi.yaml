@@ -77,6 +77,7 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Archive" }
+        "404": { $ref: "#/components/responses/Absent" }
         "503": { $ref: "#/components/responses/Busy" }
   /v1/search:
     get:
@@ -151,6 +152,7 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Error" }
+        "404": { $ref: "#/components/responses/Absent" }
         "409":
           description: The archive does not have all these positions.
           content:

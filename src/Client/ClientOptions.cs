@@ -35,6 +35,12 @@ public sealed record ClientOptions(
     /// </summary>
     public TimeSpan LongestTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>
+    /// Gets whether a search gives every replica <see cref="Timeout"/> to answer. By default the last ones get less once enough have
+    /// answered, so that a dead replica delays nobody for long.
+    /// </summary>
+    public bool SearchWaitsForAll { get; init; }
+
     /// <summary>Gets the callback for a one-line message when a query takes longer than <see cref="Timeout"/> for that reason.</summary>
     public Action<string>? OnSlow { get; init; }
 

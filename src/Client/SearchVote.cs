@@ -12,7 +12,7 @@ namespace Massif.Client;
 internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] replicas)
 {
     private const int ChannelsMax = 64;
-    private const string NoArchive = "answers 503: ";
+    private const string NoArchive = "answers 404: ";
 
     private static readonly string[] Refusals = ["answers 400: ", "answers 422: "]; // A wrong question, or one that takes too long.
     private static readonly TimeSpan LongestSearch = TimeSpan.FromSeconds(40); // A replica stops after 30 s.
@@ -121,7 +121,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             if (agreed is not null || votes[key] < options.OneCorrect) continue;
             agreed = key;
             if (request.IsUrgent) await end.CancelAsync();
-            else LeaveTime(ShortestGrace, 1);
+            else LeaveTime(options.SearchWaitsForAll ? options.Timeout : ShortestGrace, 1);
         }
 
         cancel.ThrowIfCancellationRequested();
@@ -204,7 +204,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
     private async Task<List<(string Id, SearchScope? Range, string? Trouble)>> RangesAsync(CancellationToken cancel)
     {
-        var patience = new QuorumTimeout(options) { ShortestShare = ShortestShare };
+        var patience = new QuorumTimeout(options) { ShortestShare = options.SearchWaitsForAll ? null : ShortestShare };
         var ranges = new List<(string, SearchScope?, string?)>();
         foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(AskOneAsync))))
         {
@@ -243,7 +243,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     }
 
     private static ReplicaState StateOf(string? trouble) =>
-        trouble?.Contains("409", StringComparison.Ordinal) == true ? ReplicaState.Behind : ReplicaState.Silent;
+        trouble?.StartsWith("answers 409", StringComparison.Ordinal) == true ? ReplicaState.Behind : ReplicaState.Silent;
 
     private static JsonElement Empty(SearchKind kind)
     {

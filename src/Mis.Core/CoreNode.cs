@@ -101,7 +101,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                     trust,
                     model,
                     operators: node._operators,
-                    archive: () => node._archive?.Archive)));
+                    archive: node._archive is { } keeper ? () => keeper.Archive : null)));
             return node;
         }
         catch

@@ -214,7 +214,8 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         dead.Start(); // It takes connections, and nothing comes of them.
         var addresses = _replicas.Options.Replicas.ToArray();
         addresses[3] = addresses[3] with { Port = ((IPEndPoint)dead.LocalEndpoint).Port };
-        using var client = new VotingClient(_replicas.Options with { Replicas = addresses, Timeout = 2 * Wait.Hang });
+        using var client = new VotingClient(
+            _replicas.Options with { Replicas = addresses, Timeout = 2 * Wait.Hang, SearchWaitsForAll = false });
         var answer = await client.SearchAsync(new() { Kind = SearchKind.Count }, default).WaitAsync(Wait.Hang);
         Assert.Equal("""{"count":1}""", answer.Json.ToString());
     }

@@ -49,6 +49,7 @@ internal sealed class TestReplicas : IAsyncDisposable
             Timeout = Wait.Hang,
             LongestTimeout = Wait.Hang,
             StreamTimeout = Wait.Hang,
+            SearchWaitsForAll = true,
             RetryPause = TimeSpan.FromMilliseconds(20),
         };
         return all;

@@ -150,7 +150,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         await StartAsync(PatientLimits.Value);
         const string Search = "/v1/search?first=1&last=1";
         Assert.Equal(HttpStatusCode.Forbidden, (await AskAsync(Core(2), Search)).StatusCode);
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await AskAsync(_domain.Operator(), Search)).StatusCode); // It has no archive.
+        Assert.Equal(HttpStatusCode.NotFound, (await AskAsync(_domain.Operator(), Search)).StatusCode); // It has no archive.
     }
 
     private async Task StartWithOperatorAsync()

@@ -41,7 +41,7 @@ internal static class OperatorAccess
 
     /// <summary>Returns the options of a client with the time limit of <c>--timeout</c>.</summary>
     public static ClientOptions Within(this ClientOptions options, int? timeoutSeconds) => timeoutSeconds is { } seconds
-        ? options with { Timeout = TimeSpan.FromSeconds(seconds), LongestTimeout = TimeSpan.FromSeconds(seconds) }
+        ? options with { Timeout = TimeSpan.FromSeconds(seconds), LongestTimeout = TimeSpan.FromSeconds(seconds), SearchWaitsForAll = true }
         : options;
 
     /// <summary>

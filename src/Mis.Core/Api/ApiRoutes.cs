@@ -13,10 +13,10 @@ namespace Massif.Mis.Core.Api;
 
 /// <summary>Answers the requests of the API.</summary>
 /// <param name="model">The source of the data.</param>
-/// <param name="archive">Returns the archive; null while there is none.</param>
+/// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
 /// <param name="limits">Limits.</param>
 /// <param name="refused">Called with the reason when a request is refused, for the counters.</param>
-internal sealed class ApiRoutes(ICoreReadModel model, Func<EventArchive?> archive, CoreApiLimits limits, Action<string> refused)
+internal sealed class ApiRoutes(ICoreReadModel model, Func<EventArchive?>? archive, CoreApiLimits limits, Action<string> refused)
 {
     private const int PageDefault = 100;
     private readonly ResponseLimiter _desk = new(limits, refused);

@@ -67,7 +67,7 @@ public sealed class CoreApi : IAsyncDisposable
     /// <param name="model">The source of the data.</param>
     /// <param name="limits">Limits; null for the defaults.</param>
     /// <param name="operators">Notes when the certificates of operators end; null if nobody asks for it.</param>
-    /// <param name="archive">Returns the archive, or null while there is none; null for a replica without one.</param>
+    /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
     /// <param name="cancel">Ends the attempt.</param>
     /// <exception cref="IOException">The address cannot be used, for example because another program uses the port.</exception>
     public static async Task<CoreApi> StartAsync(
@@ -100,7 +100,7 @@ public sealed class CoreApi : IAsyncDisposable
             });
         });
         api._web = builder.Build();
-        new ApiRoutes(model, archive ?? (static () => null), limits, api.Refuse).Map(api._web);
+        new ApiRoutes(model, archive, limits, api.Refuse).Map(api._web);
         try
         {
             await api._web.StartAsync(cancel);

@@ -10,12 +10,12 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core.Api;
 
 /// <summary>Answers searches in the archive of this replica.</summary>
-/// <param name="find">Returns the archive; null while there is none.</param>
+/// <param name="find">Returns the archive, or null while it is not open; null for a replica without one.</param>
 /// <param name="desk">Limits the answers.</param>
 /// <param name="limits">Limits.</param>
 /// <param name="refused">Called with the reason when a request is refused, for the counters.</param>
 [SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "It has no wait handle.")]
-internal sealed class SearchRoutes(Func<EventArchive?> find, ResponseLimiter desk, CoreApiLimits limits, Action<string> refused)
+internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter desk, CoreApiLimits limits, Action<string> refused)
 {
     private readonly SemaphoreSlim _searching = new(limits.SearchesAtOnce);
 
@@ -144,9 +144,10 @@ internal sealed class SearchRoutes(Func<EventArchive?> find, ResponseLimiter des
 
     private async Task<EventArchive?> ArchiveAsync(HttpContext context)
     {
-        var archive = find();
-        if (archive is null)
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, "this replica has no archive, or is opening it");
-        return archive;
+        if (find?.Invoke() is { } archive) return archive;
+        // Clients must know the difference: an archive that is not open may have events that the others lack.
+        if (find is null) await ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "this replica keeps no archive");
+        else await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, "the archive of this replica is not open");
+        return null;
     }
 }

@@ -8,14 +8,17 @@ public sealed class IncompleteSearchTests : OperatorCommands
     private const string TooFew = "Events before 1970-01-01 00:00:20Z were not searched: too few cores answered for them";
     private const string OneIsAway = TooFew + " (have them: 1, did not answer: 1, needed: 2).\n";
 
+    private volatile int _slowCore = -1;
+
     [Fact]
     public async Task A_search_fails_if_a_stopped_core_may_be_the_one_that_is_missing_for_older_events()
     {
         Keep(1, 1, 2, 2);
-        await WhenAllAnswerAsync(run => run is (0, "4\n", _), "search", "--count");
+        var (code, output, error) = await RunAsync("search", "--count");
+        Assert.Equal((0, "4\n"), (code, output));
         await StopAsync(1);
 
-        var (code, output, error) = await RunAsync("search", "192.0.2.1");
+        (code, output, error) = await RunAsync("search", "192.0.2.1");
         Assert.Equal((1, ""), (code, output));
         Assert.DoesNotContain("No such events", error, StringComparison.Ordinal);
         Assert.EndsWith(OneIsAway, error, StringComparison.Ordinal);
@@ -47,8 +50,9 @@ public sealed class IncompleteSearchTests : OperatorCommands
     public async Task One_core_cannot_make_a_search_fail_with_a_claim_or_with_silence()
     {
         Keep(1, 2, 2, 2);
-        await WhenAllAnswerAsync(
-            run => run is (0, "2\n", $"{TooFew} (have them: 1, did not answer: 0, needed: 2).\n"), "search", "--count", "--json");
+        Assert.Equal(
+            (0, "2\n", $"{TooFew} (have them: 1, did not answer: 0, needed: 2).\n"),
+            OnlyLastNote(await RunAsync("search", "--count", "--json")));
         await StopAsync(0);
         Assert.Equal(
             (0, "2\n", $"{TooFew} (have them: 0, did not answer: 1, needed: 2).\n"), OnlyLastNote(await RunAsync("search", "--count")));
@@ -58,15 +62,34 @@ public sealed class IncompleteSearchTests : OperatorCommands
     public async Task Events_are_not_kept_any_more_if_every_core_with_an_archive_says_so()
     {
         Keep(2, 2);
-        await WhenAllAnswerAsync(
-            run => run is (0, "2\n", "Events before 1970-01-01 00:00:20Z are not kept any more.\n"), "search", "--count");
+        Assert.Equal(
+            (1, "2\n", $"{TooFew} (have them: 0, did not answer: 2, needed: 2).\n"), OnlyLastNote(await RunAsync("search", "--count")));
+        foreach (var core in new[] { 2, 3 }) // Their archives were only not open.
+        {
+            await StopAsync(core);
+            await StartAsync(core, keepsArchive: false);
+        }
+
+        Assert.Equal(
+            (0, "2\n", "Events before 1970-01-01 00:00:20Z are not kept any more.\n"), OnlyLastNote(await RunAsync("search", "--count")));
     }
 
-    /// <summary>A search waits only briefly for the last of four cores. On a busy machine it can be late, and counts as silent.</summary>
-    private async Task WhenAllAnswerAsync(Func<(int, string, string), bool> isRight, params string[] arguments)
+    [Fact]
+    public async Task A_search_with_a_time_limit_waits_for_a_slow_core_that_has_the_older_events()
     {
-        var run = default((int, string, string));
-        await Wait.UntilAsync(async () => isRight(run = OnlyLastNote(await RunAsync(arguments))), () => $"the search still gives {run}");
+        Keep(1, 1, 2, 2);
+        var whenAllAreFast = await RunAsync("search", "--count");
+        Assert.Equal((0, "4\n"), (whenAllAreFast.Code, whenAllAreFast.Output));
+        _slowCore = 1;
+        Assert.Equal(whenAllAreFast, await RunAsync("search", "--count"));
+        _slowCore = 3; // Its answer is not needed, but it is not called silent.
+        Assert.Equal(whenAllAreFast, await RunAsync("search", "--count"));
+    }
+
+    protected override EventArchive? ArchiveOf(int replica)
+    {
+        if (replica == _slowCore) Thread.Sleep(TimeSpan.FromSeconds(2)); // Longer than a search without --timeout waits for it.
+        return base.ArchiveOf(replica);
     }
 
     private static (int, string, string) OnlyLastNote((int Code, string Output, string Error) run) =>

@@ -39,13 +39,7 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
             var (config, errors) = NodeConfig.Load(node, EdgeOptions.Read);
             Assert.Empty(errors);
             Configs.Add(config!);
-            _apis[i] = await CoreApi.StartAsync(
-                config!.Options.Core!.ApiListen,
-                config.Identity,
-                new DomainTrust(config.Domain, config.Identity.Authority),
-                Replicas[i],
-                PatientLimits.Value,
-                archive: () => _archives[i]?.Archive ?? OwnArchives[i]);
+            await StartAsync(i, keepsArchive: true);
         }
     }
 
@@ -89,6 +83,9 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
         return (code, output.ToString(), error.ToString());
     }
 
+    /// <summary>Returns the archive of a replica, for each question that it gets.</summary>
+    protected virtual EventArchive? ArchiveOf(int replica) => _archives[replica]?.Archive ?? OwnArchives[replica];
+
     /// <summary>Makes all replicas keep their events for search, and waits until they have a position.</summary>
     protected async Task ArchiveAsync(ulong last)
     {
@@ -98,6 +95,18 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
     protected void Deliver(ulong seq, byte[] payload)
     {
         foreach (var replica in Replicas) replica.Deliver(seq, payload);
+    }
+
+    protected async Task StartAsync(int replica, bool keepsArchive)
+    {
+        var config = Configs[replica];
+        _apis[replica] = await CoreApi.StartAsync(
+            config.Options.Core!.ApiListen,
+            config.Identity,
+            new DomainTrust(config.Domain, config.Identity.Authority),
+            Replicas[replica],
+            PatientLimits.Value,
+            archive: keepsArchive ? () => ArchiveOf(replica) : null);
     }
 
     protected async Task StopAsync(int replica)

@@ -86,7 +86,7 @@ public sealed class SearchCommandTests : OperatorCommands
     {
         var (code, output, error) = await RunAsync("search", "--count");
         Assert.Equal((1, ""), (code, output));
-        Assert.Contains("core1: silent: answers 503: this replica has no archive", error, StringComparison.Ordinal);
+        Assert.Contains("core1: silent: answers 503: the archive of this replica is not open", error, StringComparison.Ordinal);
         Assert.EndsWith("massif search: fewer than f + 1 replicas have an archive that answers\n", error, StringComparison.Ordinal);
     }
 }
