@@ -50,7 +50,7 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
     {
         await using var open = await console.OpenAsync("/search");
         var page = open.Page;
-        await page.Locator(".event-rows li").First.WaitForAsync(); // The page has set the focus on its heading by then.
+        await page.Locator(".event-rows li").First.WaitForAsync();
         await page.Keyboard.PressAsync("/");
         await page.Keyboard.TypeAsync("event.outc");
         await page.Keyboard.PressAsync("Tab");

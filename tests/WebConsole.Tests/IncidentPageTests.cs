@@ -28,6 +28,7 @@ public sealed class IncidentPageTests()
         Assert.Equal(3, Team.Order.History[^1].Changes.Count(line => line.EndsWith(" closed: a broken script", StringComparison.Ordinal)));
 
         await page.Locator(".timeline a").First.ClickAsync(); // An alarm leads back to its incident.
+        await page.Locator("#proof").WaitForAsync();
         await page.GetByText("Look for a login.").WaitForAsync();
         await page.GetByText("T1110.001").WaitForAsync();
         await ann.CheckBothAsync("an alarm that says what to do");

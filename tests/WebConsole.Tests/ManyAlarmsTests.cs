@@ -124,6 +124,10 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
                 lock (sent) return sent.ToString().Contains(text, StringComparison.Ordinal);
             }
 
+            // The console has the alarms a little later than the replicas have told them.
+            await using (await PageConnection.OpenAsync(http, new(console.Address, "/alarms"), cookies, Take))
+                await Wait.UntilAsync(() => Has(AddressOf(seq)));
+            lock (sent) (_, bytes) = (sent.Clear(), 0);
             await using var page = await PageConnection.OpenAsync(http, new(console.Address, "/alarms"), cookies, Take);
             await Wait.UntilAsync(() => Has(AddressOf(seq)) && Has(AddressOf(seq - 49)));
             Assert.False(Has(AddressOf(seq - 50)));

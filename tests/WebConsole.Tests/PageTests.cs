@@ -53,6 +53,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         console.Deliver(DateTimeOffset.UtcNow, ["<38>Nov 21 12:00:00 web-1 app: it is new"]);
         await page.GetByText("it is new").First.WaitForAsync();
         await page.GetByText("Pause", new() { Exact = true }).ClickAsync();
+        await page.GetByText("Resume", new() { Exact = true }).WaitForAsync();
         console.Deliver(DateTimeOffset.UtcNow, ["<38>Nov 21 12:00:00 web-1 app: it waits"]);
         await page.GetByText("Paused, 1 new event").WaitForAsync();
         Assert.Equal(0, await page.GetByText("it waits").CountAsync());
@@ -63,6 +64,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     [ToolFact("chromium")]
     public async Task A_page_that_nobody_sees_gets_nothing_until_it_comes_into_sight()
     {
+        await NobodyFollowsAsync();
         await using var seen = await console.OpenAsync("/live");
         await using var hidden = await console.OpenAsync("/live");
         static Task SetAsync(IPage page, string state) => page.EvaluateAsync(
@@ -106,10 +108,22 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         await page.GetByText("ann").WaitForAsync();
     });
 
+    [ToolFact("chromium")]
+    public async Task The_heading_of_a_new_page_gets_the_focus()
+    {
+        await using var open = await console.OpenAsync("/changes");
+        await open.Page.GetByRole(AriaRole.Link, new() { Name = "Search", Exact = true }).ClickAsync();
+        await open.Page.Locator("h1:text-is('Search'):focus").WaitForAsync();
+    }
+
+    /// <summary>Live pages share a stream with its last events. That of a closed page ends a little later.</summary>
+    private Task NobodyFollowsAsync() => Wait.UntilAsync(() => !console.Replicas.Replicas.Any(replica => replica.IsFollowed));
+
     private async Task EachScreenAsync(string path, Func<IPage, Task> show)
     {
         foreach (var (width, colours) in new[] { (1440, ColorScheme.Dark), (390, ColorScheme.Light) })
         {
+            if (path == "/live") await NobodyFollowsAsync();
             await using var open = await console.OpenAsync(path, width, colours);
             await show(open.Page);
             await open.CheckAsync($"{path} at {width}");

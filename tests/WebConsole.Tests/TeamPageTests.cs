@@ -51,6 +51,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         await bob.CheckBothAsync("the account");
         await bob.Page.GetByText("Sign out", new() { Exact = true }).ClickAsync();
         await bob.Page.GetByRole(AriaRole.Heading, new() { Name = "Sign in" }).WaitForAsync();
+        await bob.Page.WaitForLoadStateAsync();
         await bob.Page.GetByText("Use a passkey").ClickAsync();
         await bob.Page.GetByLabel("bob, your account").WaitForAsync();
     }
@@ -204,10 +205,21 @@ public sealed class TeamPageTests : IAsyncLifetime
         await alice.Page.GetByLabel("alice, your account").WaitForAsync();
     }
 
+    [ToolFact("chromium")]
+    public async Task A_password_is_not_put_into_the_address_if_the_script_is_late()
+    {
+        await using var open = await _browser!.OpenAsync();
+        await open.Page.RouteAsync("**/*.js*", route => route.AbortAsync());
+        await open.Page.GotoAsync(Address + "/sign-in");
+        var sent = await open.Page.RunAndWaitForRequestAsync(() => SignInAsync(open, "alice"), request => request.IsNavigationRequest);
+        Assert.DoesNotContain("password=", sent.Url, StringComparison.Ordinal);
+    }
+
     private static async Task SignInAsync(OpenPage open, string name)
     {
         await open.Page.GetByLabel("Name").FillAsync(name);
         await open.Page.GetByLabel("Password").FillAsync(TestTeam.Password);
+        await open.Page.WaitForLoadStateAsync(); // A script sends the form.
         await open.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
     }
 
