@@ -12,7 +12,7 @@ namespace Massif.Client;
 internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] replicas)
 {
     private const int ChannelsMax = 64;
-    private const string NoArchive = "answers 404: ";
+    private const string NoArchive = "keeps no archive";
 
     private static readonly string[] Refusals = ["answers 400: ", "answers 422: "]; // A wrong question, or one that takes too long.
     private static readonly TimeSpan LongestSearch = TimeSpan.FromSeconds(40); // A replica stops after 30 s.
@@ -33,7 +33,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
         var answer = default(SearchAnswer);
         SearchScope[] claims = [.. ranges.Select(one => one.Range).OfType<SearchScope>()];
-        var unknown = ranges.Count(one => one.Range is null && one.Trouble?.StartsWith(NoArchive, StringComparison.Ordinal) != true);
+        var unknown = ranges.Count(one => one.Range is null && one.Trouble != NoArchive);
         foreach (var scope in ScopesOf(claims))
         {
             answer = await AskAsync(request, scope with { Last = Math.Min(scope.Last, request.Scope?.Last ?? scope.Last) }, cancel);
@@ -221,8 +221,9 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         {
             var answer = await replica.GetAsync("/v1/archive", patience, cancel);
             // One without an archive says so, and nobody has to wait for it.
-            if (answer.Trouble?.StartsWith("answers ", StringComparison.Ordinal) == true) patience.Answered(replica.Address.Id);
-            return answer;
+            if (answer.Absent || answer.Trouble?.StartsWith("answers ", StringComparison.Ordinal) == true)
+                patience.Answered(replica.Address.Id);
+            return answer.Absent ? answer with { Trouble = NoArchive } : answer;
         }
     }
 
