@@ -122,7 +122,8 @@ public sealed class EventArchive : IDisposable
     {
         var (path, known, before) = (Path.Combine(_options.Directory, RestartFile), "0", _state.Range.Events);
         if (File.Exists(path)) known = File.ReadAllText(path);
-        if (known == epoch.ToString(CultureInfo.InvariantCulture)) return 0;
+        _ = uint.TryParse(known, CultureInfo.InvariantCulture, out var knownEpoch); // A crash can leave the file empty.
+        if (epoch <= knownEpoch) return 0; // A replica whose state is older than its archive knows only earlier restarts.
         _starts.Rewind(position + 1);
         foreach (var file in _packed.Concat(_fresh).Reverse().ToList()) Rewind(file, position);
         (_from, Next) = (Math.Min(_from, position + 1), Math.Min(Next, position + 1));

@@ -24,6 +24,8 @@ public sealed class CoreReadModel(
     DescriptionFiles descriptions,
     string version) : ICoreReadModel
 {
+    private static readonly TimeSpan StatePause = TimeSpan.FromMilliseconds(100);
+
     private volatile SignedText? _restart; // The last one that the host took. Its file is written when the epoch has ended.
 
     /// <summary>Gets or sets what says why no new events can be searched; null if nothing is wrong.</summary>
@@ -44,8 +46,11 @@ public sealed class CoreReadModel(
     }
 
     /// <inheritdoc />
-    public Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel) =>
-        AskAsync(host => (host.Feed.Agreed.RestartEpoch, host.Feed.Agreed.RestartPosition), cancel);
+    public async Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel)
+    {
+        while (await AskAsync(host => host.Replica.Order.LacksStart, cancel)) await Task.Delay(StatePause, cancel);
+        return await AskAsync(host => host.Feed.LastRestart, cancel);
+    }
 
     /// <inheritdoc />
     public Task<AlarmPage> GetAlarmsAsync(long after, int limit, long? known, CancellationToken cancel) =>
@@ -60,7 +65,8 @@ public sealed class CoreReadModel(
         AskAsync(host => host.Cases.After(after), cancel);
 
     /// <inheritdoc />
-    public Task<CommandPage> GetCommandsAsync(long after, CancellationToken cancel) => AskAsync(host => host.Commands.After(after), cancel);
+    public Task<CommandPage> GetCommandsAsync(long after, CancellationToken cancel) =>
+        AskForAgreedAsync(host => host.Commands.After(after), cancel);
 
     /// <inheritdoc />
     public Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
@@ -79,19 +85,19 @@ public sealed class CoreReadModel(
 
     /// <inheritdoc />
     public Task<(string Text, long Version)> GetRulesAsync(CancellationToken cancel) =>
-        AskAsync(host => host.Correlation.DecidedRules, cancel);
+        AskForAgreedAsync(host => host.Correlation.DecidedRules, cancel);
 
     /// <inheritdoc />
     public Task<(string Text, long Version)> GetEarlierRulesAsync(CancellationToken cancel) =>
-        AskAsync(host => (host.EarlierRules.Text, host.Correlation.DecidedRules.Version), cancel);
+        AskForAgreedAsync(host => (host.EarlierRules.Text, host.Correlation.DecidedRules.Version), cancel);
 
     /// <inheritdoc />
     public Task<(IReadOnlyList<RuleVersion> Versions, long Version)> GetRuleHistoryAsync(CancellationToken cancel) =>
-        AskAsync(host => (host.EarlierRules.Versions, host.Correlation.DecidedRules.Version), cancel);
+        AskForAgreedAsync(host => (host.EarlierRules.Versions, host.Correlation.DecidedRules.Version), cancel);
 
     /// <inheritdoc />
     public Task<(string? Text, long Version)> FindRulesAsync(long number, CancellationToken cancel) =>
-        AskAsync(host => (host.EarlierRules.Find(number), host.Correlation.DecidedRules.Version), cancel);
+        AskForAgreedAsync(host => (host.EarlierRules.Find(number), host.Correlation.DecidedRules.Version), cancel);
 
     /// <inheritdoc />
     public Task<PeopleList> GetPeopleAsync(CancellationToken cancel) => AskAsync(host => host.People.List, cancel);
@@ -121,6 +127,16 @@ public sealed class CoreReadModel(
     /// <inheritdoc />
     public ReadOnlyMemory<byte>? DescriptionAfter(uint epoch) =>
         descriptions.After(epoch) ?? (_restart is { } restart && restart.Epoch == epoch ? restart.ToBytes() : null);
+
+    /// <summary>
+    /// Asks for what operators read, change and write back. If f + 1 new replicas gave their empty state, the change would replace the real
+    /// one.
+    /// </summary>
+    private async Task<T> AskForAgreedAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
+    {
+        var (lacksStart, answer) = await AskAsync(host => (host.Replica.Order.LacksStart, question(host)), cancel);
+        return lacksStart ? throw new StateMissingException() : answer;
+    }
 
     private async Task<T> AskAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
     {

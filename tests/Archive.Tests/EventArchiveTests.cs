@@ -153,6 +153,7 @@ public sealed class EventArchiveTests
         archive.With(["e", "f"]);
         Assert.Equal(6 - (2 * (long)position), archive.Open.Rewind(5, position));
         Assert.Equal(0, archive.Open.Rewind(5, 0)); // It is known now.
+        Assert.Equal(0, archive.Open.Rewind(0, 0));
         Assert.Equal(position + 1, archive.Open.Next);
         archive.Reopen();
         Assert.Equal((position + 1, 2 * (long)position), (archive.Open.Next, archive.Open.Range.Events));

@@ -65,6 +65,10 @@ internal sealed class ApiRoutes(ICoreReadModel model, Func<EventArchive?>? archi
         {
             // The client is gone, so nothing can be reported.
         }
+        catch (StateMissingException missing) when (!context.Response.HasStarted)
+        {
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, missing.Message);
+        }
         catch (OperationCanceledException) when (!context.Response.HasStarted)
         {
             refused("no_answer_in_time");

@@ -29,7 +29,8 @@ public interface ICoreReadModel
     IFeedReader OpenFeed(OutputContent content);
 
     /// <summary>
-    /// Returns the last epoch that an operator began by restarting the domain, and the position of the feed then; 0 for none.
+    /// Returns the last epoch that an operator began by restarting the domain, and the position of the feed then; 0 for none. Waits
+    /// until the replica has the state with which the epoch began.
     /// </summary>
     Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel);
 

@@ -71,6 +71,13 @@ public sealed class Feed : IOrderedApplication
             RestartPosition = _state.RestartPosition,
         };
 
+    /// <summary>
+    /// Gets the last epoch that an operator began by restarting the domain, and the position then; 0 for none. It is right as soon as the
+    /// replica has the state with which the epoch began, also before the first cut.
+    /// </summary>
+    public (uint Epoch, ulong Position) LastRestart =>
+        _restartedIn > _state.RestartEpoch ? (_restartedIn, Head) : (_state.RestartEpoch, _state.RestartPosition);
+
     /// <inheritdoc />
     public string Name => "feed";
 
@@ -81,7 +88,7 @@ public sealed class Feed : IOrderedApplication
     public void BeginCut(long time)
     {
         _state.Time = time;
-        if (_restartedIn > _state.RestartEpoch) (_state.RestartEpoch, _state.RestartPosition) = (_restartedIn, Head);
+        (_state.RestartEpoch, _state.RestartPosition) = LastRestart;
     }
 
     /// <inheritdoc />

@@ -46,6 +46,36 @@ public sealed class RecoveryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_core_that_misses_a_later_epoch_keeps_its_archive_and_tells_no_empty_rules()
+    {
+        await LoseAllButOneCopyAsync();
+        await RecoveredAsync("--state", "core1");
+        await GoesOnAsync("core1");
+        var restarted = Path.Combine(It.DataOf("core1"), "archive", "restarted");
+        await ArchivedAsync();
+        Assert.Equal("2", await File.ReadAllTextAsync(restarted)); // Otherwise the next start would remove what came since.
+
+        await It.StopHereAsync("core1");
+        var (code, output, error) = await CommandLineTests.Run(["domain", "rotate", "--domain", It.Home, "--yes"]);
+        Assert.True(code == 0, output + error);
+        It.ReadDescription();
+        string[] others = ["core2", "core3", "core4"];
+        foreach (var id in others) await It.StopHereAsync(id);
+        await It.StartHereAsync("core1");
+        using var alone = new VotingClient(It.Options with { Faults = 0, Replicas = [It.Options.Replicas[0]] });
+        Assert.Null(await alone.GetRulesAsync(default));
+        Assert.False((await alone.GetCommandsAsync(null, default)).Answered);
+
+        await It.StartHereAsync(others);
+        await Wait.UntilAsync(async () => await alone.GetRulesAsync(default) is not null, () => "core1 tells no rules");
+        await ArchivedAsync();
+        Assert.Equal("2", await File.ReadAllTextAsync(restarted));
+
+        Task ArchivedAsync() =>
+            It.MetricAsync("core1", metrics => metrics.Sum("massif_archive_events") >= Before + Later + After, "its archive lacks events");
+    }
+
+    [Fact]
     public async Task What_only_one_core_has_is_left_out_if_the_operator_says_so_and_its_edge_reports_the_gap()
     {
         await LoseAllButOneCopyAsync();
