@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
@@ -21,7 +22,7 @@ internal sealed class BenchDomain : IDisposable
     private readonly string _directory;
     private readonly Dictionary<string, NodeOptions> _options = [];
     private readonly Dictionary<string, INodeProcess> _processes = [];
-    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(10) };
+    private readonly HttpClient _http = HttpClients.Create(TimeSpan.FromSeconds(10));
 
     private BenchDomain(NodeLauncher launch, string directory, DomainDescription domain) =>
         (_launch, _directory, Domain) = (launch, directory, domain);

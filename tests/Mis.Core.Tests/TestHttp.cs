@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Hosting;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -13,7 +14,9 @@ internal static class TestHttp
         var handler = new SocketsHttpHandler { Expect100ContinueTimeout = Wait.Hang };
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null;
         if (certificate is not null) handler.SslOptions.ClientCertificates = [certificate];
-        return new(handler) { BaseAddress = new($"https://{endpoint}") };
+        var client = HttpClients.Create(Wait.Hang, handler);
+        client.BaseAddress = new($"https://{endpoint}");
+        return client;
     }
 }
 

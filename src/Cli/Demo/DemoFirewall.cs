@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Enforcers.Decisions;
 
@@ -19,7 +20,7 @@ internal sealed record DemoDecisions(string Address, string Key);
 /// <summary>A firewall that blocks nothing, but shows what it would block: it asks an edge, as real ones do.</summary>
 internal sealed class DemoFirewall : IDisposable
 {
-    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(2) };
+    private readonly HttpClient _http = HttpClients.Create(TimeSpan.FromSeconds(2));
     private readonly Uri _list;
 
     /// <summary>Makes the firewall for an edge.</summary>

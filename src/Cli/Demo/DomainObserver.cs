@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Hosting;
 using Massif.Telemetry;
 
 namespace Massif.Cli.Demo;
@@ -19,7 +20,7 @@ internal sealed class DomainObserver : IDomainObserver
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(10);
 
     private readonly DemoDomain _domain;
-    private readonly HttpClient _http = new() { Timeout = Patience };
+    private readonly HttpClient _http = HttpClients.Create(Patience);
     private readonly X509Certificate2 _certificate;
     private readonly VotingClient _client;
     private readonly Dictionary<string, RisingCount> _rising = [];

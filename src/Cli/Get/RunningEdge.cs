@@ -4,6 +4,7 @@ using System.Net;
 using System.Text.Json;
 using Massif.Cli.Commands;
 using Massif.Domain;
+using Massif.Hosting;
 
 namespace Massif.Cli.Get;
 
@@ -36,7 +37,7 @@ internal sealed class RunningEdge
         where T : class
     {
         if (EdgeOf(parse, parse.GetValue(File), parse.GetValue(Address)) is not { } edge) return (ExitCodes.Usage, null);
-        using var http = new HttpClient { Timeout = Timeout };
+        using var http = HttpClients.Create(Timeout);
         try
         {
             return (ExitCodes.Ok, read(await http.GetByteArrayAsync(new Uri($"http://{edge}{path}"), cancel)));

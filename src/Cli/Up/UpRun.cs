@@ -132,7 +132,7 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
 
     private async Task TellWhenReadyAsync(CancellationToken stop)
     {
-        using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(2) };
+        using var http = HttpClients.Create(TimeSpan.FromSeconds(2));
         var waiting = nodes.ToList();
         while (waiting.Count > 0)
         {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Enforcers.Decisions;
@@ -12,7 +13,7 @@ namespace Massif.Integration.Tests.BadDays;
 /// </summary>
 public sealed class CommandedDomain : IAsyncLifetime
 {
-    private static readonly HttpClient Http = new() { Timeout = Wait.Hang };
+    private static readonly HttpClient Http = HttpClients.Create(Wait.Hang);
 
     internal static string[] Edges { get; } = ["edge1", "edge2"];
 

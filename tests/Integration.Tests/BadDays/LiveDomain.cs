@@ -30,7 +30,7 @@ internal sealed class LiveDomain : IAsyncDisposable
     private readonly Dictionary<string, NodeOptions> _options = [];
     private readonly Dictionary<string, TestProcess> _processes = [];
     private readonly Dictionary<string, (IAsyncDisposable Node, NodeConfig Config)> _here = [];
-    private readonly HttpClient _http = new() { Timeout = Wait.Hang };
+    private readonly HttpClient _http = HttpClients.Create(Wait.Hang);
     private readonly X509Certificate2 _operator;
     private ClientOptions _client;
 

@@ -88,7 +88,7 @@ public sealed class ChangedParsersTests : IDisposable
         using var _ = config;
         await using var node = await NodeHost.StartAsync(
             "edge1", (actors, _) => EdgeNode.StartAsync(config!, actors, NullLogger.Instance), NullLogger.Instance);
-        using var http = new HttpClient { Timeout = Wait.Hang };
+        using var http = HttpClients.Create(Wait.Hang);
         await UntilAsync(NamesProbe);
         File.Delete(pam);
         await UntilAsync(health => !health.Contains(Warning, StringComparison.Ordinal));

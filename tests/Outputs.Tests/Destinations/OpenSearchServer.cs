@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
+using Massif.Hosting;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Tests.Destinations;
@@ -11,7 +12,7 @@ public sealed class OpenSearchServer : IAsyncLifetime
 {
     public const string Tool = "opensearch";
 
-    private static readonly HttpClient Client = new();
+    private static readonly HttpClient Client = HttpClients.Create(Wait.Hang);
 
     private const string Nobody = "65534"; // OpenSearch refuses to run as root.
 

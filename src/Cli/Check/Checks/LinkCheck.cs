@@ -1,4 +1,5 @@
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Telemetry;
 
 namespace Massif.Cli.Check.Checks;
@@ -71,7 +72,7 @@ internal sealed class LinkCheck : IDomainCheck
     private static async Task<(string Id, IReadOnlyList<(string Peer, double Up)> Links)> AskAsync(
         NodeOptions node, CancellationToken cancel)
     {
-        using var http = new HttpClient { Timeout = MetricsTimeout };
+        using var http = HttpClients.Create(MetricsTimeout);
         try
         {
             var text = await http.GetStringAsync(new Uri($"http://{node.HttpListen}/metrics"), cancel);

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
+using Massif.Hosting;
 
 namespace Massif.Outputs.Destinations.Http;
 
@@ -42,7 +43,8 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
             UseProxy = false,
             SslOptions = _server.Options(HttpSecrets.Certificate(settings)),
         };
-        _client = new(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = AnswerBytesMax };
+        _client = HttpClients.Create(Timeout.InfiniteTimeSpan, handler);
+        _client.MaxResponseContentBufferSize = AnswerBytesMax;
         HttpSecrets.Add(_client.DefaultRequestHeaders, settings, tokenWord);
     }
 

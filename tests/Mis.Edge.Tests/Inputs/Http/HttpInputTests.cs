@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Outputs.Tests.Destinations.Syslog;
@@ -18,7 +19,7 @@ public sealed class HttpInputTests : IAsyncDisposable
     private readonly FakeTimeProvider _time = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly string _directory = Directory.CreateTempSubdirectory("massif-http-").FullName;
-    private readonly HttpClient _client = new();
+    private readonly HttpClient _client = HttpClients.Create(Wait.Hang);
     private HttpInput? _input;
     private Task _run = Task.CompletedTask;
 
@@ -293,7 +294,8 @@ public sealed class HttpInputTests : IAsyncDisposable
 
         await Assert.ThrowsAsync<HttpRequestException>(() => PostAsync("/", "plain"));
         await Wait.UntilAsync(() => Count("massif_listener_connections_refused_total", "not_tls") == 1);
-        using var stranger = new HttpClient(new HttpClientHandler { ServerCertificateCustomValidationCallback = (_, _, _, _) => true });
+        using var stranger = HttpClients.Create(
+            Wait.Hang, new HttpClientHandler { ServerCertificateCustomValidationCallback = (_, _, _, _) => true });
         await Assert.ThrowsAsync<HttpRequestException>(() => stranger.GetAsync(Url("/", "https")));
         await Wait.UntilAsync(() => Count("massif_listener_connections_refused_total", "tls_handshake") > 0); // The client tries again.
         Assert.Contains(_input!.Refused, one => one.Take(0)?.EndsWith("it has shown no certificate", StringComparison.Ordinal) == true);
