@@ -41,16 +41,22 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
         PlanNext();
         if (world.HasHealed)
         {
+            // An order holds only in its epoch. The operator is told so, and orders again what no core has.
+            if (_last is { } old && old.Epoch != world.Domain.Epoch && !Books().Exists(HasLast)) _last = null;
             Submit(_last ??= Sign(new(CommandDeed.Deny) { Addresses = [LastTarget] }));
             return;
         }
 
         if (_earlier.Count > 0 && prng.OneIn(3)) Submit(prng.Pick(_earlier));
-        var known = world.CorrectCores.Where(core => core.Host is not null).Select(core => core.Host!.Commands).ToList();
+        var known = Books();
         if (known.Count == 0) return;
         _earlier.Add(Sign(Any(prng.Pick(known))));
         Submit(_earlier[^1]);
     }
+
+    private static bool HasLast(CommandBook book) => CommandChecker.Read(book, after: 0).Any(one => one.Target == LastTarget.ToString());
+
+    private List<CommandBook> Books() => [.. world.CorrectCores.Where(core => core.Host is not null).Select(core => core.Host!.Commands)];
 
     private SignedText Sign(CommandRequest request)
     {
