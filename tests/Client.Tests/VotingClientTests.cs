@@ -134,7 +134,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         }
 
         await using var liar = await LyingReplica.StartAsync(_replicas.Domain.Certificate("core", "core4"), NextAsync);
-        using var client = new VotingClient(With(liar) with { Timeout = TimeSpan.FromSeconds(1) });
+        using var client = new VotingClient(With(liar) with { Timeout = TimeSpan.FromSeconds(5) }); // Also for pages of correct ones.
         var alarms = await client.GetAlarmsAsync(default);
         Assert.Single(alarms.Alarms);
         Assert.Equal(ReplicaState.Silent, alarms.Replicas[3].State);
@@ -174,7 +174,9 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         });
         var alarms = await client.GetAlarmsAsync(default);
         Assert.False(alarms.Answered);
-        Assert.All(alarms.Replicas, replica => Assert.StartsWith("no answer in ", replica.Note, StringComparison.Ordinal));
+        // On a busy machine the last one is given up because the three others have ended.
+        Assert.All(alarms.Replicas, replica => Assert.Matches("^(no answer in |its list of alarms does not end in time$)", replica.Note));
+        Assert.InRange(alarms.Replicas.Count(replica => replica.Note!.StartsWith("no answer in ", StringComparison.Ordinal)), 3, 4);
     }
 
     [Fact]

@@ -12,11 +12,12 @@ public sealed class TimerSchedulerTests() : TestKit(ActorSettings.Config)
     public async Task A_message_comes_once_after_its_delay()
     {
         var delay = TimeSpan.FromMilliseconds(30);
-        var before = Sys.Scheduler.MonotonicClock;
+        var (before, ticks) = (Sys.Scheduler.MonotonicClock, Environment.TickCount64);
         Sys.Scheduler.ScheduleTellOnce(delay, TestActor, "now", ActorRefs.NoSender);
         await ExpectMsgAsync("now", Wait.Hang);
-        var tick = TimeSpan.FromMilliseconds(1); // The runtime's timers count whole milliseconds, so one may be early by a part of one.
-        Assert.True(Sys.Scheduler.MonotonicClock - before > delay - tick);
+        // The runtime's timers use this clock, which has steps of up to 10 ms. By a finer one they may be early.
+        Assert.True(Environment.TickCount64 - ticks >= delay.TotalMilliseconds);
+        Assert.True(Sys.Scheduler.MonotonicClock > before);
     }
 
     [Fact]

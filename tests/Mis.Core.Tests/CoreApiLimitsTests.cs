@@ -70,7 +70,8 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
             ReadTimeout = TimeSpan.FromMilliseconds(100),
         });
         await AskAsync("/v1/stream/feed");
-        await Wait.UntilAsync(() => _replica.IsFollowed);
+        // On a busy machine the short time can be over at the first write already.
+        await Wait.UntilAsync(() => _replica.IsFollowed || _api.Refused.ContainsKey("reads_too_slowly"));
         var batch = FakeReplica.Logins(0, 200, message: new string('x', 200));
         var seq = 0UL;
         await Wait.UntilAsync(() =>

@@ -154,7 +154,8 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
     public async Task A_renewed_certificate_is_shown_to_the_next_client()
     {
         var identity = _domain.Identity("core1");
-        await using var api = await CoreApi.StartAsync(OwnAddress.AnyPort, identity, _domain.Trust, _replica, cancel: _patience.Token);
+        await using var api = await CoreApi.StartAsync(
+            OwnAddress.AnyPort, identity, _domain.Trust, _replica, PatientLimits.Value, cancel: _patience.Token);
         var renewed = _domain.Certificate("core", "core1", days: 300);
         Assert.NotEqual(renewed.SerialNumber, await ShownAsync());
         identity.Replace(renewed);

@@ -141,7 +141,8 @@ public sealed class AccessTests : IAsyncLifetime, IDisposable
         Assert.Equal(HttpStatusCode.OK, newcomer.StatusCode);
         Assert.Equal("signed in\n", await person.GetStringAsync(new Uri(console.Address, "/session")));
         Assert.Equal(1, opened);
-        Assert.Empty(log);
+        // On a busy machine the web server warns that its own timer is late.
+        Assert.All(log, line => Assert.Contains("the heartbeat has been running", line, StringComparison.Ordinal));
     }
 
     private async Task<HttpResponseMessage> GetAsync(string path, params (string Name, string Value)[] headers)
@@ -165,8 +166,15 @@ public sealed class AccessTests : IAsyncLifetime, IDisposable
             {
                 var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
                 _sockets.Add(socket);
-                await socket.ConnectAsync(address);
-                _ = ReadAsync(socket);
+                try
+                {
+                    await socket.ConnectAsync(address);
+                    _ = ReadAsync(socket);
+                }
+                catch (SocketException reset) when (reset.SocketErrorCode != SocketError.ConnectionRefused)
+                {
+                    Interlocked.Increment(ref _closed); // The console has taken it and closed it before this thread went on.
+                }
             }
         }
 

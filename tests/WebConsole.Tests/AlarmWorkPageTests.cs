@@ -60,6 +60,7 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
     {
         for (var i = 0; i < 50; i++) AddAlarm(2_400 + i, $"198.51.100.{i}"); // They fill the first page.
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms");
+        await ann.Page.GetByText("All 53").WaitForAsync(); // Alarms that the console gets later would not be selected.
         await ann.Page.GetByText("Select all").ClickAsync();
         await Button(ann, "Also those on other pages").ClickAsync();
         await ann.Page.GetByText("53 selected").WaitForAsync();

@@ -38,7 +38,7 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         await olga.Page.GetByText("2 events").WaitForAsync();
         await olga.Page.GetByText("that meet the condition in the last day").WaitForAsync();
         await olga.CheckBothAsync("what a setting does");
-        Assert.Equal("The command", await olga.Page.EvaluateAsync<string>("document.activeElement.ariaLabel"));
+        await olga.Page.Locator("[aria-label='The command']:focus").WaitForAsync(); // The console moves the focus after it is shown.
         await keys.PressAsync("Tab");
         await keys.PressAsync("Enter");
         await olga.Page.GetByText("Set filter to event.outcome == failure").WaitForAsync();

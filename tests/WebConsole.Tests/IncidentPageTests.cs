@@ -14,6 +14,7 @@ public sealed class IncidentPageTests()
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/incidents");
         var page = ann.Page;
         await page.GetByText("3 alarms").WaitForAsync();
+        await page.Locator(".incidents li").Nth(1).WaitForAsync(); // Its alarm was raised last.
         Assert.Equal(2, await page.Locator(".incidents li").CountAsync());
         await ann.CheckBothAsync("the list of incidents");
 

@@ -116,7 +116,10 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
             var (sent, bytes) = (new StringBuilder(), 0);
             void Take(ReadOnlyMemory<byte> change)
             {
-                lock (sent) (_, bytes) = (sent.Append(Encoding.UTF8.GetString(change.Span)), bytes + change.Length);
+                // Each poll sends a few short changes without an alarm. Their sum would only say how long the test took.
+                var part = Encoding.UTF8.GetString(change.Span);
+                var cost = change.Length > 1_000 || part.Contains(".250", StringComparison.Ordinal) ? change.Length : 0;
+                lock (sent) (_, bytes) = (sent.Append(part), bytes + cost);
             }
 
             bool Has(string text)

@@ -64,8 +64,11 @@ public sealed class CoreMemberTests : IAsyncLifetime
 
     private async Task<MemberReport?> SeenAsync()
     {
-        var status = await It.Client.GetStatusAsync(CancellationToken.None);
-        return status.Replicas[0].Report!.Members.SingleOrDefault();
+        ReplicaReport? report = null;
+        await Wait.UntilAsync( // On a busy machine a replica may refuse to answer for a moment.
+            async () => (report = (await It.Client.GetStatusAsync(CancellationToken.None)).Replicas[0].Report) is not null,
+            () => "core1 reports nothing");
+        return report!.Members.SingleOrDefault();
     }
 
     private Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments) =>

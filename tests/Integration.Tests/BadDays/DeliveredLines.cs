@@ -13,22 +13,30 @@ internal sealed class DeliveredLines(LiveDomain domain, string replica, string m
     /// <summary>Gets the lines in the order of delivery, one incarnation of a stream after another.</summary>
     public List<string> All => [.. _streams.Values.SelectMany(stream => stream.Lines)];
 
-    /// <summary>Reads the new lines since the last call.</summary>
-    public async Task ReadOnAsync()
+    /// <summary>Reads the new lines since the last call. False if the replica did not tell all, as during a restart.</summary>
+    public async Task<bool> ReadOnAsync()
     {
         var status = await domain.Client.GetStatusAsync(CancellationToken.None);
-        foreach (var stream in status.Replicas.First(one => one.Id == replica).Report?.Streams ?? [])
+        if (status.Replicas.First(one => one.Id == replica).Report is not { } report) return false;
+        try
         {
-            var name = (stream.Incarnation, stream.Edge);
-            if (!_streams.TryGetValue(name, out var read)) read = (0, []);
-            await foreach (var batch in _archive.ReadAsync(stream.Edge, stream.Incarnation, read.Seq, CancellationToken.None))
+            foreach (var stream in report.Streams)
             {
-                var events = batch.Batch.Unpack().Bytes.Span;
-                read.Lines.AddRange(EventLines.Of(events).Where(line => line.Contains(marker, StringComparison.Ordinal)));
-                read.Seq = batch.Seq;
+                var name = (stream.Incarnation, stream.Edge);
+                if (!_streams.TryGetValue(name, out var read)) read = (0, []);
+                await foreach (var batch in _archive.ReadAsync(stream.Edge, stream.Incarnation, read.Seq, CancellationToken.None))
+                {
+                    var events = batch.Batch.Unpack().Bytes.Span;
+                    read.Lines.AddRange(EventLines.Of(events).Where(line => line.Contains(marker, StringComparison.Ordinal)));
+                    _streams[name] = (batch.Seq, read.Lines);
+                }
             }
 
-            _streams[name] = read;
+            return true;
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException)
+        {
+            return false;
         }
     }
 

@@ -63,6 +63,15 @@ internal static class DirectoryCopy
     {
         Directory.CreateDirectory(to);
         foreach (var file in Directory.GetFiles(from).Where(file => !Path.GetFileName(file).StartsWith('.')))
-            File.Copy(file, Path.Combine(to, Path.GetFileName(file)));
+        {
+            try
+            {
+                File.Copy(file, Path.Combine(to, Path.GetFileName(file)));
+            }
+            catch (FileNotFoundException)
+            {
+                // An edge that runs or starts deletes files that it does not need any more.
+            }
+        }
     }
 }

@@ -159,6 +159,11 @@ internal sealed class LiveDomain : IAsyncDisposable
             async () => (await AskAsync(id, "readyz")).Status == HttpStatusCode.OK,
             () => $"{id} is not ready. {LastWords(id)}")));
 
+    /// <summary>Waits until all cores have begun the epoch of the description. A command that changes it waits only for f + 1.</summary>
+    public Task InEpochAsync() => Wait.UntilAsync(
+        async () => (await Client.GetStatusAsync(CancellationToken.None)).Replicas.All(core => core.Report?.Epoch == Description.Epoch),
+        () => $"not all cores are in epoch {Description.Epoch}");
+
     /// <summary>Runs a command that queries the replicas, with a long time limit.</summary>
     public Task<(int Code, string Output, string Error)> CommandAsync(params string[] arguments) =>
         CommandLineTests.Run([.. arguments, "--domain", Home, .. CommandLineTests.Patient]);
@@ -198,7 +203,7 @@ internal sealed class LiveDomain : IAsyncDisposable
     public async Task<List<string>> LinesAsync(string replica, string marker)
     {
         using var lines = new DeliveredLines(this, replica, marker);
-        await lines.ReadOnAsync();
+        await Wait.UntilAsync(lines.ReadOnAsync, () => $"{replica} does not tell its lines. {LastWords(replica)}");
         return lines.All;
     }
 

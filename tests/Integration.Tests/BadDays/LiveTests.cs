@@ -171,8 +171,11 @@ public sealed class LiveTests(ProcessDomain shared) : IClassFixture<ProcessDomai
     public async Task An_edge_killed_under_load_delivers_what_it_had_spooled_exactly_once()
     {
         const string Released = "massif_batches_released_total";
-        var before = (await _domain.MetricsAsync("edge1")).Sum(Released);
         var sender = Senders.SendAsync(_domain.Listener("syslog-tcp"), Senders.Endless("edge-killed"));
+
+        // Released batches alone could be those of the test before.
+        await Wait.UntilAsync(() => EventLines.InSpool(_domain.DataOf("edge1"), "edge-killed").Count > 0);
+        var before = (await _domain.MetricsAsync("edge1")).Sum(Released);
         await _domain.MetricAsync("edge1", metrics => metrics.Sum(Released) > before + 3, "delivers nothing");
         _domain.Process("edge1").Kill();
         await Assert.ThrowsAnyAsync<IOException>(() => sender);

@@ -108,6 +108,7 @@ public sealed class MembershipTests : IAsyncLifetime
         Assert.Equal(1, code);
         Assert.Contains("edge2 has no link to the cores, so they do not know what is left in its spool", error, StringComparison.Ordinal);
         await ChangeAsync("remove", "edge2", "--force");
+        await It.InEpochAsync();
         Assert.Equal(["edge edge2 added", "edge edge2 removed"], await HistoryAsync());
     }
 
@@ -128,6 +129,7 @@ public sealed class MembershipTests : IAsyncLifetime
     {
         _lines.Writer.Complete();
         await _sender.WaitAsync(Wait.Hang);
+        await It.InEpochAsync();
         var expected = Enumerable.Range(1, _sent).Select(i => $"<13>Nov 21 11:15:51 web-1 load: epochs {i:D7}").ToList();
         foreach (var lines in await It.DeliveredAsync("epochs", _sent, replicas)) Assert.Equal(expected, lines);
         await It.AgreeAsync();

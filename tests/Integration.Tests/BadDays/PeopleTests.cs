@@ -29,10 +29,10 @@ public sealed class PeopleTests : IAsyncLifetime
         using var certificate = X509Certificate2.CreateFromPemFile(Path.Combine(Home, "cert.pem"), Path.Combine(Home, "key.pem"));
         using var client = new VotingClient(It.ClientOf(certificate));
 
+        await AtEveryCoreAsync(list => list.Find("bob") is not null);
         var people = (await client.GetPeopleAsync(default))!;
         Assert.Empty(await DecideAsync(client, "alice", DecisionKind.People, people.With(new("alice", PersonRole.Administrator))));
-        await Wait.UntilAsync(
-            async () => (await client.GetPeopleAsync(default))?.HasAdministrator == true, () => "there is no first administrator");
+        await AtEveryCoreAsync(list => list.HasAdministrator);
         Assert.Matches(@"\n\d\S+ \S+ +console1/alice +2 +alice is an administrator", await RunAsync("history"));
         Assert.Matches(@"\nalice +administrator +all", await RunAsync("people", "ls"));
 
@@ -65,6 +65,7 @@ public sealed class PeopleTests : IAsyncLifetime
         Assert.Contains($"{id}  deny 203.0.113.0/28: sent", approved, StringComparison.Ordinal); // No edge runs here.
 
         (code, _, error) = await CommandLineTests.Run("domain", "remove", "bob", "--yes", "--domain", bob);
+        error = CommandLineTests.WithoutSlowNotes(error);
         Assert.Equal((2, "You are bob. Another operator with the role admin can remove you.\n"), (code, error));
         await RunAsync("domain", "remove", "bob", "--yes");
         Assert.False(Directory.Exists(bob));
@@ -74,6 +75,17 @@ public sealed class PeopleTests : IAsyncLifetime
         (code, _, error) = await CommandLineTests.Run("domain", "add", "operator", "bob", "--role", "admin", "--yes", "--domain", It.Home);
         Assert.Equal(2, code);
         Assert.Contains("the certificate of an earlier bob, who was removed, would be valid again", error, StringComparison.Ordinal);
+    }
+
+    /// <summary>Waits until each core has such people, because each one judges a decision by its own list.</summary>
+    private async Task AtEveryCoreAsync(Func<PeopleList, bool> holds)
+    {
+        foreach (var core in It.Options.Replicas)
+        {
+            using var alone = new VotingClient(It.Options with { Faults = 0, Replicas = [core] });
+            await Wait.UntilAsync(
+                async () => await alone.GetPeopleAsync(default) is { } list && holds(list), () => $"{core.Id} has other people");
+        }
     }
 
     /// <summary>Signs for a person as the console does; returns why replicas refuse it.</summary>
@@ -92,6 +104,7 @@ public sealed class PeopleTests : IAsyncLifetime
         var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
         Assert.True(code == 0, output + error);
         It.ReadDescription();
+        await It.InEpochAsync();
         return output;
     }
 }

@@ -91,8 +91,14 @@ public sealed partial class CommandLineTests
         return (code, output.ToString(), error.ToString());
     }
 
+    /// <summary>Removes the note about slow replicas, which a command without <c>--timeout</c> prints on a busy machine.</summary>
+    internal static string WithoutSlowNotes(string error) => SlowNote().Replace(error, "");
+
     private static IEnumerable<Command> Walk(Command command) => command.Subcommands.SelectMany(Walk).Prepend(command);
 
     [GeneratedRegex(@"\$\([^)]*\)")]
     private static partial Regex Substitution();
+
+    [GeneratedRegex(@"Fewer than \d+ replicas answered in 2 s; waiting up to 10 s\.\n")]
+    private static partial Regex SlowNote();
 }

@@ -80,7 +80,7 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
         using var output = new StringWriter();
         using var error = new StringWriter();
         var code = await Massif.Cli.CommandLine.RunAsync([.. arguments, "--domain", DomainDirectory], output, error);
-        return (code, output.ToString(), error.ToString());
+        return (code, output.ToString(), CommandLineTests.WithoutSlowNotes(error.ToString()));
     }
 
     /// <summary>Returns the archive of a replica, for each question that it gets.</summary>

@@ -7,6 +7,8 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Cli.Demo;
+using Massif.Domain;
+using Massif.Mis.Edge;
 
 namespace Massif.Integration.Tests.Demo;
 
@@ -130,7 +132,8 @@ public sealed partial class DemoCommandTests : IDisposable
     [Fact]
     public async Task A_node_that_ends_by_itself_is_named_and_nobody_waits_a_minute_for_it()
     {
-        var log = _temporary.Write("few.log", string.Concat(Enumerable.Range(0, 300).Select(i => $"line {i}\n")));
+        // Lines for 15 s, because the kill must come before the last one, also on a busy machine.
+        var log = _temporary.Write("few.log", string.Concat(Enumerable.Range(0, 1_500).Select(i => $"line {i}\n")));
         using var demo = Start("--input", log, "--rate", "100", "--no-faults");
         var pids = await UntilAllAreUpAsync(demo);
         using (var core = Process.GetProcessById(pids[0])) core.Kill();
@@ -187,7 +190,7 @@ public sealed partial class DemoCommandTests : IDisposable
         }
     }
 
-    private static async Task<IReadOnlyList<int>> UntilAllAreUpAsync(Process demo, bool areAllNew = true)
+    private async Task<IReadOnlyList<int>> UntilAllAreUpAsync(Process demo, bool areAllNew = true)
     {
         var pids = new HashSet<int>();
         var nodes = new HashSet<string>();
@@ -196,8 +199,9 @@ public sealed partial class DemoCommandTests : IDisposable
             if (NodeLine().Match(line) is { Success: true } node)
             {
                 pids.Add(int.Parse(node.Groups[3].ValueSpan, CultureInfo.InvariantCulture));
-                // Not "up" before it is ready.
-                if (nodes.Add(node.Groups[1].Value) && areAllNew) Assert.Equal("starting", node.Groups[2].Value);
+                // Not "up" before it is ready. On a busy machine a node can be ready before the first look at it.
+                if (nodes.Add(node.Groups[1].Value) && areAllNew && node.Groups[2].Value != "starting")
+                    await ListensAsync(node.Groups[1].Value);
             }
 
             if (line.Contains("all nodes are up", StringComparison.Ordinal)) break;
@@ -205,6 +209,15 @@ public sealed partial class DemoCommandTests : IDisposable
 
         Assert.Equal(Nodes, pids.Count);
         return [.. pids];
+    }
+
+    /// <summary>Fails if a node has not opened its port yet.</summary>
+    private async Task ListensAsync(string id)
+    {
+        var home = Assert.Single(Directory.GetDirectories(_temporary.Path, "massif-demo-*"));
+        var options = NodeOptions.Load(Path.Combine(home, "nodes", id, "node.yaml"), EdgeOptions.Read).Options!;
+        using var client = new TcpClient();
+        await client.ConnectAsync(options.Core?.ApiListen ?? options.HttpListen);
     }
 
     private static IEnumerable<string> ExpectedAlarms(string samples) =>

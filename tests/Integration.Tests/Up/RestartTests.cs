@@ -52,7 +52,7 @@ public sealed class RestartTests
         using (var stop = new CancellationTokenSource())
         {
             var run = new UpRun([later], log, [], static () => []).RunAsync(stop.Token);
-            await Wait.UntilAsync(() => Task.FromResult(later.Starts == 3), output.ToString);
+            await Wait.UntilAsync(() => Task.FromResult(later.Starts >= 3), output.ToString);
             await stop.CancelAsync();
             Assert.Equal(0, await run);
         }
@@ -117,7 +117,7 @@ public sealed class RestartTests
         using var stop = new CancellationTokenSource();
         var run = new UpRun([replaced], log, [], () => Interlocked.Exchange(ref news, [])).RunAsync(stop.Token);
         await Wait.UntilAsync(() => Task.FromResult(replaced.Starts == 1), output.ToString);
-        await File.WriteAllTextAsync(key, "new");
+        File.Move(directory.Write("new.pem", "new"), key, overwrite: true); // Writing would change its time twice: two restarts.
         news = [added];
         await Wait.UntilAsync(() => Task.FromResult(replaced.Starts == 2 && added.ProcessId is not null), output.ToString);
         await stop.CancelAsync();

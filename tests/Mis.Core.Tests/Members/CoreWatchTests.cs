@@ -39,8 +39,8 @@ public sealed class CoreWatchTests : IDisposable
         await using (var core = StartCore())
         {
             await SaysAsync(_ofMember, "core1 refuses m1: its members.yaml does not have the key of m1.");
-            Assert.Contains(("m1", "127.0.0.1"), core.Strangers);
             await SaysAsync(_ofCore, "m1 at 127.0.0.1 was refused: members.yaml does not have its key.");
+            Assert.Contains(("m1", "127.0.0.1"), core.Strangers);
         }
 
         await using var again = StartCore(_member);

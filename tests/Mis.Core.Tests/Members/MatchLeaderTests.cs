@@ -40,9 +40,9 @@ public sealed class MatchLeaderTests : IDisposable
         await using var member = MemberNode.Start(new(_member.Id, _member.Address, _core), _ownOfMember);
         foreach (var text in (string[])[RulesText, RulesText.Replace("Invalid", "nothing", StringComparison.Ordinal)])
         {
-            var matches = MatchesOf(text);
-            await using var core = Start(matches, TimeProvider.System);
-            await Wait.UntilAsync(() => matches.Members is [{ Trouble: null }]);
+            var (matches, time) = (MatchesOf(text), new FakeTimeProvider()); // So that a slow member is not given up.
+            await using var core = Start(matches, time);
+            await MemberTests.RunUntilAsync(time, () => matches.Members is [{ Trouble: null }]);
             var (header, payload) = MemberTests.BatchOf(1);
             matches.Ask(header, payload);
             await Wait.UntilAsync(() => matches.Members is [{ Batches: 1 }]);
@@ -67,7 +67,7 @@ public sealed class MatchLeaderTests : IDisposable
 
         await using var updated = MemberNode.Start(new(_member.Id, _member.Address, _core), _ownOfMember);
         time.Advance(TimeSpan.FromMinutes(1));
-        await Wait.UntilAsync(() => matches.Ready is not null);
+        await MemberTests.RunUntilAsync(time, () => matches.Ready is not null); // The first rules may still go to the one that has ended.
     }
 
     [Fact]

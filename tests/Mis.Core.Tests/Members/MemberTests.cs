@@ -6,6 +6,7 @@ using Massif.Events;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Members;
 using Massif.Reb.Protocol;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Core.Tests.Members;
 
@@ -44,11 +45,11 @@ public sealed class MemberTests : IDisposable
         var matches = new MatchByMembers(_test.Domain, RulesText);
         var (helped, alone) = (Make(), Make());
         helped.Ahead = matches;
-        var system = MemberSystem.Start(
-            core.Address, mine, addresses, started => new MatchLeader(started, matches, addresses, TimeProvider.System));
+        var time = new FakeTimeProvider(); // It stands still while members have batches, so that a slow one is not given up.
+        var system = MemberSystem.Start(core.Address, mine, addresses, started => new MatchLeader(started, matches, addresses, time));
         try
         {
-            await Wait.UntilAsync(() => matches.Members.Length == count && matches.Members.All(member => member.Trouble is null));
+            await RunUntilAsync(time, () => matches.Members.Length == count && matches.Members.All(member => member.Trouble is null));
             Apply(1, 20, helped, alone);
             await Wait.UntilAsync(() => matches.Members.Sum(member => member.Batches) == 20);
             End(30, helped, alone);
@@ -58,7 +59,7 @@ public sealed class MemberTests : IDisposable
             Apply(31, 40, helped, alone);
             await nodes[0].DisposeAsync(); // With some of the batches.
             End(50, helped, alone);
-            await Wait.UntilAsync(() => matches.Members.Any(member => member.Trouble == "does not answer"));
+            await RunUntilAsync(time, () => matches.Members.Any(member => member.Trouble == "does not answer"));
             Apply(51, 60, helped, alone);
             End(70, helped, alone);
             Assert.Equal(Snapshot(alone), Snapshot(helped));
@@ -104,6 +105,14 @@ public sealed class MemberTests : IDisposable
         for (var length = 0; length < bytes.WrittenCount; length++)
             Assert.Null(BatchMatches.Read(bytes.WrittenSpan[..length], _rules, 1));
     }
+
+    /// <summary>Lets the clock of a core run at about the real speed until a condition holds, so that it repeats what was lost.</summary>
+    internal static Task RunUntilAsync(FakeTimeProvider time, Func<bool> holds) => Wait.UntilAsync(() =>
+    {
+        if (holds()) return true;
+        time.Advance(TimeSpan.FromMilliseconds(200));
+        return false;
+    });
 
     internal static (X509Certificate2 Certificate, MemberAddress Address) NewMachine(string id, FreePorts ports)
     {

@@ -11,6 +11,7 @@ internal static class PatientLimits
         FirstByteTimeout = Wait.Hang,
         HandshakeTimeout = Wait.Hang,
         AnswerTimeout = Wait.Hang,
+        SearchTimeout = Wait.Hang,
         ReadTimeout = Wait.Hang,
         Heartbeat = TimeSpan.FromMilliseconds(100),
     };

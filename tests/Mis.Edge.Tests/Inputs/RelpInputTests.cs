@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Relp;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 
@@ -22,7 +23,8 @@ public sealed class RelpInputTests : IAsyncDisposable
     public RelpInputTests()
     {
         var port = FreePort();
-        _input = new RelpOptions("relp", new(OwnAddress.Value, port)).Create(new(0, _sink, TimeProvider.System));
+        var time = new FakeTimeProvider(); // With a real clock, a stop closes a connection whose reader is half a second late.
+        _input = new RelpOptions("relp", new(OwnAddress.Value, port)).Create(new(0, _sink, time));
         _input.Open();
         _run = _input.RunAsync(_stop.Token);
         _sender.Connect(OwnAddress.Value, port);
@@ -32,7 +34,7 @@ public sealed class RelpInputTests : IAsyncDisposable
     {
         await _stop.CancelAsync();
         _sender.Dispose();
-        await _run.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _run.WaitAsync(Wait.Hang).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _input.Dispose();
         _stop.Dispose();
     }

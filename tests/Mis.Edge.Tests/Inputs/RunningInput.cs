@@ -10,7 +10,7 @@ internal sealed class RunningInput : IAsyncDisposable
 
     public RunningInput(InputOptions options, IInputSink sink, string state, TimeProvider? time = null, bool restarts = false)
     {
-        Input = options.Create(new(0, sink, time ?? TimeProvider.System) { StateDirectory = state, Gaps = Gaps });
+        Input = options.Create(new(0, sink, time ?? new ForwardTime()) { StateDirectory = state, Gaps = Gaps });
         if (!restarts) Input.Open();
         _running = Task.Run(() => restarts ? RunWithRestartsAsync() : Input.RunAsync(_cancel.Token));
     }
@@ -66,6 +66,10 @@ internal sealed class ForwardTime : TimeProvider
     private long _ahead;
 
     public override long GetTimestamp() => System.GetTimestamp() + Interlocked.Read(ref _ahead);
+
+    /// <summary>Makes limits of 5 s or more longer: a stop waits only so long for its position to reach a busy disk.</summary>
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+        base.CreateTimer(callback, state, dueTime >= TimeSpan.FromSeconds(5) ? Wait.Hang : dueTime, period);
 
     public void Forward(TimeSpan time) => Interlocked.Add(ref _ahead, (long)(time.TotalSeconds * TimestampFrequency));
 }

@@ -143,7 +143,7 @@ public sealed class UdpCollectorTests : IAsyncDisposable
     }
 
     [Fact]
-    public void What_the_kernel_drops_is_counted_as_the_kernel_counts_it()
+    public async Task What_the_kernel_drops_is_counted_as_the_kernel_counts_it()
     {
         if (!OperatingSystem.IsLinux()) return;
         Bind(new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort, ReceiveBufferBytes = 4096 });
@@ -152,7 +152,7 @@ public sealed class UdpCollectorTests : IAsyncDisposable
 
         var dropped = _collector.Counters.DroppedKernel;
         Assert.InRange(dropped!.Value, 900, 999);
-        Assert.Equal(DropsInProc(_collector.LocalEndPoint), dropped);
+        await Wait.UntilAsync(() => DropsInProc(_collector.LocalEndPoint) == dropped);
         _collector.Dispose();
         Assert.Equal(dropped, _collector.Counters.DroppedKernel);
     }
@@ -212,13 +212,14 @@ public sealed class UdpCollectorTests : IAsyncDisposable
         await Assert.ThrowsAsync<InvalidOperationException>(() => _run.WaitAsync(Wait.Hang));
     }
 
-    private static long DropsInProc(IPEndPoint endpoint)
+    /// <summary>While other processes open and close sockets, a row can come twice or be missing.</summary>
+    private static long? DropsInProc(IPEndPoint endpoint)
     {
         var address = BitConverter.ToUInt32(endpoint.Address.GetAddressBytes());
         var local = string.Create(CultureInfo.InvariantCulture, $"{address:X8}:{endpoint.Port:X4}");
         var row = File.ReadLines("/proc/net/udp").Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            .Single(columns => columns[1] == local);
-        return long.Parse(row[^1], CultureInfo.InvariantCulture);
+            .FirstOrDefault(columns => columns[1] == local);
+        return row is null ? null : long.Parse(row[^1], CultureInfo.InvariantCulture);
     }
 
     private void Bind(UdpListenerOptions options) => _collector = UdpCollector.Bind(options, _sink);

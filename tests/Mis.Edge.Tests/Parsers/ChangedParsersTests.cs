@@ -45,10 +45,18 @@ public sealed class ChangedParsersTests : IDisposable
             await SendUntilAsync(page => page.Parsers.Any(one => one is { Parser: "door", Version: 1 }));
             await File.WriteAllTextAsync(_file, Parser(2));
             await SendUntilAsync(page => page.Parsers.Any(one => one is { Parser: "door", Version: 2 }));
-            await File.WriteAllTextAsync(_file, Parser(3).Replace("user.name: u", "user.name: other", StringComparison.Ordinal));
-            await SendUntilAsync(page => page.Refused is [var why] && why.Contains("door.yaml:8: examples", StringComparison.Ordinal));
-            File.Delete(_file);
-            await SendUntilAsync(page => page.Refused.Count == 0 && page.Parsers.All(one => one.Parser != "door"));
+            await RefuseAndDeleteAsync();
+
+            // The page shows a change before the host has it, but the next one only afterwards. The last deletion changes no parser.
+            await RefuseAndDeleteAsync();
+
+            async Task RefuseAndDeleteAsync()
+            {
+                await File.WriteAllTextAsync(_file, Parser(3).Replace("user.name: u", "user.name: other", StringComparison.Ordinal));
+                await SendUntilAsync(page => page.Refused is [var why] && why.Contains("door.yaml:8: examples", StringComparison.Ordinal));
+                File.Delete(_file);
+                await SendUntilAsync(page => page.Refused.Count == 0 && page.Parsers.All(one => one.Parser != "door"));
+            }
 
             async Task SendUntilAsync(Func<ParserPage, bool> isSo)
             {
@@ -71,7 +79,7 @@ public sealed class ChangedParsersTests : IDisposable
         Assert.All(read, one => Assert.Equal(one.Version switch { "door 1" => "first", "door 2" => "second", _ => "" }, one.Action));
         Assert.Equal(["door 1", "door 2", ""], read.Select(one => one.Version).Distinct());
         Assert.Equal(
-            ["parsers changed: replaced door 1 by 2", "refused", "parsers changed: withdrawn door 2"],
+            ["parsers changed: replaced door 1 by 2", "refused", "parsers changed: withdrawn door 2", "refused"],
             events.Where(one => one.Action is "configuration_changed" or "refused")
                 .Select(one => one.Action == "refused" ? one.Action : one.Message));
     }

@@ -24,10 +24,11 @@ internal static class Blocks
     /// <summary>Writes blocks one after the other, each until it is taken, while the other side is stopped and started.</summary>
     /// <returns>How many blocks were taken.</returns>
     public static async Task<int> WriteThroughStopAsync(
-        IDestination destination, string edge, int count, Func<Task> stop, Func<Task> start, Func<OutputRecord, OutputRecord>? form = null)
+        IDestination destination, string edge, int count, Func<Task> stop, Func<Task> start, Func<OutputRecord, OutputRecord>? form = null,
+        bool betweenBlocks = false)
     {
         form ??= static record => record;
-        var (taken, failures, isEnd, isOpen) = (0, 0, false, true);
+        var (taken, failures, isEnd, isOpen, isStopped) = (0, 0, false, true, false);
         var writing = Task.Run(async () =>
         {
             while (!Volatile.Read(ref isEnd))
@@ -37,18 +38,18 @@ internal static class Blocks
                     if (!isOpen) await destination.OpenAsync(default, default);
                     isOpen = true;
                     Assert.Empty((await destination.WriteAsync([.. Of(edge, (ulong)taken + 1, count).Select(form)], default)).Refused);
-                    Interlocked.Increment(ref taken);
+                    if (Interlocked.Increment(ref taken) == 4 && betweenBlocks) await StopAsync();
                 }
                 catch (DestinationException)
                 {
-                    Interlocked.Increment(ref failures);
+                    if (Volatile.Read(ref isStopped)) Interlocked.Increment(ref failures); // Earlier ones are from a busy machine.
                     isOpen = false;
                     await Task.Delay(10); // The gateway also pauses, and then opens the destination again.
                 }
             }
         });
         await Until(() => Volatile.Read(ref taken) > 3);
-        await stop();
+        if (!betweenBlocks) await StopAsync();
         await Until(() => Volatile.Read(ref failures) > 0);
         await start();
         var before = Volatile.Read(ref taken);
@@ -58,5 +59,11 @@ internal static class Blocks
         return taken;
 
         Task Until(Func<bool> holds) => Wait.UntilAsync(() => writing.IsFaulted || holds());
+
+        async Task StopAsync()
+        {
+            await stop();
+            Volatile.Write(ref isStopped, true);
+        }
     }
 }

@@ -32,8 +32,10 @@ public sealed class KafkaDestinationTests : IDisposable
     {
         var access = new QueueAccess { Tls = false, Timeout = TimeSpan.FromSeconds(1) };
         await using var destination = new KafkaDestination(Options with { Access = access });
-        await destination.OpenAsync(default, default);
-        var blocks = await Blocks.WriteThroughStopAsync(destination, "edge1", 200, _brokers.StopAsync, _brokers.StartAsync);
+        // The first block connects, and comes again if that takes more than the second.
+        // Unlike a real broker, this one does not drop the repeat of a batch whose answer was lost. So it stops between two blocks.
+        var blocks = await Blocks.WriteThroughStopAsync(
+            destination, "edge1", 200, _brokers.StopAsync, _brokers.StartAsync, betweenBlocks: true);
         Assert.Equal(Blocks.Ids("edge1", blocks, 200), _brokers.Read("events", $"edge1/7/{blocks}/199").Select(message => message.Id));
     }
 

@@ -21,7 +21,7 @@ public sealed class OpenSearchServer : IAsyncLifetime
     private Process? _server;
 
     /// <summary>Gets the settings of a destination there.</summary>
-    internal HttpSettings Settings { get; } = new(new($"http://{OwnAddress.Value}:{FreePort()}"));
+    internal HttpSettings Settings { get; } = new(new($"http://{OwnAddress.Value}:{FreePort()}")) { Timeout = Wait.Hang };
 
     public async Task InitializeAsync()
     {

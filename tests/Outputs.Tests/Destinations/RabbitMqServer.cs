@@ -15,6 +15,8 @@ public sealed class RabbitMqServer : IAsyncLifetime
 
     private const string Program = "/usr/lib/rabbitmq/bin/rabbitmq-server"; // The one in /usr/sbin changes to a user of its own.
 
+    private static int _lastPort = Random.Shared.Next(15_000, 31_000); // Counted up, because two random ports can be equal.
+
     private readonly string _folder = Directory.CreateTempSubdirectory("massif-rabbitmq-").FullName;
     private readonly Dictionary<string, string> _environment = [];
     private Process? _names;
@@ -146,7 +148,7 @@ public sealed class RabbitMqServer : IAsyncLifetime
     {
         while (true)
         {
-            var port = Random.Shared.Next(15_000, 32_000);
+            var port = Interlocked.Increment(ref _lastPort);
             try
             {
                 using var own = new TcpListener(OwnAddress.Value, port);

@@ -44,7 +44,8 @@ public sealed class SplunkDestinationTests : IAsyncLifetime
     public async Task A_block_is_written_when_the_indexer_has_confirmed_it()
     {
         var time = new FakeTimeProvider();
-        await using var destination = await Block.OpenAsync(Options, time);
+        var options = Options with { AcknowledgeTimeout = TimeSpan.FromHours(10) }; // Minutes pass here while a question is under way.
+        await using var destination = await Block.OpenAsync(options, time);
         _server.QuestionsUntilIndexed = 3;
         var write = destination.WriteAsync(Events("1"), default);
         await Wait.UntilAsync(() => _server.QuestionsUntilIndexed == 2);
@@ -55,7 +56,8 @@ public sealed class SplunkDestinationTests : IAsyncLifetime
     [Fact]
     public async Task A_block_that_comes_again_while_it_waits_for_the_indexer_is_not_sent_again()
     {
-        await using var destination = await Block.OpenAsync(Options);
+        // The time stands still, because a second question that is cancelled could use up the only confirmation.
+        await using var destination = await Block.OpenAsync(Options, new FakeTimeProvider());
         _server.QuestionsUntilIndexed = int.MaxValue;
         var block = Events("1", "null", "2");
         using var end = new CancellationTokenSource();

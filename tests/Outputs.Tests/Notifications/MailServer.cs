@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Outputs.Tests.Destinations;
 using MimeKit;
 using SmtpServer;
 using SmtpServer.Authentication;
@@ -22,10 +23,7 @@ internal sealed class MailServer : IAsyncDisposable
 
     private MailServer(X509Certificate2? certificate, bool isSecure)
     {
-        var listener = new TcpListener(OwnAddress.AnyPort);
-        listener.Start();
-        Port = ((System.Net.IPEndPoint)listener.LocalEndpoint).Port;
-        listener.Stop(); // The address belongs to this process, so nobody else takes the port.
+        using (var free = new ClosedPort()) Port = free.Number; // The address belongs to this process, so no other one takes the port.
 
         var options = new SmtpServerOptionsBuilder().ServerName("mail.test").Endpoint(endpoint =>
         {

@@ -77,8 +77,8 @@ public sealed class MailTests : IDisposable
     [Fact]
     public async Task A_server_that_is_away_is_named()
     {
-        int port;
-        await using (var server = await MailServer.StartAsync()) port = server.Port;
+        using var closed = new ClosedPort();
+        var port = closed.Number;
         var options = new MailOptions(new(), ["soc@example.org"]) { Server = OwnAddress.Value.ToString(), Port = port };
         var refusal = await Assert.ThrowsAsync<DestinationException>(() => Messages.SendAsync(options, Messages.About("a")));
         Assert.Contains($"{OwnAddress.Value}:{port} cannot be reached", refusal.Message, StringComparison.Ordinal);

@@ -182,7 +182,7 @@ public sealed class LinkRefusalTests
         });
         Assert.Equal(0, await silent.ReceiveAsync(new byte[1])); // Completes only when the other side has closed.
         Assert.Equal(0, await ReceiveEnd(half));
-        Assert.Equal(0, await stopped.ReadAsync(new byte[1]));
+        Assert.Equal(0, await ReadEnd(stopped));
         await Wait.UntilAsync(() => world.Core.Unauthenticated == 0);
     }
 
@@ -213,7 +213,8 @@ public sealed class LinkRefusalTests
     [Fact]
     public async Task Half_a_frame_is_never_handed_over()
     {
-        await using var world = new LinkWorld();
+        // With an unread Ping the client would reset the connection instead of ending it.
+        await using var world = new LinkWorld(LinkWorld.Options with { PingInterval = Wait.Hang });
         var tls = await world.ConnectAuthenticated();
         await world.At.WaitForEvent("up edge1");
         await tls.WriteAsync(LinkWorld.Frame(1, 1_000).AsMemory(0, 700));
@@ -264,6 +265,18 @@ public sealed class LinkRefusalTests
         catch (SocketException e) when (e.SocketErrorCode == SocketError.ConnectionReset)
         {
             return 0; // Closed while some of our bytes were unread.
+        }
+    }
+
+    private static async Task<int> ReadEnd(Stream stream)
+    {
+        try
+        {
+            return await stream.ReadAsync(new byte[1]);
+        }
+        catch (IOException e) when (e.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionReset })
+        {
+            return 0; // Closed before the end of our handshake was read.
         }
     }
 

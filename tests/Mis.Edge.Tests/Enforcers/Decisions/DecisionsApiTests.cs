@@ -173,7 +173,7 @@ public sealed class DecisionsApiTests
     public async Task A_file_of_keys_counts_as_soon_as_its_mode_is_right()
     {
         await using var list = await StartAsync();
-        RunningDecisions.WriteKeys(list.KeyFile, "fw another-key-of-32-characters-now\n");
+        RunningDecisions.WriteKeys(list.KeyFile, "firewall another-key-of-32-characters-now\n"); // Longer: the time can be the same.
         File.SetUnixFileMode(list.KeyFile, UnixFileMode.UserRead | UnixFileMode.OtherRead);
         Assert.Equal(200, (await list.AskAsync("/v1/decisions")).Status);
         File.SetUnixFileMode(list.KeyFile, UnixFileMode.UserRead);

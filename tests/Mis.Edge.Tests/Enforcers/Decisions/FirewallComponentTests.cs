@@ -64,8 +64,9 @@ public sealed class FirewallComponentTests : IDisposable
     {
         await using var machine = await GuardedMachine.CreateAsync();
         await using var list = await StartAsync(machine, "iptables");
-        await list.ApplyAsync(Block("2001:db8:1::/48", Hour), Block($"{GuardedMachine.Senders[0]}/31", Hour));
         var sender = GuardedMachine.Senders[1];
+        await Wait.UntilAsync(() => GuardedMachine.ConnectsAsync(sender), () => "no way"); // A late listener would look like a block.
+        await list.ApplyAsync(Block("2001:db8:1::/48", Hour), Block($"{GuardedMachine.Senders[0]}/31", Hour));
         await Wait.UntilAsync(async () => !await GuardedMachine.ConnectsAsync(sender), () => $"{sender} is not blocked");
         await machine.InsideAsync("ipset", "test", "crowdsec6-blacklists", "2001:db8:1:ffff::1"); // Fails if it is not in the set.
         Assert.Contains("crowdsec6-blacklists src", await machine.InsideAsync("ip6tables", "-S", "INPUT"), StringComparison.Ordinal);

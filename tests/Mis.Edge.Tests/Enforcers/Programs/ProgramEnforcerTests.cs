@@ -122,7 +122,8 @@ public sealed class ProgramEnforcerTests : IDisposable
     [Fact]
     public async Task Many_blocks_run_some_at_a_time_and_a_network_waits_for_the_addresses_in_it()
     {
-        Write($"echo begins >>{Said}; sleep 0.1; echo \"$2 ends\" >>{Said}");
+        var waitsForSecond = $"until [ $(wc -l <{Said}) -ge 2 ]; do sleep 0.05; done"; // Each start waits for the disk, which can be slow.
+        Write($"echo begins >>{Said}; {waitsForSecond}; sleep 0.1; echo \"$2 ends\" >>{Said}");
         await using var enforcer = Open();
         var blocks = Enumerable.Range(0, 20).Select(i => Block($"192.0.2.{i}", First)).ToArray();
         Assert.Empty(await ApplyAsync(enforcer, blocks));

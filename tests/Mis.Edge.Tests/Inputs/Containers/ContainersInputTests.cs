@@ -72,10 +72,10 @@ public sealed class ContainersInputTests : IAsyncDisposable
     public async Task After_a_gap_logs_go_on_and_what_the_engine_has_forgotten_is_found(bool hasWholeSeconds)
     {
         _engine.HasWholeSeconds = hasWholeSeconds;
-        await _engine.StartAsync();
         _engine.Run("web");
         _engine.Run("job");
         _engine.Run("gone");
+        await _engine.StartAsync(); // Only now, so that they have no events: one that is taken late would explain the changes below.
         await using (Start(Options))
         {
             await WriteAsync(0);

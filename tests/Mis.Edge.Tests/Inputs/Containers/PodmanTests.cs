@@ -16,6 +16,7 @@ public sealed class PodmanTests
         var sink = new MessageSink();
         var options = new ContainersOptions("containers") { Socket = podman.Socket };
         await using var input = new RunningInput(options, sink, Path.Combine(directory.Path, "state"), restarts: true);
+        await Wait.UntilAsync(() => File.Exists(Path.Combine(directory.Path, "state", "position"))); // Earlier events are not read.
 
         await podman.StartContainerAsync("web", "echo one; echo two >&2; exec /busybox sleep 3600");
         await SeeAsync("container web: create", "container web: start", "one", "two");

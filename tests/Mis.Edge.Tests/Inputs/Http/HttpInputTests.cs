@@ -298,7 +298,8 @@ public sealed class HttpInputTests : IAsyncDisposable
             Wait.Hang, new HttpClientHandler { ServerCertificateCustomValidationCallback = (_, _, _, _) => true });
         await Assert.ThrowsAsync<HttpRequestException>(() => stranger.GetAsync(Url("/", "https")));
         await Wait.UntilAsync(() => Count("massif_listener_connections_refused_total", "tls_handshake") > 0); // The client tries again.
-        Assert.Contains(_input!.Refused, one => one.Take(0)?.EndsWith("it has shown no certificate", StringComparison.Ordinal) == true);
+        await Wait.UntilAsync(() => _input!.Refused.Any( // It counts first.
+            one => one.Take(0)?.EndsWith("it has shown no certificate", StringComparison.Ordinal) == true));
     }
 
     [Fact]

@@ -44,6 +44,7 @@ public sealed class OtlpTests : IAsyncDisposable
                 exporter.Protocol = OtlpExportProtocol.HttpProtobuf;
                 exporter.Endpoint = new($"http://{_input.EndPoint}/v1/logs");
                 exporter.Headers = "Authorization=Bearer secret";
+                exporter.TimeoutMilliseconds = (int)Wait.Hang.TotalMilliseconds;
                 exporter.ExportProcessorType = ExportProcessorType.Simple;
             });
         })))

@@ -58,9 +58,8 @@ public sealed class HttpSenderTests : IDisposable
     {
         Assert.Equal("siem.invalid cannot be found: the name has no address.", await FailureAsync(new(new("https://siem.invalid"))));
 
-        var closed = await HttpReceiver.StartAsync(_ => new(200));
-        var settings = Block.To(closed);
-        await closed.DisposeAsync();
+        using var closed = new ClosedPort();
+        var settings = new HttpSettings(new Uri($"http://{OwnAddress.Value}:{closed.Number}")) { Timeout = Wait.Hang };
         Assert.Equal($"{settings.Url.Authority} cannot be reached: Connection refused.", await FailureAsync(settings));
     }
 

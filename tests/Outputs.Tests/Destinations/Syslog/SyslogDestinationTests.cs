@@ -83,8 +83,8 @@ public sealed class SyslogDestinationTests : IDisposable
     [Fact]
     public async Task Nobody_at_the_port_is_an_error_that_names_it()
     {
-        var options = Tcp;
-        _listener.Stop();
+        using var closed = new ClosedPort();
+        var options = Tcp with { Port = closed.Number };
         await using var destination = Create(options);
         var failure = await Assert.ThrowsAsync<DestinationException>(() => destination.OpenAsync(default, default));
         Assert.StartsWith($"tcp {options.Host}:{options.Port}: ", failure.Message, StringComparison.Ordinal);
