@@ -264,10 +264,14 @@ public sealed class SearchTests
     {
         using var archive = new TestArchive();
         archive.With(Lines);
-        using var cancel = new CancellationTokenSource(TimeSpan.FromMilliseconds(200));
         var endless = $"SELECT count(*) FROM {Copies(16)} WHERE e1.event_id != e9.event_id";
-        var search = Task.Run(() => archive.Ask(archive.All() with { Result = SearchResult.Rows, Sql = endless }, cancel: cancel.Token));
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => search.WaitAsync(Wait.Hang));
+        var question = archive.All() with { Result = SearchResult.Rows, Sql = endless };
+        foreach (var limit in Enumerable.Range(0, 40).Append(200)) // Also while the query is loaded, prepared and begun.
+        {
+            using var cancel = new CancellationTokenSource(TimeSpan.FromMilliseconds(limit));
+            var search = Task.Run(() => archive.Ask(question, cancel: cancel.Token));
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => search.WaitAsync(Wait.Hang));
+        }
     }
 
     [Fact]

@@ -74,7 +74,7 @@ internal static partial class SqlSearch
         using var command = database.CreateCommand();
         command.CommandText = question.Sql;
         command.UseStreamingMode = true;
-        using var ending = cancel.Register(command.Cancel);
+        using var ending = new RepeatedInterrupt(command.Cancel, cancel);
         cancel.ThrowIfCancellationRequested();
         using var reader = command.ExecuteReader(CommandBehavior.SingleResult);
         var more = false;
