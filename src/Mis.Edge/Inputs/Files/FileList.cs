@@ -198,17 +198,28 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         if (previous is not null) previous.Exhausted = null; // More can be in it since the last turn.
         var between = Rotated(file, previous?.Owner, status => status.Modified >= since)
             .Where(one => !IsKnown(one.Path, one.Status))
-            .OrderBy(one => one.Status.Modified);
-        foreach (var (path, status) in between)
+            .OrderBy(one => one.Status.Modified)
+            .ToList();
+        // The file can be rotated itself since it was listed. Then the newer ones had its path after it.
+        var isRotated = FileStatus.Of(file.Path)?.Identity != file.Identity;
+        var older = between.Count(one => !isRotated || one.Status.Modified <= file.Modified);
+        file.Previous = AddAfter(previous, between.Take(older), file);
+        AddAfter(file, between.Skip(older), file);
+    }
+
+    /// <summary>Follows rotated files of a log, each after the one before. Returns the last one.</summary>
+    private FollowedFile? AddAfter(FollowedFile? previous, IEnumerable<(string Path, FileStatus Status)> rotated, FollowedFile log)
+    {
+        foreach (var (path, status) in rotated)
         {
-            var next = New(file.Path, file.Pattern, status);
+            var next = New(log.Path, log.Pattern, status);
             next.Previous = previous;
             if (!TryOpen(next, path)) continue;
             _files.Add(next.Identity, next);
             previous = next;
         }
 
-        file.Previous = previous;
+        return previous;
     }
 
     /// <summary>

@@ -58,6 +58,8 @@ public sealed class FilesInputTests : IDisposable
         await _sink.WaitAsync(1);
         for (var file = 0; file < Files; file++)
         {
+            if (file > 0) await NextFileTimeAsync(At($"app.log.{file - 1}"));
+
             // As with logrotate, the program writes to the old file for a while after the new one is there.
             await using var writer = File.AppendText(Log);
             for (var line = 0; line < Lines; line++)
@@ -67,9 +69,17 @@ public sealed class FilesInputTests : IDisposable
             }
         }
 
+        await NextFileTimeAsync(At($"app.log.{Files - 1}"));
         Append(Line((Files * Lines) + 1) + "\n");
         Assert.Equal(Enumerable.Range(0, (Files * Lines) + 2).Select(Line), await _sink.WaitAsync((Files * Lines) + 2));
         Assert.Empty(input.Gaps.Texts());
+
+        // The order of rotated files is that of their times, which have steps of some milliseconds.
+        Task NextFileTimeAsync(string last) => Wait.UntilAsync(() =>
+        {
+            File.WriteAllText(At("clock"), "now");
+            return File.GetLastWriteTimeUtc(At("clock")) > File.GetLastWriteTimeUtc(last);
+        });
     }
 
     [Theory]
