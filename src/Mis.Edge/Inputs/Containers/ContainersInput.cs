@@ -84,9 +84,10 @@ internal sealed partial class ContainersInput : IInput
                 if (container.Reading is { } log) await ((Task)log).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 container.Reading = null;
             }
-        }
 
-        await _saver.EndAsync(Position().Write());
+            // Also after a failure: the edge can stop before the next run, for example together with the engine.
+            if (!_isFirst) await _saver.EndAsync(Position().Write());
+        }
     }
 
     public void Dispose() => _engine.Dispose();

@@ -3,6 +3,7 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs.Containers;
 using Massif.Mis.Edge.Parsers;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Containers;
 
@@ -149,6 +150,30 @@ public sealed class ContainersInputTests : IAsyncDisposable
         }
 
         Assert.Equal(["begins 0", "fatal 0", "begins 1", "fatal 1", "begins 2", "fatal 2"], _sink.Texts);
+    }
+
+    [Fact]
+    public async Task No_line_comes_twice_when_the_edge_stops_just_after_the_engine()
+    {
+        var options = Options with { Events = false };
+        _engine.Run("web");
+        _engine.Write("web", "one");
+        await _engine.StartAsync();
+        // The time stands still, so no position is saved on the way.
+        using (var input = options.Create(new(0, _sink, new FakeTimeProvider()) { StateDirectory = Path.Combine(_directory, "state") }))
+        {
+            input.Open();
+            var run = input.RunAsync(default);
+            await SeeAsync("one");
+            await _engine.StopAsync();
+            await Assert.ThrowsAnyAsync<IOException>(() => run.WaitAsync(Wait.Hang));
+        }
+
+        _engine.Write("web", "two");
+        await _engine.StartAsync();
+        await using var next = Start(options);
+        await SeeAsync("two");
+        Assert.Equal(["one", "two"], _sink.Texts);
     }
 
     [Fact]
