@@ -16,6 +16,9 @@ internal static class LimitedRun
     // A process that the program leaves behind can hold its standard error open. The rest of it is not worth a longer wait.
     private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
 
+    // The reason of a failure is worth more, and on a busy machine the reader can be late.
+    private static readonly TimeSpan LastWordsOfFailure = TimeSpan.FromSeconds(10);
+
     /// <summary>Runs it to its end.</summary>
     /// <param name="start">What to run.</param>
     /// <param name="input">Its standard input.</param>
@@ -36,7 +39,8 @@ internal static class LimitedRun
             var reading = Task.WhenAll(errors.ReadAsync(process.StandardError), others.ReadAsync(process.StandardOutput));
             await WriteAsync(process, input, end.Token);
             await process.WaitForExitAsync(end.Token);
-            await reading.WaitAsync(LastWords, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var patience = process.ExitCode == 0 ? LastWords : LastWordsOfFailure;
+            await reading.WaitAsync(patience, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return new(process.ExitCode, errors.First, errors.Last);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)

@@ -54,10 +54,12 @@ internal sealed class DecisionWriter(HttpResponse response, DecisionFilter filte
     }
 
     /// <summary>Sends what is written, and waits while the component does not read.</summary>
+    /// <exception cref="IOException">The component has closed the connection.</exception>
     public async Task SendAsync(CancellationToken cancel)
     {
         await _json.FlushAsync(cancel);
-        await response.BodyWriter.FlushAsync(cancel);
+        // The token of the request learns of it later, on another thread.
+        if ((await response.BodyWriter.FlushAsync(cancel)).IsCompleted) throw new IOException("The component has closed the connection.");
     }
 
     /// <inheritdoc />
