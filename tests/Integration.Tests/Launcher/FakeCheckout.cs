@@ -35,7 +35,7 @@ internal sealed class FakeCheckout : IDisposable
 
     public FakeCheckout()
     {
-        File.Copy(Path.Combine(Checkout.Root, "massif"), _root["massif"]);
+        Scripts.Write(_root["massif"], File.ReadAllText(Path.Combine(Checkout.Root, "massif")));
         _root.Write("src/A.cs", "class A;");
         string[] inputs =
         [
@@ -43,7 +43,7 @@ internal sealed class FakeCheckout : IDisposable
             "Directory.Packages.props", "global.json", ".editorconfig", "Massif.sln", "tests/t",
         ];
         foreach (var file in inputs) _root.Write(file, "");
-        File.SetUnixFileMode(_fake.Write("bin/dotnet", Dotnet), UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Scripts.Write(_fake["bin/dotnet"], Dotnet);
     }
 
     public string Launcher => _root["massif"];

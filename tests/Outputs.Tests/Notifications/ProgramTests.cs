@@ -54,9 +54,7 @@ public sealed class ProgramTests : IDisposable
     private ProgramOptions Script(string line)
     {
         var path = Path.Combine(_folder, "notify.sh");
-        File.WriteAllText(path, $"#!/bin/sh\n{line}\n");
-        const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(path, Mode);
+        Scripts.Write(path, $"#!/bin/sh\n{line}\n");
         return new(new(), path, Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))).ToLowerInvariant());
     }
 }
