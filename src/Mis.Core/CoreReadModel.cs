@@ -40,7 +40,7 @@ public sealed class CoreReadModel(
     /// <inheritdoc />
     public async Task<CoreStatus> GetStatusAsync(CancellationToken cancel)
     {
-        var status = await AskAsync(host => host.Status(Environment.ProcessId, version), cancel);
+        var status = await AskAnyTimeAsync(host => host.Status(Environment.ProcessId, version), cancel);
         status = status with { ArchiveTrouble = ArchiveTrouble(), Members = Members() };
         return status with { Time = DateTimeOffset.UtcNow }; // Last, so that a client can measure how far the clocks differ.
     }
@@ -48,7 +48,7 @@ public sealed class CoreReadModel(
     /// <inheritdoc />
     public async Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel)
     {
-        while (await AskAsync(host => host.Replica.Order.LacksStart, cancel)) await Task.Delay(StatePause, cancel);
+        while (await AskAnyTimeAsync(host => host.Replica.Order.LacksStart, cancel)) await Task.Delay(StatePause, cancel);
         return await AskAsync(host => host.Feed.LastRestart, cancel);
     }
 
@@ -66,7 +66,7 @@ public sealed class CoreReadModel(
 
     /// <inheritdoc />
     public Task<CommandPage> GetCommandsAsync(long after, CancellationToken cancel) =>
-        AskForAgreedAsync(host => host.Commands.After(after), cancel);
+        AskAsync(host => host.Commands.After(after), cancel);
 
     /// <inheritdoc />
     public Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
@@ -74,7 +74,7 @@ public sealed class CoreReadModel(
 
     /// <inheritdoc />
     public Task<string?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
-        AskAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow()), cancel);
+        AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow()), cancel);
 
     /// <inheritdoc />
     public Task<IReadOnlyList<PastDecision>> GetHistoryAsync(CancellationToken cancel) => AskAsync(host => host.History.Decisions, cancel);
@@ -85,28 +85,28 @@ public sealed class CoreReadModel(
 
     /// <inheritdoc />
     public Task<(string Text, long Version)> GetRulesAsync(CancellationToken cancel) =>
-        AskForAgreedAsync(host => host.Correlation.DecidedRules, cancel);
+        AskAsync(host => host.Correlation.DecidedRules, cancel);
 
     /// <inheritdoc />
     public Task<(string Text, long Version)> GetEarlierRulesAsync(CancellationToken cancel) =>
-        AskForAgreedAsync(host => (host.EarlierRules.Text, host.Correlation.DecidedRules.Version), cancel);
+        AskAsync(host => (host.EarlierRules.Text, host.Correlation.DecidedRules.Version), cancel);
 
     /// <inheritdoc />
     public Task<(IReadOnlyList<RuleVersion> Versions, long Version)> GetRuleHistoryAsync(CancellationToken cancel) =>
-        AskForAgreedAsync(host => (host.EarlierRules.Versions, host.Correlation.DecidedRules.Version), cancel);
+        AskAsync(host => (host.EarlierRules.Versions, host.Correlation.DecidedRules.Version), cancel);
 
     /// <inheritdoc />
     public Task<(string? Text, long Version)> FindRulesAsync(long number, CancellationToken cancel) =>
-        AskForAgreedAsync(host => (host.EarlierRules.Find(number), host.Correlation.DecidedRules.Version), cancel);
+        AskAsync(host => (host.EarlierRules.Find(number), host.Correlation.DecidedRules.Version), cancel);
 
     /// <inheritdoc />
     public Task<PeopleList> GetPeopleAsync(CancellationToken cancel) => AskAsync(host => host.People.List, cancel);
 
     /// <inheritdoc />
-    public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) => AskAsync(host => host.RestartPoint(), cancel);
+    public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) => AskAnyTimeAsync(host => host.RestartPoint(), cancel);
 
     /// <inheritdoc />
-    public Task<ReadOnlyMemory<byte>> GetRestartStateAsync(CancellationToken cancel) => AskAsync(
+    public Task<ReadOnlyMemory<byte>> GetRestartStateAsync(CancellationToken cancel) => AskAnyTimeAsync(
         host =>
         {
             var state = new ArrayBufferWriter<byte>();
@@ -119,7 +119,7 @@ public sealed class CoreReadModel(
     public async Task<string?> RestartAsync(RestartRequest request, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(request);
-        var refusal = await AskAsync(host => host.Restart(request), cancel);
+        var refusal = await AskAnyTimeAsync(host => host.Restart(request), cancel);
         if (refusal is null) _restart = request.Decision;
         return refusal;
     }
@@ -129,16 +129,18 @@ public sealed class CoreReadModel(
         descriptions.After(epoch) ?? (_restart is { } restart && restart.Epoch == epoch ? restart.ToBytes() : null);
 
     /// <summary>
-    /// Asks for what operators read, change and write back. If f + 1 new replicas gave their empty state, the change would replace the real
-    /// one.
+    /// Asks about the agreed state. If f + 1 new replicas gave their empty one, a client would believe it. A change that is made from it
+    /// would replace the real rules, outputs or people.
     /// </summary>
-    private async Task<T> AskForAgreedAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
+    /// <exception cref="StateMissingException">The replica lacks the state with which the epoch began.</exception>
+    private async Task<T> AskAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
     {
-        var (lacksStart, answer) = await AskAsync(host => (host.Replica.Order.LacksStart, question(host)), cancel);
+        var (lacksStart, answer) = await AskAnyTimeAsync(host => (host.Replica.Order.LacksStart, question(host)), cancel);
         return lacksStart ? throw new StateMissingException() : answer;
     }
 
-    private async Task<T> AskAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
+    /// <summary>Asks about the replica itself, or about its feed, where a reader waits for what is not there yet.</summary>
+    private async Task<T> AskAnyTimeAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
     {
         var request = new Question<T>(question);
         if (!await post(HostInput.OfRequest(request), cancel)) throw new InvalidOperationException("The replica has stopped.");
@@ -151,13 +153,13 @@ public sealed class CoreReadModel(
         private FeedReader? _reader;
 
         public Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel) =>
-            model.AskAsync(host => ReaderOf(host).Read(position), cancel);
+            model.AskAnyTimeAsync(host => ReaderOf(host).Read(position), cancel);
 
         public Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel) =>
-            model.AskAsync(host => time is { } since ? ReaderOf(host).FindTime(since) : (host.Feed.Head + 1, false), cancel);
+            model.AskAnyTimeAsync(host => time is { } since ? ReaderOf(host).FindTime(since) : (host.Feed.Head + 1, false), cancel);
 
         public Task<long?> CountEventsAsync(ulong position, CancellationToken cancel) =>
-            model.AskAsync(host => ReaderOf(host).CountEvents(position), cancel);
+            model.AskAnyTimeAsync(host => ReaderOf(host).CountEvents(position), cancel);
 
         public Task ReachAsync(ulong position, CancellationToken cancel) => growth.ReachAsync(position, cancel);
 

@@ -67,6 +67,7 @@ internal sealed class ApiRoutes(ICoreReadModel model, Func<EventArchive?>? archi
         }
         catch (StateMissingException missing) when (!context.Response.HasStarted)
         {
+            refused("no_state_yet");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, missing.Message);
         }
         catch (OperationCanceledException) when (!context.Response.HasStarted)

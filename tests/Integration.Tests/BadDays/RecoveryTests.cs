@@ -46,7 +46,7 @@ public sealed class RecoveryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_core_that_misses_a_later_epoch_keeps_its_archive_and_tells_no_empty_rules()
+    public async Task A_core_that_misses_a_later_epoch_keeps_its_archive_and_tells_no_empty_state()
     {
         await LoseAllButOneCopyAsync();
         await RecoveredAsync("--state", "core1");
@@ -65,6 +65,11 @@ public sealed class RecoveryTests : IAsyncLifetime
         using var alone = new VotingClient(It.Options with { Faults = 0, Replicas = [It.Options.Replicas[0]] });
         Assert.Null(await alone.GetRulesAsync(default));
         Assert.False((await alone.GetCommandsAsync(null, default)).Answered);
+        Assert.Null(await alone.GetOutputsAsync(default));
+        Assert.Null(await alone.GetPeopleAsync(default));
+        Assert.Null(await alone.GetHistoryAsync(default));
+        Assert.False((await alone.GetAlarmsAsync(default)).Answered);
+        await It.MetricAsync("core1", metrics => metrics.Sum("massif_api_refused_total") >= 6, "it does not count its refusals");
 
         await It.StartHereAsync(others);
         await Wait.UntilAsync(async () => await alone.GetRulesAsync(default) is not null, () => "core1 tells no rules");
