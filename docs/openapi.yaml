@@ -299,6 +299,7 @@ paths:
           content:
             application/octet-stream: {}
         "400": { $ref: "#/components/responses/Refused" }
+        "503": { $ref: "#/components/responses/Busy" }
   /v1/history:
     get:
       operationId: getHistory
@@ -624,7 +625,7 @@ components:
                 type: integer
                 description: When the last decision was made, in seconds since 1970 UTC; 0 before the first one.
     Busy:
-      description: A limit is reached, or the replica does not answer in time. Ask again later.
+      description: A limit is reached, or the replica does not answer in time or lacks the state of its epoch. Ask again later.
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Error" }

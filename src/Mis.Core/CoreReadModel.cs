@@ -139,7 +139,7 @@ public sealed class CoreReadModel(
         return lacksStart ? throw new StateMissingException() : answer;
     }
 
-    /// <summary>Asks about the replica itself, or about its feed, where a reader waits for what is not there yet.</summary>
+    /// <summary>Asks about the replica itself, or reads its feed from a known position, which waits for what is not there yet.</summary>
     private async Task<T> AskAnyTimeAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
     {
         var request = new Question<T>(question);
@@ -156,10 +156,10 @@ public sealed class CoreReadModel(
             model.AskAnyTimeAsync(host => ReaderOf(host).Read(position), cancel);
 
         public Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel) =>
-            model.AskAnyTimeAsync(host => time is { } since ? ReaderOf(host).FindTime(since) : (host.Feed.Head + 1, false), cancel);
+            model.AskAsync(host => time is { } since ? ReaderOf(host).FindTime(since) : (host.Feed.Head + 1, false), cancel);
 
         public Task<long?> CountEventsAsync(ulong position, CancellationToken cancel) =>
-            model.AskAnyTimeAsync(host => ReaderOf(host).CountEvents(position), cancel);
+            model.AskAsync(host => ReaderOf(host).CountEvents(position), cancel);
 
         public Task ReachAsync(ulong position, CancellationToken cancel) => growth.ReachAsync(position, cancel);
 

@@ -1,6 +1,8 @@
+using System.Net;
 using System.Text.Json;
 using Massif.Client;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Integration.Tests.Cli;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
@@ -69,7 +71,9 @@ public sealed class RecoveryTests : IAsyncLifetime
         Assert.Null(await alone.GetPeopleAsync(default));
         Assert.Null(await alone.GetHistoryAsync(default));
         Assert.False((await alone.GetAlarmsAsync(default)).Answered);
-        await It.MetricAsync("core1", metrics => metrics.Sum("massif_api_refused_total") >= 6, "it does not count its refusals");
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await StatusOfFirstAsync("v1/feed?limit=0&from=now"));
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await StatusOfFirstAsync("v1/stream/feed?from=now"));
+        await It.MetricAsync("core1", metrics => metrics.Sum("massif_api_refused_total") >= 2, "it does not count its refusals");
 
         await It.StartHereAsync(others);
         await Wait.UntilAsync(async () => await alone.GetRulesAsync(default) is not null, () => "core1 tells no rules");
@@ -204,6 +208,16 @@ public sealed class RecoveryTests : IAsyncLifetime
         await SendAsync("after", After);
         await It.DeliveredAsync("after", After, core);
         await It.AgreeAsync();
+    }
+
+    private async Task<HttpStatusCode> StatusOfFirstAsync(string path)
+    {
+        var handler = new HttpClientHandler { ServerCertificateCustomValidationCallback = (_, _, _, _) => true };
+        handler.ClientCertificates.Add(It.Options.Certificate);
+        using var http = HttpClients.Create(Wait.Hang, handler);
+        var api = It.Options.Replicas[0];
+        using var answer = await http.GetAsync(new Uri($"https://{api.Host}:{api.Port}/{path}"), HttpCompletionOption.ResponseHeadersRead);
+        return answer.StatusCode;
     }
 
     private async Task<double> LostAsync() => (await It.MetricsAsync("edge1")).Sum("massif_batches_lost_total");
