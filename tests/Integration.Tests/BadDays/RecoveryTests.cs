@@ -147,10 +147,14 @@ public sealed class RecoveryTests : IAsyncLifetime
         Assert.True(OperatorKeys.TryReadSignatureKey(
             await File.ReadAllTextAsync(Path.Combine(It.Home, "clients", "operator", "key.pem")), out var key));
         using var owned = key;
+        string? sent = null;
         await Wait.UntilAsync(
             async () =>
             {
-                var state = (await client.GetStateAsync("core1", CancellationToken.None))!.Value;
+                // As the command does: the answer can be lost when the core restarts, and the core passes one state at a time.
+                var hasBegun = sent is null ? false : await client.HasBegunAsync("core1", It.Description.Epoch, sent, default);
+                if (hasBegun != false) return hasBegun == true;
+                if (await client.GetStateAsync("core1", CancellationToken.None) is not { } state) return false;
                 var next = DomainEdit.Restart(It.Description, It.Description.Nodes, Digest.Of(state.Span), "operator");
                 var signed = SignedText.Sign(
                     It.Description, DecisionKind.Domain, "operator", key, DateTimeOffset.UtcNow, DomainText.Of(next));
@@ -158,6 +162,7 @@ public sealed class RecoveryTests : IAsyncLifetime
                 directory.Prepare(next, signed, [], "");
                 directory.KeepState(state.Span);
                 var seen = Digest.Of(state.Span).ToString();
+                sent = signed.ToString();
                 return (await client.RestartAsync("core1", signed.ToBytes(), state, seen, CancellationToken.None)).Trouble is null;
             },
             () => "core1 takes no restart");
