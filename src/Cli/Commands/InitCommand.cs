@@ -93,7 +93,7 @@ internal static class InitCommand
                 ?? Explain(path, options, parse.InvocationConfiguration);
         });
         return command.WithExamples(
-            "massif init /etc/massif  # four replicas, two relays, and one edge on this machine",
+            "massif init dom  # four replicas, two relays, and one edge on this machine",
             "massif init dom --replicas 7 --edges 20 --relays 4  # tolerate two faulty replicas and two faulty paths",
             "massif init dom --address core1=10.0.1.1 --address core2=10.0.2.1 --address core3=10.0.3.1 --address core4=10.0.4.1");
     }

@@ -14,7 +14,9 @@ internal static class UpCommand
     {
         var directory = new Argument<string>("DIR")
         {
-            Description = "The directory created by \"massif init\" or, on another machine, a directory that contains the copied nodes/ID.",
+            Description = "The directory created by \"massif init\" or, on another machine, a directory that contains the copied " +
+                $"nodes/ID. Default: ${DomainLocation.Variable}, or the current directory.",
+            DefaultValueFactory = _ => DomainLocation.FromEnvironment ?? ".",
         };
         var only = new Option<string[]>("--only")
         {
@@ -51,8 +53,8 @@ internal static class UpCommand
             serveConsole,
             cancel));
         return command.WithExamples(
-            "massif up /etc/massif  # run all nodes of this machine",
-            "massif up /etc/massif --only core1 --only edge1");
+            "massif up dom  # run all nodes of this machine",
+            "massif up dom --only core1 --only edge1");
     }
 
     private static async Task<int> RunAsync(

@@ -32,8 +32,14 @@ internal static class UnknownArguments
     }
 
     /// <summary>Returns the error for a word that is not a subcommand of <paramref name="parent"/>.</summary>
-    public static string UnknownCommand(Command parent, string word) =>
-        $"Unrecognized command or argument '{Output.Printable(word)}'.{Hint(word, parent.Subcommands.Select(child => child.Name))}";
+    public static string UnknownCommand(Command parent, string word)
+    {
+        var known = parent.Subcommands.Select(child => child.Name).ToList();
+        var synonym = word switch { "list" => "ls", "remove" or "delete" => "rm", "version" => "--version", _ => "" };
+        var exists = known.Contains(synonym) || parent.Options.Any(option => option.Name == synonym);
+        var hint = exists ? $" Did you mean {synonym}?" : Hint(word, known);
+        return $"Unrecognized command or argument '{Output.Printable(word)}'.{hint}";
+    }
 
     /// <summary>Returns a suggestion to append to an error; empty if no known word is close.</summary>
     public static string Hint(string word, IEnumerable<string> known) =>

@@ -11,7 +11,8 @@ internal static class DomainLocation
 
     private const string OptionName = "--domain";
 
-    private static string? FromEnvironment => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } value ? value : null;
+    /// <summary>Gets the directory that the variable names; null if it is unset or empty.</summary>
+    public static string? FromEnvironment => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } value ? value : null;
 
     /// <summary>Creates the option.</summary>
     public static Option<string> CreateOption() => new(OptionName)

@@ -17,6 +17,14 @@ public sealed class DomainVariableTests
     }
 
     [Fact]
+    public async Task Up_runs_the_domain_that_the_variable_names()
+    {
+        var result = await ProgramRun.WithAsync("MASSIF_DOMAIN", "/missing/variable", ["up"]);
+        Assert.Equal(2, result.Code);
+        Assert.StartsWith("/missing/variable has no nodes", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_option_of_a_parent_command_counts_too()
     {
         var parse = Massif.Cli.CommandLine.Create().Parse("rules add --domain chosen sigma rules");

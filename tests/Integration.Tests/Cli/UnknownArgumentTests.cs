@@ -37,6 +37,8 @@ public sealed class UnknownArgumentTests
     [Theory]
     [InlineData("serach x", "Unrecognized command or argument 'serach'. Did you mean search?", "massif")]
     [InlineData("alarm shwo 1db601", "Unrecognized command or argument 'shwo'. Did you mean show?", "massif alarm")]
+    [InlineData("alarm list", "Unrecognized command or argument 'list'. Did you mean ls?", "massif alarm")]
+    [InlineData("version", "Unrecognized command or argument 'version'. Did you mean --version?", "massif")]
     [InlineData("edge prevew -c x", "Unrecognized command or argument 'prevew'. Did you mean preview?", "massif edge")]
     [InlineData("help domain ad", "Unrecognized command or argument 'ad'. Did you mean add?", "massif domain")]
     [InlineData("frobnicate --help", "Unrecognized command or argument 'frobnicate'.", "massif")]
