@@ -81,6 +81,7 @@ public sealed class SystemdTests(Packages packages)
     }
 
     [ToolFact("systemd-nspawn", asRoot: true, also: "debootstrap")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_tarball_installation_runs_and_moves_to_the_package_with_its_data()
     {
         await using var machine = await DebianMachine.BootAsync(await packages.DirectoryAsync());

@@ -20,6 +20,7 @@ public sealed class SourceListTests
     [InlineData(60, 2)]
     [InlineData(600, 3)]
     [InlineData(3 * Hour, 4)]
+    [Trait(Tier.Name, Tier.Deep)]
     public void A_source_that_keeps_its_rhythm_is_never_silent(int pause, int seed)
     {
         var random = new Random(seed);

@@ -63,6 +63,7 @@ public sealed class DiskFullTests
     }
 
     [TmpfsFact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task When_the_file_system_of_the_spool_is_full_tcp_senders_wait_until_there_is_room()
     {
         await using var domain = new LiveDomain(
@@ -82,6 +83,7 @@ public sealed class DiskFullTests
     }
 
     [TmpfsFact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_file_system_smaller_than_a_file_of_the_spool_fills_and_empties_again()
     {
         // A twentieth of 12 MiB is less than the batches that are on their way to the disk.
@@ -127,6 +129,7 @@ public sealed class DiskFullTests
     }
 
     [TmpfsFact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task When_the_file_system_of_one_replica_is_full_the_others_go_on_and_it_follows_when_there_is_room()
     {
         await using var domain = new LiveDomain(

@@ -175,6 +175,7 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_edge_that_was_away_returns_to_what_was_decided_meanwhile()
     {
         const string kept = "198.51.100.60", undone = "198.51.100.61", added = "198.51.100.62";

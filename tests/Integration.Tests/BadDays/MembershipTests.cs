@@ -102,6 +102,7 @@ public sealed class MembershipTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_edge_that_nobody_can_ask_is_removed_only_by_force()
     {
         await ChangeAsync("add", "edge", "edge2", "--address", It.Description.Replicas[0].Addresses[0].Host); // It never starts.

@@ -31,6 +31,7 @@ public sealed class RecoveryTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task What_only_one_core_has_is_used_if_the_operator_says_so()
     {
         await LoseAllButOneCopyAsync();
@@ -49,6 +50,7 @@ public sealed class RecoveryTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_core_that_misses_a_later_epoch_keeps_its_archive_and_tells_no_empty_state()
     {
         await LoseAllButOneCopyAsync();

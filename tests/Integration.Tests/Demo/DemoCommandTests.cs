@@ -65,6 +65,7 @@ public sealed partial class DemoCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Lines_of_any_form_are_counted_and_empty_ones_are_not()
     {
         var log = _temporary.Write("few.log", "<38>Nov 21 11:00:00 web-1 sshd[1]: one\n\nNov 21 11:00:01 web-1 sshd[1]: two\nthree\n");
@@ -77,6 +78,7 @@ public sealed partial class DemoCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Listeners_for_TLS_and_RELP_are_in_the_first_lines_and_in_the_result()
     {
         var log = _temporary.Write("few.log", "one line\n");
@@ -117,6 +119,7 @@ public sealed partial class DemoCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Killed_itself_it_leaves_no_process_behind()
     {
         using var demo = Start();
