@@ -27,17 +27,17 @@ public sealed class UnreadablePathTests : IDisposable
     [InlineData("s*/a.log", "secret/a.log")]
     [InlineData("**/*.log", "secret")]
     [InlineData("link", "link")]
-    public async Task A_path_in_a_closed_directory_is_named_once_and_each_attempt_is_counted(string pattern, string named)
+    public void A_path_in_a_closed_directory_is_named_once_and_each_attempt_is_counted(string pattern, string named)
     {
         using var files = List(pattern);
-        await LookAsync(files);
-        await LookAsync(files);
+        Look(files);
+        Look(files);
         Assert.Equal([$"Warning: logs: cannot read {_directory[named]}: Permission denied"], _log);
         Assert.Equal(2, files.Refused.Denied);
 
         File.SetUnixFileMode(_directory["secret"], All);
         _directory.Write("secret/deep/b.log", "two\n");
-        await LookAsync(files);
+        Look(files);
         Assert.NotEmpty(files.Files);
         Assert.Equal(2, files.Refused.Denied);
     }
@@ -45,11 +45,11 @@ public sealed class UnreadablePathTests : IDisposable
     [Theory]
     [InlineData("secret")]
     [InlineData("*/secret/*")]
-    public async Task An_excluded_directory_is_not_reported(string excluded)
+    public void An_excluded_directory_is_not_reported(string excluded)
     {
         _directory.Write("b.log", "two\n");
         using var files = List("**/*.log", excluded);
-        await LookAsync(files);
+        Look(files);
         Assert.Empty(_log);
     }
 
@@ -57,11 +57,11 @@ public sealed class UnreadablePathTests : IDisposable
     [InlineData("none.log")]
     [InlineData("none/*.log")]
     [InlineData("*.lgo")]
-    public async Task A_pattern_that_matches_nothing_is_named_once(string pattern)
+    public void A_pattern_that_matches_nothing_is_named_once(string pattern)
     {
         using var files = List(pattern);
-        await LookAsync(files);
-        await LookAsync(files);
+        Look(files);
+        Look(files);
         Assert.Equal([$"Warning: logs: no file matches {_directory[pattern]}. Files that appear later are read"], _log);
         Assert.Equal(0, files.Refused.Denied);
     }
@@ -73,14 +73,20 @@ public sealed class UnreadablePathTests : IDisposable
     }
 
     /// <summary>Root may read everything. So a thread of its own looks, which gives up its capabilities first.</summary>
-    private static Task LookAsync(FileList files) => Task.Factory.StartNew(
-        () =>
+    /// <remarks>No task: its continuation, and with it the following tests, could run on that thread.</remarks>
+    private static void Look(FileList files)
+    {
+        const uint Version3 = 0x20080522;
+        Exception? failure = null;
+        var thread = new Thread(() => failure = Record.Exception(() =>
         {
-            const uint Version3 = 0x20080522;
             Assert.Equal(0, SetCapabilities([Version3, 0], new uint[6]));
             files.Look(isFirst: false);
-        },
-        CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).WaitAsync(Wait.Hang);
+        }));
+        thread.Start();
+        Assert.True(thread.Join(Wait.Hang));
+        Assert.Null(failure);
+    }
 
     [DllImport("libc", EntryPoint = "capset")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
