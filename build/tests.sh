@@ -116,6 +116,7 @@ run_tier() { # tier, filter
   if [[ $tier != Fast && " ${timed[*]:-} " == *" Integration.Tests "* ]] && ! precompile; then failed=$((failed + 1)); return; fi
   run_phase cpu "$lanes" "$expression" ${cpu[@]+"${cpu[@]}"}
   [[ $tier == System ]] || expression+='&Load!=Cpu'
+  [[ $tier != Fast ]] || lanes=3 # These tests wait for about a third of their time.
   run_phase timed "$lanes" "$expression" ${timed[@]+"${timed[@]}"}
 }
 

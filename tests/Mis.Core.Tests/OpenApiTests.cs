@@ -6,14 +6,14 @@ using Massif.Mis.Core.Api;
 namespace Massif.Mis.Core.Tests;
 
 /// <summary>docs/reference/openapi.yaml is true: it has every route and no other, and real answers fit its schemas.</summary>
-public sealed class OpenApiTests : IAsyncLifetime, IDisposable
+public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
+    : IAsyncLifetime, IDisposable, IClassFixture<OpenApiTests.SharedArchive>
 {
     private readonly OpenApiDocument _document = new();
     private readonly TestDomain _domain = new();
     private readonly FakeReplica _replica = new("core1") { Lie = WithEverything };
     private readonly CancellationTokenSource _patience = new(Wait.Hang);
     private CoreApi _api = null!;
-    private KeptArchive _archive = null!;
     private HttpClient _client = null!;
 
     public async Task InitializeAsync()
@@ -21,7 +21,6 @@ public sealed class OpenApiTests : IAsyncLifetime, IDisposable
         _replica.Deliver(1, FakeReplica.Logins(0, 2)).Deliver(2, FakeReplica.Logins(100, 2));
         _replica.Decide(new(1, default, default, "ann", "domain", 2, ["core4 replaced"]));
         DoEverything(_replica.Cases);
-        _archive = await KeptArchive.OfAsync(_replica, last: 2);
         using var keys = NodeKeys.Create();
         var domain = _domain.With(new DomainOperator("operator", OperatorRole.Admin, keys.Public.Signature));
         _api = await CoreApi.StartAsync(
@@ -30,16 +29,12 @@ public sealed class OpenApiTests : IAsyncLifetime, IDisposable
             new(domain, _domain.Authority),
             _replica,
             PatientLimits.Value,
-            archive: () => _archive.Archive,
+            archive: () => shared.Kept.Archive,
             cancel: _patience.Token);
         _client = TestHttp.Client(_api.Endpoint, _domain.Operator());
     }
 
-    public async Task DisposeAsync()
-    {
-        await _api.DisposeAsync();
-        await _archive.DisposeAsync();
-    }
+    public async Task DisposeAsync() => await _api.DisposeAsync();
 
     public void Dispose()
     {
@@ -170,5 +165,20 @@ public sealed class OpenApiTests : IAsyncLifetime, IDisposable
             _document.Check("Cursor", $"\"{cursor}\"");
             _document.Check(schema, data);
         }
+    }
+
+    /// <summary>One archive for all cases, which only read it. Filling one takes more than a second.</summary>
+    public sealed class SharedArchive : IAsyncLifetime
+    {
+        internal KeptArchive Kept { get; private set; } = null!;
+
+        public async Task InitializeAsync()
+        {
+            var replica = new FakeReplica("core1");
+            replica.Deliver(1, FakeReplica.Logins(0, 2)).Deliver(2, FakeReplica.Logins(100, 2));
+            Kept = await KeptArchive.OfAsync(replica, last: 2);
+        }
+
+        public async Task DisposeAsync() => await Kept.DisposeAsync();
     }
 }
