@@ -108,8 +108,10 @@ public sealed class DomainDescription
         bool demo,
         IReadOnlyList<DomainNode> nodes,
         IReadOnlyList<DomainChannel> channels,
-        ProtocolConstants protocol)
+        ProtocolConstants protocol,
+        int featureLevel = FeatureLevels.Level1)
     {
+        FeatureLevel = featureLevel;
         (Name, PathFaults, Epoch, Demo) = (name, pathFaults, epoch, demo);
         (Nodes, Channels, Protocol) = (nodes, channels, protocol);
         Replicas = [.. nodes.Where(node => node.Role == NodeRole.Core)];
@@ -128,6 +130,9 @@ public sealed class DomainDescription
 
     /// <summary>Gets the name, which is the trust domain in every certificate.</summary>
     public string Name { get; }
+
+    /// <summary>Gets the active feature level (<see cref="FeatureLevels"/>).</summary>
+    public int FeatureLevel { get; }
 
     /// <summary>Gets the thresholds for n, f and k.</summary>
     public Quorums Quorums { get; }
@@ -264,6 +269,7 @@ public sealed class DomainDescription
     {
         var text = new StringBuilder();
         Line(text, $"massif-domain 1 {Name}");
+        if (FeatureLevel > FeatureLevels.Level1) Line(text, $"{FeatureLevels.Key} {FeatureLevel}");
         Line(text, $"f {Quorums.Faults} k {Quorums.Recovering} t {PathFaults}");
         foreach (var node in Nodes) Line(text, $"node {node.Id} {node.Role}");
         foreach (var channel in Channels) Line(text, $"channel {channel.Name} {channel.Class} {channel.Paths}");

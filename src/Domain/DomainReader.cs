@@ -35,6 +35,8 @@ internal static partial class DomainReader
     public static DomainDescription? Read(YamlMap map, ConfigErrors errors)
     {
         var before = errors.Count;
+        var level = FeatureLevels.Read(map);
+        if (level > FeatureLevels.Newest) return null; // Its other keys may be unknown too, which would hide the cause.
         var name = map.Text("name", pattern: Name(), allowed: NameForm);
         var faults = (int)map.Integer("f", 0, FaultsMax);
         var recovering = (int)map.Integer("k", 0, FaultsMax, 0);
@@ -66,7 +68,7 @@ internal static partial class DomainReader
             map.Error("nodes", "a node belongs to the domain since a later epoch than this one");
         return errors.Count > before
             ? null
-            : new(name, faults, recovering, pathFaults, epoch, demo, nodes, channels, protocol)
+            : new(name, faults, recovering, pathFaults, epoch, demo, nodes, channels, protocol, level)
             {
                 PreviousFaults = previousFaults,
                 RestartState = restart,

@@ -13,6 +13,8 @@ public static class DomainText
         text.Add($"# Domain \"{domain.Name}\": settings that must be equal on every node. Each node has a copy.");
         text.Add($"# Change it with \"massif domain\" only: the nodes accept a new description when an operator has signed it.");
         text.Add($"name: {domain.Name}");
+        if (domain.FeatureLevel > FeatureLevels.Level1)
+            text.Add($"{FeatureLevels.Key}: {domain.FeatureLevel}   # the formats and features in use; see \"massif domain upgrade\"");
         text.Add($"f: {domain.Quorums.Faults}            # number of cores that may be Byzantine; needs n >= 3f + 2k + 1 cores");
         text.Add($"k: {domain.Quorums.Recovering}            # number of cores that may recover at the same time");
         text.Add($"t: {domain.PathFaults}            # number of paths that may be faulty; needs 2t relays");

@@ -16,6 +16,7 @@ public static class DomainDifference
         if (after.RestartState is { } state) lines.Add($"restarted with the state {state.ToString()[..16]}");
         lines.AddRange(after.RestartNotes);
         lines.AddRange(OfOperators(before, after));
+        Number(FeatureLevels.Key, before.FeatureLevel, after.FeatureLevel);
         Number("f", before.Quorums.Faults, after.Quorums.Faults);
         Number("k", before.Quorums.Recovering, after.Quorums.Recovering);
         Number("t", before.PathFaults, after.PathFaults);

@@ -56,6 +56,15 @@ public static class DomainEdit
             wanted.Operators);
     }
 
+    /// <summary>Returns the next description, which differs only in its feature level.</summary>
+    public static DomainDescription Upgrade(DomainDescription present, int level)
+    {
+        ArgumentNullException.ThrowIfNull(present);
+        return Next(
+            present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
+            present.Protocol, present.Operators, level: level);
+    }
+
     /// <summary>Returns the next description with other operators.</summary>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainOperator> operators)
     {
@@ -116,8 +125,11 @@ public static class DomainEdit
         IReadOnlyList<DomainOperator> operators,
         Digest? restart = null,
         string? restartedBy = null,
-        IReadOnlyList<string>? notes = null) =>
-        new(present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol)
+        IReadOnlyList<string>? notes = null,
+        int? level = null) =>
+        new(
+            present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
+            level ?? present.FeatureLevel)
         {
             PreviousFaults = present.Quorums.Faults,
             RestartState = restart,

@@ -30,6 +30,8 @@ public static class NextDomain
         if (next.Epoch != present.Epoch + 1) yield return ("epoch", Text($"is {next.Epoch}, and {present.Epoch + 1} comes next"));
         if (next.PreviousFaults != present.Quorums.Faults)
             yield return ("previous_f", Text($"is {next.PreviousFaults}, and f is {present.Quorums.Faults} now"));
+        if (next.FeatureLevel < present.FeatureLevel)
+            yield return (FeatureLevels.Key, Text($"cannot be lowered from {present.FeatureLevel} to {next.FeatureLevel}"));
         if (next.Demo != present.Demo) yield return ("demo", "cannot change in a domain that exists");
         if (!next.Operators.Any(one => one.Role == OperatorRole.Admin))
             yield return ("operators", "no operator would have the role admin, so nothing could be changed any more");

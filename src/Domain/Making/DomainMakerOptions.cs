@@ -53,6 +53,9 @@ public sealed record DomainMakerOptions
     /// <summary>Gets a function that chooses all ports instead, for example free ones for a demonstration.</summary>
     public Func<int>? PickPort { get; init; }
 
+    /// <summary>Gets the feature level.</summary>
+    public int FeatureLevel { get; init; } = FeatureLevels.Newest;
+
     /// <summary>Gets whether relays may misbehave on request.</summary>
     public bool Demo { get; init; }
 

@@ -95,7 +95,8 @@ internal sealed class DomainPlan
             _options.Demo,
             nodes,
             [new("events", StreamClass.Bulk, _options.Paths), new("urgent", StreamClass.Urgent, ChannelPaths.Copies)],
-            new())
+            new(),
+            _options.FeatureLevel)
         {
             Operators = operators,
         };

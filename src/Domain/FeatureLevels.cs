@@ -1,0 +1,36 @@
+namespace Massif.Domain;
+
+/// <summary>
+/// The feature levels of a domain. Everything that nodes compare or store depends on the domain's level, never on the program's version.
+/// </summary>
+/// <remarks>See docs/reference/compatibility.md.</remarks>
+public static class FeatureLevels
+{
+    /// <summary>The formats and behavior of release 0.1.0. A domain description without <c>feature_level</c> is at this level.</summary>
+    public const int Level1 = 1;
+
+    /// <summary>Decision receipts, coded history entries, and statements of cores.</summary>
+    public const int Level2 = 2;
+
+    /// <summary>The highest level that this program supports, and the level of new domains.</summary>
+    public const int Newest = Level2;
+
+    /// <summary>The key in <c>domain.yaml</c>.</summary>
+    public const string Key = "feature_level";
+
+    /// <summary>Reads the level of a domain description.</summary>
+    internal static int Read(YamlMap map)
+    {
+        if (!map.Has(Key)) return (int)map.Integer(Key, Level1, Newest, Level1);
+        var level = (int)map.Integer(Key, 0, int.MaxValue);
+        // Release 0.1.0 rejects the key, so a level-1 description that has it would be valid on some nodes only.
+        if (level <= Level1) map.Error(Key, "must be at least 2. Level 1 has no such key, and an upgraded domain cannot return to it");
+        if (level > Newest)
+        {
+            map.Error(Key, FormattableString.Invariant(
+                $"is {level}, but this version of Massif supports levels up to {Newest}. Install a newer version; no data was changed"));
+        }
+
+        return level;
+    }
+}
