@@ -5,8 +5,8 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
-using Massif.Mis.Core.Rules;
 using Massif.Mis.Edge.Parsers;
+using Massif.Replicated.Rules;
 
 namespace Massif.Benchmarks;
 

@@ -5,6 +5,7 @@ using Massif.Events;
 using Massif.Mis.Core;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Detection;
 
 namespace Massif.Benchmarks;
 

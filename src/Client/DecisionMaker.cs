@@ -19,7 +19,7 @@ public static class DecisionMaker
     /// <param name="text">The text.</param>
     /// <param name="cancel">Ends the waiting; the cores may take the decision nevertheless.</param>
     public static async Task<IReadOnlyList<string>> MakeAsync(
-        VotingClient client, DomainDescription domain, DecisionKind kind, string id, Key key, string text, CancellationToken cancel)
+        VotingClient client, DomainDescription domain, string kind, string id, Key key, string text, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentNullException.ThrowIfNull(domain);
@@ -54,18 +54,18 @@ public static class DecisionMaker
     /// with alarms at once: there, only the person's own decisions count.
     /// </summary>
     private static async Task<DateTimeOffset> NextTimeAsync(
-        VotingClient client, DecisionKind kind, string id, CancellationToken cancel)
+        VotingClient client, string kind, string id, CancellationToken cancel)
     {
         var now = TimeProvider.System.GetUtcNow();
         if (await client.GetHistoryAsync(cancel) is not { } history) return now;
-        var last = history.EnumerateArray().Where(past => past.GetProperty("kind").GetString() == YamlMap.Word(kind))
+        var last = history.EnumerateArray().Where(past => past.GetProperty("kind").GetString() == kind)
             .Where(past => kind is not (DecisionKind.Alarms or DecisionKind.Commands) || past.GetProperty("operator").GetString() == id)
             .Select(past => past.GetProperty("decided_at").GetDateTimeOffset()).DefaultIfEmpty(now.AddSeconds(-1)).Max();
         return last.AddSeconds(1) > now ? last.AddSeconds(1) : now;
     }
 
     private static bool Has(JsonElement history, SignedText decision) => history.EnumerateArray().Any(past =>
-        past.GetProperty("kind").GetString() == YamlMap.Word(decision.Kind)
+        past.GetProperty("kind").GetString() == decision.Kind
         && past.GetProperty("decided_at").GetDateTimeOffset() == decision.Time
         && past.GetProperty("operator").GetString() == decision.Operator);
 }

@@ -1,14 +1,19 @@
 using System.Globalization;
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
-using Massif.Mis.Core.Rules;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Feeds;
+using Massif.Replicated.Rules;
+using Massif.Replicated.Users;
 using Massif.Storage;
 using Massif.Telemetry;
 
@@ -125,7 +130,7 @@ public sealed class CoreHost
         // Then: who has seen what operators signed can send it again and again, and to read thousands of rules takes seconds.
         var (signed, last) = (text.Time.ToUnixTimeSeconds(), LastOf(text.Kind));
         if ((text.Text, signed) == last) return null; // The client sent it to all cores, and the others were faster.
-        if (signed <= last.Version) return $"the {YamlMap.Word(text.Kind)} were decided at the same time or later; sign it again";
+        if (signed <= last.Version) return $"the {text.Kind} were decided at the same time or later; sign it again";
         var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
         if ((People.Refusal(text) ?? Cases.Refusal(text, time) ?? Commands.Refusal(text, time)) is { } refused) return refused;
         if (ChannelMistake(text) is { } wrong) return wrong;
@@ -173,7 +178,7 @@ public sealed class CoreHost
     }
 
     /// <summary>Returns the last decision about rules or outputs, and when it was signed. The applications judge other kinds.</summary>
-    private (string Text, long Version) LastOf(DecisionKind kind) => kind switch
+    private (string Text, long Version) LastOf(string kind) => kind switch
     {
         DecisionKind.Rules => Correlation.DecidedRules,
         DecisionKind.Outputs => (Feed.Outputs.Text, Feed.OutputsVersion),

@@ -2,10 +2,11 @@ using Massif.Archive;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Hosting;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Outputs;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Rules;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core;

@@ -2,14 +2,15 @@ using System.Buffers;
 using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Outputs;
-using Massif.Mis.Core.Rules;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core;
 

@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Detection;
 
 namespace Massif.Mis.Core;
 
@@ -37,7 +38,7 @@ public sealed class DeliveredBatches : IApplication
         _incarnations.TryGetValue(incarnation, out var progress) ? progress.Recent : [];
 
     /// <summary>Returns the name of a stream's incarnation as clients see it.</summary>
-    public SourceStream StreamOf(StreamIncarnation incarnation) => NameOf(_domain, incarnation);
+    public SourceStream StreamOf(StreamIncarnation incarnation) => StreamNames.Of(_domain, incarnation);
 
     /// <inheritdoc />
     public void Apply(in BatchHeader header, in Digest digest, ReadOnlyMemory<byte> payload)
@@ -90,10 +91,6 @@ public sealed class DeliveredBatches : IApplication
 
     /// <inheritdoc />
     public void Begin(StreamIncarnation incarnation, ulong seq, in Digest chain) => ProgressOf(incarnation).Jump(seq, chain);
-
-    /// <summary>Returns the name of a stream's incarnation as clients see it.</summary>
-    internal static SourceStream NameOf(DomainDescription domain, StreamIncarnation incarnation) =>
-        new(domain.Nodes[incarnation.Stream.Source].Id, (byte)incarnation.Stream.Class, incarnation.Number);
 
     private IncarnationProgress ProgressOf(StreamIncarnation incarnation)
     {

@@ -8,6 +8,7 @@ using Massif.Reb.Protocols.Order;
 using Massif.Reb.Protocols.Start;
 using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Protocols.Voters;
+using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core;
 

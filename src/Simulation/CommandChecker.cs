@@ -4,6 +4,7 @@ using System.Text;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Commands;
 
 namespace Massif.Simulation;
 

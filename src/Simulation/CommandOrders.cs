@@ -2,6 +2,7 @@ using System.Globalization;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Edge.Commands;
+using Massif.Replicated.Commands;
 
 namespace Massif.Simulation;
 

@@ -3,6 +3,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 using Massif.Reb.Wire;
+using Massif.Replicated.Detection;
 
 namespace Massif.Simulation;
 

@@ -165,7 +165,7 @@ internal sealed class DomainKit
     /// <param name="second">When it is signed, in seconds since 1970 UTC.</param>
     /// <param name="text">The rules or outputs.</param>
     /// <param name="byFormer">Whether the key of the operator signs who does not stay.</param>
-    public SignedText Sign(DomainDescription present, DecisionKind kind, long second, string text, bool byFormer = false)
+    public SignedText Sign(DomainDescription present, string kind, long second, string text, bool byFormer = false)
     {
         var (id, keys) = byFormer ? (FormerOperator, _formerOperator) : (Operator, _operator);
         return SignedText.Sign(present, kind, id, keys.Signature, DateTimeOffset.FromUnixTimeSeconds(second), text);

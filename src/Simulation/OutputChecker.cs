@@ -7,6 +7,7 @@ using Massif.Mis.Core.Outputs;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Simulation;
 

@@ -1,12 +1,12 @@
 using System.Globalization;
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Simulation;
 
 /// <summary>The operator who changes a text of the domain now and then: the rules, or the people.</summary>
-internal sealed class TextDecisions(DomainWorld world, Prng prng, DecisionKind kind)
+internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
 {
     // By number. The first is what holds before any decision.
     private readonly List<string> _names = [kind == DecisionKind.Rules ? NameOf(DomainKit.Rules) : PeopleList.Empty.Text];
@@ -44,7 +44,7 @@ internal sealed class TextDecisions(DomainWorld world, Prng prng, DecisionKind k
     public string? Missing() => _signed is null || IsOrdered ? null : $"{kind} {_names.Count - 1} are not decided";
 
     /// <summary>Returns rules or people with a number of their own.</summary>
-    public static string Text(DecisionKind kind, int number) => kind == DecisionKind.Rules
+    public static string Text(string kind, int number) => kind == DecisionKind.Rules
         ? string.Create(
             CultureInfo.InvariantCulture,
             $"""

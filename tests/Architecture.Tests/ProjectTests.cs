@@ -61,7 +61,9 @@ public sealed class ProjectTests
     {
         var deterministic = Repository.Projects.Where(project => project.IsDeterministic).ToDictionary(project => project.Name);
         Assert.NotEmpty(deterministic);
-        Assert.All(deterministic.Values, project =>
+        // Replicated needs the bus's interfaces and the domain description. A second ban list keeps it away from their I/O.
+        Assert.True(File.Exists(Path.Combine(deterministic["Replicated"].Directory, "BannedSymbols.Replicated.txt")));
+        Assert.All(deterministic.Values.Where(project => project.Name != "Replicated"), project =>
             Assert.All(project.References, reference => Assert.Contains(reference, deterministic.Keys)));
     }
 
@@ -83,6 +85,7 @@ public sealed class ProjectTests
     [InlineData("Mis.Edge")]
     [InlineData("Reb")]
     [InlineData("Reb.Protocol")]
+    [InlineData("Replicated")]
     [InlineData("Simulation")]
     [InlineData("Storage")]
     [InlineData("Telemetry")]

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using Massif.Cep;
-using Massif.Mis.Core.Alarms;
+using Massif.Replicated.Alarms;
 
 namespace Massif.Client.Tests;
 

@@ -1,6 +1,6 @@
 using Massif.Archive;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Api;
+using Massif.Replicated.Alarms;
 
 namespace Massif.Client.Tests;
 

@@ -160,7 +160,7 @@ public sealed class DecisionTests : IDisposable
         _made.Dispose();
     }
 
-    private SignedText Sign(string text, DecisionKind kind) => SignedText.Sign(_domain, kind, "operator", _key, Noon, text);
+    private SignedText Sign(string text, string kind) => SignedText.Sign(_domain, kind, "operator", _key, Noon, text);
 
     private List<string> Mistakes(DomainDescription next) =>
         [.. NextDomain.Mistakes(_domain, next).Select(mistake => $"{mistake.Key} {mistake.Message}")];

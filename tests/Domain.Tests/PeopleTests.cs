@@ -122,9 +122,9 @@ public sealed class PeopleTests : IDisposable
         Assert.Contains(message, Assert.Single(errors.Items).ToString(), StringComparison.Ordinal);
     }
 
-    private string? Refusal(string who, DecisionKind kind) => Refusal(who, kind, _domain);
+    private string? Refusal(string who, string kind) => Refusal(who, kind, _domain);
 
-    private string? Refusal(string who, DecisionKind kind, DomainDescription domain, Key? key = null)
+    private string? Refusal(string who, string kind, DomainDescription domain, Key? key = null)
     {
         var signed = SignedText.Sign(domain, kind, who, key ?? _console.Keys.Signature, DateTimeOffset.UnixEpoch, "people: []");
         Assert.True(SignedText.TryParse(signed.ToBytes(), out var read));

@@ -6,7 +6,8 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
-using Massif.Mis.Core.Rules;
+using Massif.Mis.Core;
+using Massif.Replicated.Rules;
 
 namespace Massif.Integration.Tests;
 
@@ -36,7 +37,7 @@ public sealed class SampleTests
     public void Translation_and_correlation_raise_exactly_the_expected_alarms()
     {
         var errors = new ConfigErrors();
-        var rules = RuleFile.Load(Path.Combine(Checkout.Root, "configs", "rules", "ssh-bruteforce.yaml"), errors);
+        var rules = LocalRules.Load(Path.Combine(Checkout.Root, "configs", "rules", "ssh-bruteforce.yaml"), errors);
         Assert.Empty(errors.Items);
         var output = new Alarms();
         var engine = new CorrelationEngine(rules!);

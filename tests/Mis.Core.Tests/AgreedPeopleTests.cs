@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Domain;
+using Massif.Replicated.Users;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -19,7 +20,7 @@ public sealed class AgreedPeopleTests
     public void Each_role_decides_what_those_before_it_decide_and_more()
     {
         Set(Ann, new("olga", PersonRole.Operator), new("al", PersonRole.Analyst), new("vic", PersonRole.Viewer));
-        DecisionKind[] kinds = [DecisionKind.Rules, DecisionKind.Alarms, DecisionKind.Outputs, DecisionKind.People];
+        string[] kinds = [DecisionKind.Rules, DecisionKind.Alarms, DecisionKind.Outputs, DecisionKind.People];
         foreach (var (name, count) in new[] { ("ann", 4), ("olga", 3), ("al", 2), ("vic", 0), ("nobody", 0) })
             Assert.Equal(kinds[..count], kinds.Where(kind => Allows(kind, Console + name)));
         Assert.All(kinds, kind => Assert.True(Allows(kind, "operator"))); // Its role stands in the description.
@@ -128,7 +129,7 @@ public sealed class AgreedPeopleTests
     private void Set(params Person[] people) =>
         Assert.True(Order("operator", $"people:\n{string.Concat(people.Select(person => $"  - {person}\n"))}"));
 
-    private bool Allows(DecisionKind kind, string who)
+    private bool Allows(string kind, string who)
     {
         var text = kind == DecisionKind.People ? _people.List.With(new("new", PersonRole.Viewer)) : "outputs: []";
         return _people.Allows(Signed(kind, who, text), Now);
@@ -143,6 +144,6 @@ public sealed class AgreedPeopleTests
         return true;
     }
 
-    private SignedText Signed(DecisionKind kind, string who, string text, int? second = null) =>
+    private SignedText Signed(string kind, string who, string text, int? second = null) =>
         new(kind, 1, who, DateTimeOffset.FromUnixTimeSeconds(second ?? ++_second), text, default);
 }

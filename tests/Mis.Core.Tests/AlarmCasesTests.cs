@@ -2,8 +2,9 @@ using System.Buffers;
 using System.Text;
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core.Alarms;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Detection;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Tests;

@@ -1,6 +1,6 @@
 using System.Buffers;
 using Massif.Cep;
-using Massif.Mis.Core.Alarms;
+using Massif.Replicated.Alarms;
 
 namespace Massif.Mis.Core.Tests;
 

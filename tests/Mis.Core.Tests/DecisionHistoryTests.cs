@@ -1,4 +1,5 @@
 using Massif.Domain;
+using Massif.Replicated.Decisions;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -44,7 +45,7 @@ public sealed class DecisionHistoryTests : IDisposable
     public void Work_on_alarms_does_not_push_out_other_decisions()
     {
         var history = new DecisionHistory(_test.Domain, () => PeopleList.Empty, () => OutputList.Empty);
-        void Decide(DecisionKind kind, string text) => history.Decide(new(kind, 1, "ann", default, text, default), time: 1);
+        void Decide(string kind, string text) => history.Decide(new(kind, 1, "ann", default, text, default), time: 1);
         for (var i = 0; i < DecisionHistory.Most / 2; i++) Decide(DecisionKind.People, "people: []");
         for (var i = 0; i < DecisionHistory.Most; i++) Decide(DecisionKind.Alarms, "do: unexcept\nexception: 7");
         Assert.Equal(DecisionHistory.Most, history.Decisions.Count);

@@ -38,10 +38,10 @@ public sealed class EarlierDecisionTests : IDisposable
     [Theory]
     [InlineData(DecisionKind.Rules, Rules)]
     [InlineData(DecisionKind.Outputs, "outputs: []\n")]
-    public void An_earlier_decision_is_refused_before_its_text_is_read(DecisionKind kind, string text)
+    public void An_earlier_decision_is_refused_before_its_text_is_read(string kind, string text)
     {
         HasDecided(kind, text, second: 20);
-        var refusal = $"the {YamlMap.Word(kind)} were decided at the same time or later; sign it again";
+        var refusal = $"the {kind} were decided at the same time or later; sign it again";
         Assert.Equal(refusal, Decide(kind, "what nobody can read: [\n", second: 19));
         Assert.Equal(refusal, Decide(kind, "what nobody can read: [\n", second: 20));
     }
@@ -49,7 +49,7 @@ public sealed class EarlierDecisionTests : IDisposable
     [Theory]
     [InlineData(DecisionKind.Rules, Rules)]
     [InlineData(DecisionKind.Outputs, "outputs: []\n")]
-    public void Earlier_decisions_leave_room_for_a_new_one(DecisionKind kind, string text)
+    public void Earlier_decisions_leave_room_for_a_new_one(string kind, string text)
     {
         HasDecided(kind, text, second: 20);
         for (var second = 1; second < 20; second++) Decide(kind, text, second);
@@ -60,21 +60,21 @@ public sealed class EarlierDecisionTests : IDisposable
     [Theory]
     [InlineData(DecisionKind.Rules, Rules)]
     [InlineData(DecisionKind.Outputs, "outputs: []\n")]
-    public void The_decision_that_holds_is_no_mistake_when_it_comes_again(DecisionKind kind, string text)
+    public void The_decision_that_holds_is_no_mistake_when_it_comes_again(string kind, string text)
     {
         HasDecided(kind, text, second: 20);
         Assert.Null(Decide(kind, text, second: 20));
     }
 
-    private void HasDecided(DecisionKind kind, string text, int second)
+    private void HasDecided(string kind, string text, int second)
     {
         foreach (var application in (IOrderedApplication[])[_host.Correlation, _host.Feed])
             application.Decide(Sign(kind, text, second), time: second * 1_000_000_000L);
     }
 
-    private string? Decide(DecisionKind kind, string text, int second) =>
+    private string? Decide(string kind, string text, int second) =>
         _host.Decide(Sign(kind, text, second).ToBytes(), DateTimeOffset.FromUnixTimeSeconds(100));
 
-    private SignedText Sign(DecisionKind kind, string text, int second) =>
+    private SignedText Sign(string kind, string text, int second) =>
         SignedText.Sign(_domain, kind, "ann", _keys.Signature, DateTimeOffset.FromUnixTimeSeconds(second), text);
 }

@@ -2,6 +2,7 @@ using System.Buffers;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using Massif.Domain;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Api;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -2,11 +2,11 @@ using System.Buffers;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core;
-using Massif.Mis.Core.Rules;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
+using Massif.Replicated.Rules;
 using Massif.Storage.Tests;
 
 namespace Massif.Tests.Support;
@@ -87,7 +87,7 @@ internal sealed class ReactingCore : IDisposable
     }
 
     /// <summary>An operator decides something.</summary>
-    public void Decide(long second, DecisionKind kind, string text)
+    public void Decide(long second, string kind, string text)
     {
         Cut(second);
         var decision = new SignedText(kind, 1, "ann", DateTimeOffset.FromUnixTimeSeconds(second), text, default);

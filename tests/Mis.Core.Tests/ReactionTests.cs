@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests;
 

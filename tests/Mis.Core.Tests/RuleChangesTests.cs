@@ -1,7 +1,8 @@
 using System.Buffers;
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -99,7 +100,7 @@ public sealed class RuleChangesTests : IDisposable
 
         public EarlierRules Earlier { get; }
 
-        public void Decide(DecisionKind kind, string who, string text)
+        public void Decide(string kind, string who, string text)
         {
             var decision = new SignedText(kind, 1, who, default, text, default);
             if (kind == DecisionKind.Rules)

@@ -1,5 +1,5 @@
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -9,7 +9,7 @@ public sealed class RuleFileTests
     public void The_rule_that_ships_is_read()
     {
         var errors = new ConfigErrors();
-        var rules = RuleFile.Load(Path.Combine(AppContext.BaseDirectory, "ssh-bruteforce.yaml"), errors);
+        var rules = LocalRules.Load(Path.Combine(AppContext.BaseDirectory, "ssh-bruteforce.yaml"), errors);
         Assert.Empty(errors.Items);
         var rule = Assert.Single(rules!.Rules).Definition;
         Assert.Equal(("ssh-bruteforce", 5, 60, 14_400), (rule.Id, rule.Threshold, rule.WindowSeconds, rule.CloseSeconds));
@@ -157,7 +157,7 @@ public sealed class RuleFileTests
     public void A_missing_file_is_told_like_any_mistake()
     {
         var errors = new ConfigErrors();
-        Assert.Null(RuleFile.Load("/nowhere/rules.yaml", errors));
+        Assert.Null(LocalRules.Load("/nowhere/rules.yaml", errors));
         Assert.Equal("/nowhere/rules.yaml: does not exist", Assert.Single(errors.Items).ToString());
     }
 }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Detection;
 
 namespace Massif.Mis.Core.Tests;
 

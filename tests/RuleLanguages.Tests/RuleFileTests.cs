@@ -1,6 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.RuleLanguages.Tests;
 

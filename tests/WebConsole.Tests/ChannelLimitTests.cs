@@ -188,6 +188,6 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
 
         public override string Signer => "";
 
-        public override bool MayDecide(DecisionKind kind) => false;
+        public override bool MayDecide(string kind) => false;
     }
 }

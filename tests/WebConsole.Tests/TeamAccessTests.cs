@@ -199,6 +199,6 @@ public sealed class TeamAccessTests : IAsyncLifetime
 
         public override IReadOnlyList<string>? Channels => null;
 
-        public override bool MayDecide(DecisionKind kind) => isLetThrough;
+        public override bool MayDecide(string kind) => isLetThrough;
     }
 }

@@ -68,7 +68,7 @@ internal sealed class TestTeam : IAsyncDisposable
     }
 
     /// <summary>Decides as an operator at the command line.</summary>
-    public void Decide(DecisionKind kind, string text)
+    public void Decide(string kind, string text)
     {
         // A list counts only if it was signed in a later second. Those of the console are signed now.
         var (now, next) = (DateTimeOffset.UtcNow, DateTimeOffset.FromUnixTimeSeconds(Order.PeopleNow.Version + 1));

@@ -7,7 +7,7 @@ namespace Massif.Cli.Changes;
 internal static class Decision
 {
     /// <summary>Makes the decision. Returns the exit code; what went wrong is printed.</summary>
-    public static async Task<int> MakeAsync(DomainSession session, DecisionKind kind, string text, CancellationToken cancel)
+    public static async Task<int> MakeAsync(DomainSession session, string kind, string text, CancellationToken cancel)
     {
         if (session.ReadKey() is not var (id, key)) return ExitCodes.Usage;
         using var owned = key;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Cli.Changes;
 

@@ -3,11 +3,12 @@ using System.Text.RegularExpressions;
 using Massif.Cli.RuleRuns;
 using Massif.Client;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Mis.Core;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
+using Massif.Replicated.Rules;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.Cli.Commands;
@@ -106,7 +107,7 @@ internal static partial class CheckConfigCommand
     private static IReadOnlyList<ConfigError> CheckRules(string path, bool examples)
     {
         var errors = new ConfigErrors();
-        if (RuleFile.Load(path, errors) is { } rules && examples) ExampleTest.Check(rules, path, errors);
+        if (LocalRules.Load(path, errors) is { } rules && examples) ExampleTest.Check(rules, path, errors);
         return errors.Items;
     }
 

@@ -2,10 +2,10 @@ using System.CommandLine;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core;
-using Massif.Mis.Core.Rules;
 using Massif.Mis.Edge;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Overlay;
+using Massif.Replicated.Rules;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -31,7 +31,7 @@ internal static partial class NodeCommands
         (config, actors, logger, _) =>
         {
             var errors = new ConfigErrors();
-            var rules = RuleFile.Load(config.Options.Core!.RulesFile, errors);
+            var rules = LocalRules.Load(config.Options.Core!.RulesFile, errors);
             if (rules is null || !errors.None) throw new ConfigException(errors.Items);
             return CoreNode.StartAsync(config, actors, rules, logger);
         });

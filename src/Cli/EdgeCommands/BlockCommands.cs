@@ -4,6 +4,7 @@ using Massif.Cli.Changes;
 using Massif.Cli.Commands;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
+using Massif.Replicated.Commands;
 
 namespace Massif.Cli.EdgeCommands;
 

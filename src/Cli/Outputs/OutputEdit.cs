@@ -3,6 +3,7 @@ using System.Text;
 using Massif.Domain;
 using Massif.Mis.Core.Outputs;
 using Massif.Outputs;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Cli.Outputs;
 

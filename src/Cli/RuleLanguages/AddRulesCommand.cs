@@ -3,7 +3,8 @@ using Massif.Cli.Changes;
 using Massif.Cli.Commands;
 using Massif.Cli.RuleRuns;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Mis.Core;
+using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli.RuleLanguages;
@@ -36,7 +37,7 @@ internal static class AddRulesCommand
             var (errors, ids, added) = (new ConfigErrors(), new HashSet<string>(StringComparer.Ordinal), "");
             foreach (var file in parse.GetValue(files)!)
             {
-                if (RuleFile.Load(file, errors) is not { } rules) continue;
+                if (LocalRules.Load(file, errors) is not { } rules) continue;
                 ExampleTest.Check(rules, file, errors);
                 foreach (var rule in rules.Rules)
                     if (!ids.Add(rule.Definition.Id)) errors.Add(file, 0, rule.Definition.Id, "is also in another one of these files");

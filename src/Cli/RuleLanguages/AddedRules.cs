@@ -2,7 +2,7 @@ using System.Globalization;
 using Massif.Cep;
 using Massif.Cli.Changes;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli.RuleLanguages;

@@ -3,7 +3,8 @@ using Massif.Cli.Changes;
 using Massif.Cli.Commands;
 using Massif.Cli.RuleRuns;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Mis.Core;
+using Massif.Replicated.Rules;
 
 namespace Massif.Cli.Rules;
 
@@ -26,7 +27,7 @@ internal static class ApplyCommand
         command.SetAction(async (parse, cancel) =>
         {
             var (errors, path) = (new ConfigErrors(), parse.GetValue(file)!);
-            var rules = RuleFile.Load(path, errors);
+            var rules = LocalRules.Load(path, errors);
             if (rules is not null) ExampleTest.Check(rules, path, errors);
             if (Report.Errors(errors.Items, parse) is { } code) return code;
             if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;

@@ -7,6 +7,7 @@ using Massif.Cli.RuleRuns;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Commands;
+using Massif.Replicated.Commands;
 
 namespace Massif.Cli.Rules;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Massif.Cli.Changes;
 using Massif.Cli.Commands;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Cli.Rules;
 

@@ -2,7 +2,8 @@ using System.CommandLine;
 using Massif.Cep;
 using Massif.Cli.Commands;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Mis.Core;
+using Massif.Replicated.Rules;
 
 namespace Massif.Cli.Rules;
 
@@ -19,7 +20,7 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
     {
         var errors = new ConfigErrors();
         var texts = files.Count > 0
-            ? files.Select(file => (file, RuleFile.Load(file, errors))).ToList()
+            ? files.Select(file => (file, LocalRules.Load(file, errors))).ToList()
             : ShippedRules.Files.Select(file => ($"configs/rules/{file.Name}", RuleFile.Parse(file.Name, file.Text, errors))).ToList();
         return Report.Errors(errors.Items, parse) is null ? [.. texts.Select(text => new LoadedRules(text.Item1, text.Item2!))] : null;
     }
@@ -28,7 +29,7 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
     public static RuleSet? Load(string? file, ParseResult parse)
     {
         var errors = new ConfigErrors();
-        var rules = file is null ? RuleFile.Parse("rules", ShippedRules.Text, errors) : RuleFile.Load(file, errors);
+        var rules = file is null ? RuleFile.Parse("rules", ShippedRules.Text, errors) : LocalRules.Load(file, errors);
         return Report.Errors(errors.Items, parse) is null ? rules : null;
     }
 

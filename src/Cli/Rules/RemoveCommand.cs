@@ -2,7 +2,7 @@ using System.CommandLine;
 using Massif.Cli.Changes;
 using Massif.Cli.Commands;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli.Rules;

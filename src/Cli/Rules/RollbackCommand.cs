@@ -4,7 +4,7 @@ using Massif.Cli.Changes;
 using Massif.Cli.Commands;
 using Massif.Client;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Cli.Rules;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Events;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Cli.Rules;
 

@@ -6,28 +6,6 @@ using NSec.Cryptography;
 
 namespace Massif.Domain;
 
-/// <summary>What an operator decides.</summary>
-public enum DecisionKind : byte
-{
-    /// <summary>The description of the next epoch: members, keys, operators, constants.</summary>
-    Domain,
-
-    /// <summary>The rules for alarms.</summary>
-    Rules,
-
-    /// <summary>What goes to which gateway and destination.</summary>
-    Outputs,
-
-    /// <summary>Who may do what in the consoles.</summary>
-    People,
-
-    /// <summary>What a person does with alarms.</summary>
-    Alarms,
-
-    /// <summary>What edges have to do.</summary>
-    Commands,
-}
-
 /// <summary>The signature of a core that has everything up to the end of its epoch (T13).</summary>
 /// <param name="Core">Id of the core.</param>
 /// <param name="Signature">Over <see cref="OrderStatements.OfEnd"/>.</param>
@@ -45,7 +23,7 @@ public readonly record struct EndSignature(string Core, ReadOnlyMemory<byte> Sig
 /// <param name="Text">The text, without the line of the signature.</param>
 /// <param name="Signature">The Ed25519 signature.</param>
 public sealed record SignedText(
-    DecisionKind Kind, uint Epoch, string Operator, DateTimeOffset Time, string Text, ReadOnlyMemory<byte> Signature)
+    string Kind, uint Epoch, string Operator, DateTimeOffset Time, string Text, ReadOnlyMemory<byte> Signature)
 {
     /// <summary>Longest accepted, in bytes of UTF-8: a description of about 1,000 nodes.</summary>
     public const int BytesMax = 512 * 1024;
@@ -76,7 +54,7 @@ public sealed record SignedText(
     /// <param name="key">The operator's Ed25519 key.</param>
     /// <param name="time">The time.</param>
     /// <param name="text">The text; a missing end of the last line is added.</param>
-    public static SignedText Sign(DomainDescription domain, DecisionKind kind, string id, Key key, DateTimeOffset time, string text)
+    public static SignedText Sign(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(text);
@@ -95,15 +73,14 @@ public sealed record SignedText(
         var start = file.LastIndexOf('\n', file.Length - 2) + 1;
         if (start == 0 || !file.AsSpan(start).StartsWith(Mark, StringComparison.Ordinal)) return false;
         if (file[(start + Mark.Length)..^1].Split(' ') is not [var kind, var epoch, var id, var time, var signature]) return false;
-        if (YamlMap.Word(WordToKind(kind)) != kind)
-            return false;
+        if (!DecisionKind.Released.Contains(kind)) return false;
         var bytes = new byte[SignatureAlgorithm.Ed25519.SignatureSize];
         if (!uint.TryParse(epoch, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || !DateTimeOffset.TryParseExact(
                 time, TimeForm, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var at)
             || !Convert.TryFromBase64String(signature, bytes, out var length) || length != bytes.Length)
             return false;
-        found = new(WordToKind(kind), number, id, at, file[..start], bytes) { Ends = ends };
+        found = new(kind, number, id, at, file[..start], bytes) { Ends = ends };
         return found.ToString() == file; // One form only, so that equal decisions have equal bytes.
     }
 
@@ -165,7 +142,7 @@ public sealed record SignedText(
     {
         var (time, signature) = (Time.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture), Convert.ToBase64String(Signature.Span));
         return string.Create(
-            CultureInfo.InvariantCulture, $"{Text}{Mark}{YamlMap.Word(Kind)} {Epoch} {Operator} {time} {signature}\n");
+            CultureInfo.InvariantCulture, $"{Text}{Mark}{Kind} {Epoch} {Operator} {time} {signature}\n");
     }
 
     private static bool TryTakeEnds(ref string file, out EndSignature[] ends)
@@ -192,9 +169,6 @@ public sealed record SignedText(
 
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    private static DecisionKind WordToKind(string word) =>
-        Array.Find(Enum.GetValues<DecisionKind>(), known => YamlMap.Word(known) == word);
-
     // The replicas also check the role of the person for whom a console signed, at the place of the decision in their order.
     private bool MayDecide(OperatorRole role) => Kind switch
     {
@@ -206,5 +180,5 @@ public sealed record SignedText(
 
     private byte[] MessageFor(DomainDescription domain) => CryptoContext.Of(
         "massif decision 1", domain, [], Encoding.UTF8.GetBytes(string.Create(
-            CultureInfo.InvariantCulture, $"{YamlMap.Word(Kind)}\n{Operator}\n{Time.ToUnixTimeSeconds()}\n{Text}")));
+            CultureInfo.InvariantCulture, $"{Kind}\n{Operator}\n{Time.ToUnixTimeSeconds()}\n{Text}")));
 }

@@ -37,7 +37,7 @@ public sealed partial record Person(string Name, PersonRole Role)
 
     /// <summary>Returns whether the person may decide something through a console.</summary>
     /// <remarks>A decision holds for all channels, so a person who is limited to some of them makes none.</remarks>
-    public bool MayDecide(DecisionKind kind) => Channels.Count == 0 && kind switch
+    public bool MayDecide(string kind) => Channels.Count == 0 && kind switch
     {
         DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands => Role >= PersonRole.Analyst,
         DecisionKind.Outputs => Role >= PersonRole.Operator,

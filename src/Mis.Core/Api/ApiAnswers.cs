@@ -4,8 +4,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Events;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Commands;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;

@@ -4,7 +4,7 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Cep;
 using Massif.Events;
-using Massif.Mis.Core.Alarms;
+using Massif.Replicated.Alarms;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

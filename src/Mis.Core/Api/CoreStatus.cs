@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Massif.Mis.Core.Members;
+using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Api;
 

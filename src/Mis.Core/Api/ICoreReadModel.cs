@@ -1,9 +1,10 @@
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Commands;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Api;
 

@@ -3,6 +3,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Commands;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Commands;

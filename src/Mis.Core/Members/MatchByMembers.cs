@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Detection;
 
 namespace Massif.Mis.Core.Members;
 

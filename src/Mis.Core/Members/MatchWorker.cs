@@ -5,7 +5,7 @@ using System.Diagnostics;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Hosting.Members;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Members;
 

@@ -1,3 +1,4 @@
+using Massif.Replicated.Feeds;
 using Massif.Storage;
 
 namespace Massif.Mis.Core.Outputs;

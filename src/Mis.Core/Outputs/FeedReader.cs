@@ -3,6 +3,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Mis.Core.Outputs;
 

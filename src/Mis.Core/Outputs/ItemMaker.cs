@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Mis.Core.Outputs;
 

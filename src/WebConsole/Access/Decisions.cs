@@ -79,7 +79,7 @@ internal sealed class Decisions(VotingClient client, SigningKey? key)
             : $"There is no output {output} any more.";
     }
 
-    private async Task<string?> MakeAsync(DecisionKind kind, string signer, string next, Func<Task<string?>> present)
+    private async Task<string?> MakeAsync(string kind, string signer, string next, Func<Task<string?>> present)
     {
         if (key is null) return Forbidden;
         var troubles = await DecisionMaker.MakeAsync(client, key.Domain, kind, signer, key.Key, next, default);

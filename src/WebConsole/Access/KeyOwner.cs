@@ -12,7 +12,7 @@ internal sealed class KeyOwner(SigningKey? key) : Visitor
     public override IReadOnlyList<string>? Channels => null;
 
     /// <inheritdoc />
-    public override bool MayDecide(DecisionKind kind) => key?.Role switch
+    public override bool MayDecide(string kind) => key?.Role switch
     {
         OperatorRole.Admin => true,
         OperatorRole.Analyst => kind is DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands,

@@ -18,7 +18,7 @@ internal abstract class Visitor
     public abstract string Signer { get; }
 
     /// <summary>Returns whether the visitor may decide something now.</summary>
-    public abstract bool MayDecide(DecisionKind kind);
+    public abstract bool MayDecide(string kind);
 
     /// <summary>Returns whether the visitor may order something of edges now, or propose it.</summary>
     public virtual bool MayOrder(CommandDeed deed) => false;

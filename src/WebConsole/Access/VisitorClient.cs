@@ -15,7 +15,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
 {
     private const string Nothing = "not exists massif.channel"; // Every event has one.
     private static readonly string[] WithValues =
-        [YamlMap.Word(DecisionKind.Alarms), YamlMap.Word(DecisionKind.Commands), YamlMap.Word(DecisionKind.Outputs)];
+        [DecisionKind.Alarms, DecisionKind.Commands, DecisionKind.Outputs];
 
     /// <summary>Gets the condition that limits the visitor; null if there is none.</summary>
     public string? Limit => visitor.Channels switch

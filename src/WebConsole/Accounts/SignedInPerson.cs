@@ -39,7 +39,7 @@ internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions
         [new(ClaimTypes.Name, session.Record.Person), new(SessionClaim, session.Record.Digest)], "session"));
 
     /// <inheritdoc />
-    public override bool MayDecide(DecisionKind kind) => Person?.MayDecide(kind) == true;
+    public override bool MayDecide(string kind) => Person?.MayDecide(kind) == true;
 
     /// <inheritdoc />
     public override bool MayOrder(CommandDeed deed) => Person?.MayOrder(deed) == true;

@@ -10,10 +10,10 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Core;
-using Massif.Mis.Core.Rules;
 using Massif.Mis.Edge;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Overlay;
+using Massif.Replicated.Rules;
 using Massif.Storage;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -139,7 +139,7 @@ internal sealed class LiveDomain : IAsyncDisposable
         _here.Add(id, (node, config!));
     }
 
-    private static RuleSet RulesOf(NodeConfig config) => RuleFile.Load(config.Options.Core!.RulesFile, new ConfigErrors())!;
+    private static RuleSet RulesOf(NodeConfig config) => LocalRules.Load(config.Options.Core!.RulesFile, new ConfigErrors())!;
 
     public async Task StartHereAsync(IEnumerable<string> ids)
     {

@@ -90,7 +90,7 @@ public sealed class PeopleTests : IAsyncLifetime
     }
 
     /// <summary>Signs for a person as the console does; returns why replicas refuse it.</summary>
-    private async Task<IReadOnlyList<string>> DecideAsync(VotingClient client, string person, DecisionKind kind, string text)
+    private async Task<IReadOnlyList<string>> DecideAsync(VotingClient client, string person, string kind, string text)
     {
         Assert.True(OperatorKeys.TryReadSignatureKey(await File.ReadAllTextAsync(Path.Combine(Home, "key.pem")), out var key));
         using var owned = key;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;
+using Massif.Replicated.Commands;
 
 namespace Massif.Integration.Tests.Check;
 

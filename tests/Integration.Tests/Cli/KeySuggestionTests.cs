@@ -1,5 +1,5 @@
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 using static Massif.Integration.Tests.Cli.CommandLineTests;
 
 namespace Massif.Integration.Tests.Cli;

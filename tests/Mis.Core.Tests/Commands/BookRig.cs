@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Commands;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Tests.Commands;

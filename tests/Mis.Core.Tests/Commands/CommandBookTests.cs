@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
+using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests.Commands;
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
+using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests.Commands;
 

@@ -4,7 +4,7 @@ using Massif.Cep;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Members;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Core.Tests.Members;

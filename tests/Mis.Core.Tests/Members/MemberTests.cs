@@ -6,6 +6,7 @@ using Massif.Events;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Members;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Detection;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Core.Tests.Members;
@@ -18,7 +19,7 @@ public sealed class MemberTests : IDisposable
 
     private readonly TestDomain _test = new();
     private readonly FreePorts _ports = new();
-    private readonly RuleSet _rules = Mis.Core.Rules.RuleFile.Parse("rules", RulesText, new())!;
+    private readonly RuleSet _rules = Replicated.Rules.RuleFile.Parse("rules", RulesText, new())!;
 
     public void Dispose()
     {

@@ -1,6 +1,7 @@
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
 using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests.Outputs;

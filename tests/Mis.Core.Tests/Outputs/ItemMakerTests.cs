@@ -5,6 +5,7 @@ using Massif.Events;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Mis.Core.Tests.Outputs;
 

@@ -1,11 +1,14 @@
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Mis.Core;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Commands;
-using Massif.Mis.Core.Rules;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Rules;
+using Massif.Replicated.Users;
 
 namespace Massif.Tests.Support;
 

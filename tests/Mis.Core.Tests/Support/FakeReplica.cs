@@ -5,12 +5,13 @@ using System.Text;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Alarms;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
-using Massif.Mis.Core.Rules;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Rules;
 using Massif.Storage.Tests;
 
 namespace Massif.Tests.Support;

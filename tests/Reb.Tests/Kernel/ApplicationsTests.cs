@@ -47,7 +47,7 @@ public sealed class ApplicationsTests
         Assert.False(both.TryRestoreOrdered(Checkpoint(old)));
     }
 
-    private static SignedText Decision(DecisionKind kind) => new(kind, 1, "operator", default, "", default);
+    private static SignedText Decision(string kind) => new(kind, 1, "operator", default, "", default);
 
     private static byte[] Checkpoint(Applications applications)
     {
@@ -65,9 +65,9 @@ public sealed class ApplicationsTests
 
     private sealed class Noting(string name) : IOrderedApplication
     {
-        public List<DecisionKind> Decided { get; } = [];
+        public List<string> Decided { get; } = [];
 
-        public DecisionKind? Refused { get; set; }
+        public string? Refused { get; set; }
 
         public byte[] State { get; set; } = [];
 

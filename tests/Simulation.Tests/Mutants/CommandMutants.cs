@@ -4,7 +4,7 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class CommandMutants
 {
-    private const string Book = "src/Mis.Core/Commands/CommandBook";
+    private const string Book = "src/Replicated/Commands/CommandBook";
     private const string Follower = "src/Reb.Protocol/Commands/CommandFollower";
 
     internal static readonly Mutant[] OfCores =
@@ -83,7 +83,8 @@ public sealed class CommandMutants
             Replicas: 4, KilledBy: "K7_what_the_edge_forbids_never_takes_effect"),
     ];
 
-    private static readonly NamedTests TestsOfCores = new("Commands.CommandBookTests", "tests/Mis.Core.Tests/Commands", "Mis.Core");
+    private static readonly NamedTests TestsOfCores =
+        new("Commands.CommandBookTests", "tests/Mis.Core.Tests/Commands", "Replicated", testProject: "Mis.Core");
     private static readonly NamedTests TestsOfEdges = new("Commands.CommandFollowerTests", "tests/Reb.Protocol.Tests");
 
     public static TheoryData<string> NamesOfCores => [.. OfCores.Select(mutant => mutant.Name)];

@@ -28,7 +28,7 @@ public static class EpochMutantList
             Find: "new(tip.Incarnation, tip.Seq, agreed.Chain, ByInitial: false)",
             Replace: "new(tip.Incarnation, 0, agreed.Chain, ByInitial: false)",
             Replicas: 4, KilledBy: "Progress|HoldsWhatItSays", From: 1, Scenario: Epochs),
-        new("Earlier rules that a leader proposes again hold again (T13)", "src/Mis.Core/Correlation.cs",
+        new("Earlier rules that a leader proposes again hold again (T13)", "src/Replicated/Detection/Correlation.cs",
             Find: "decision.Time.ToUnixTimeSeconds() > _rulesSigned && ",
             Replace: "",
             Replicas: 4, KilledBy: "OldDecision", From: 1, Scenario: nameof(Scenario.OldDecisions)),

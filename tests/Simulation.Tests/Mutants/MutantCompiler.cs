@@ -24,6 +24,7 @@ internal static class MutantCompiler
         global using System.Threading;
         global using System.Threading.Tasks;
         [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Simulation")]
+        [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Mis.Core")]
         """;
 
     private const string UsingsOfTests = "global using Massif.Tests.Support;\nglobal using Xunit;\n";

@@ -10,7 +10,8 @@ namespace Massif.Simulation.Tests.Mutants;
 /// <param name="testClass">Name of the class below the namespace of these tests.</param>
 /// <param name="folder">Folder of the sources that the class needs.</param>
 /// <param name="project">The project with the mistakes; its tests are in the namespace below.</param>
-internal sealed class NamedTests(string testClass, string folder, string project = "Reb.Protocol")
+/// <param name="testProject">The project whose test namespace has the class, if that is another one.</param>
+internal sealed class NamedTests(string testClass, string folder, string project = "Reb.Protocol", string? testProject = null)
 {
     private readonly ConcurrentDictionary<string, Exception?> _controls = new();
     private readonly Lazy<Assembly> _control = new(() => Load(Sources(project, folder), "control"));
@@ -34,7 +35,7 @@ internal sealed class NamedTests(string testClass, string folder, string project
     private Exception? Failure(Assembly assembly, string test)
     {
         var words = test.Split(' ');
-        var tests = assembly.GetType($"Massif.{project}.Tests.{testClass}", throwOnError: true)!;
+        var tests = assembly.GetType($"Massif.{testProject ?? project}.Tests.{testClass}", throwOnError: true)!;
         var method = tests.GetMethod(words[0])!;
         var arguments = method.GetParameters()
             .Select((parameter, index) => Convert.ChangeType(words[index + 1], parameter.ParameterType, CultureInfo.InvariantCulture));

@@ -4,7 +4,7 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class PeopleMutants
 {
-    private const string People = "src/Mis.Core/AgreedPeople.cs";
+    private const string People = "src/Replicated/Users/AgreedPeople.cs";
     private const string EndOfRole = "A_role_ends_at_the_place_of_the_order_where_it_is_taken_away";
 
     internal static readonly Mutant[] Mutants =
@@ -19,7 +19,8 @@ public sealed class PeopleMutants
             Replicas: 4, KilledBy: "An_earlier_list_does_not_come_back"),
     ];
 
-    private static readonly NamedTests Tests = new("AgreedPeopleTests", "tests/Mis.Core.Tests/AgreedPeopleTests.cs", "Mis.Core");
+    private static readonly NamedTests Tests =
+        new("AgreedPeopleTests", "tests/Mis.Core.Tests/AgreedPeopleTests.cs", "Replicated", testProject: "Mis.Core");
 
     public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];
 

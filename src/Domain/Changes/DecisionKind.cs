@@ -1,0 +1,27 @@
+namespace Massif.Domain;
+
+/// <summary>The wire names of the decision kinds of release 0.1.0. They are signed and stored, so they never change.</summary>
+/// <remarks>From feature level 2 on, a kind is any name that has a handler. A new kind declares its name beside its own types.</remarks>
+public static class DecisionKind
+{
+    /// <summary>The description of the next epoch: members, keys, operators, constants.</summary>
+    public const string Domain = "domain";
+
+    /// <summary>The detection rules.</summary>
+    public const string Rules = "rules";
+
+    /// <summary>The outputs of the gateways.</summary>
+    public const string Outputs = "outputs";
+
+    /// <summary>The console users and their roles.</summary>
+    public const string People = "people";
+
+    /// <summary>An action on alarms.</summary>
+    public const string Alarms = "alarms";
+
+    /// <summary>A command to edges.</summary>
+    public const string Commands = "commands";
+
+    /// <summary>Gets the kinds above.</summary>
+    public static IReadOnlyList<string> Released { get; } = [Domain, Rules, Outputs, People, Alarms, Commands];
+}

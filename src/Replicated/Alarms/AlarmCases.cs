@@ -1,0 +1,325 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Alarms;
+
+/// <summary>What changed in the work on alarms.</summary>
+/// <param name="Change">The number of the last change: what to ask for next.</param>
+/// <param name="Cases">The JSON of the cases that changed since, in the order of their last change.</param>
+/// <param name="Exceptions">All exceptions, oldest first.</param>
+public sealed record AlarmCasesPage(
+    long Change, ImmutableArray<ReadOnlyMemory<byte>> Cases, ImmutableArray<KeptException> Exceptions);
+
+/// <summary>An exception, and what it held back.</summary>
+/// <param name="Exception">The exception.</param>
+/// <param name="Held">How many alarms it held back. An alarm that was there before it is not counted.</param>
+/// <param name="LastHeld">When it held back something for the last time, in agreed time; null if it never did.</param>
+public readonly record struct KeptException(AlarmException Exception, long Held, DateTimeOffset? LastHeld);
+
+/// <summary>The work of people on alarms, in the one order of all replicas: who did what with which alarm, and exceptions.</summary>
+/// <param name="counters">Counts what is dropped and held back.</param>
+public sealed class AlarmCases(Counters counters) : IOrderedApplication
+{
+    /// <summary>Most alarms whose cases are kept: as many as there are alarms.</summary>
+    public const int CasesMax = AlarmStore.CapacityDefault;
+
+    /// <summary>Most bytes of their JSON. Above it, the case is dropped whose last change is the oldest; closed ones go first.</summary>
+    public const int BytesMax = AlarmAction.WorkBytesMax;
+
+    /// <summary>Most exceptions, with those that have ended.</summary>
+    public const int ExceptionsMax = 500;
+
+    // A Byzantine leader, or anybody who has the text, may propose an earlier action again. So those of one person need rising times, and
+    // those from long ago do not count.
+    private static readonly TimeSpan AgeMax = TimeSpan.FromDays(1);
+
+    private readonly Counters.Counter _dropped = counters.Of("massif_alarm_cases_dropped_total");
+    private readonly Counters.Counter _held = counters.Of("massif_alarms_excepted_total");
+    private readonly Dictionary<string, KeptCase> _cases = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<long, KeptCase> _byChange = [];
+    private readonly SortedDictionary<string, long> _signed = new(StringComparer.Ordinal); // Per signer, in seconds since 1970 UTC.
+    private readonly List<KeptException> _exceptions = [];
+    private DateTimeOffset _now;
+    private long _change;
+    private long _exceptionNext = 1;
+    private long _bytes;
+
+    /// <summary>Gets or sets who is told of each alarm whose case has changed.</summary>
+    public Action<AlarmId> Changed { get; set; } = static _ => { };
+
+    /// <inheritdoc />
+    public string Name => "alarm-cases";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        _now = TimeOf(time);
+        if (_exceptions.Count > 0) _exceptions.RemoveAll(one => one.Exception.Until + AlarmException.KeptAfterEnd <= _now);
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+    }
+
+    /// <summary>Returns the case of an alarm; null if nobody did anything with it.</summary>
+    public AlarmCase? Find(string alarm) => _cases.GetValueOrDefault(alarm)?.Case;
+
+    /// <summary>
+    /// Returns whether people work on an alarm: they did something with it, and did not close it. One that only the attack has opened again
+    /// does not count: an attacker could do that with many.
+    /// </summary>
+    public bool IsInWork(AlarmId alarm) => _cases.Count > 0
+        && Find(alarm.ToString()) is { State: not AlarmState.Closed } known
+        && (known.Assignee is not null || known.Notes is not [.., { By: null }]);
+
+    /// <summary>Returns what changed after a number; 0 returns all.</summary>
+    public AlarmCasesPage After(long change) => new(
+        _change, [.. _byChange.SkipWhile(one => one.Key <= change).Select(one => one.Value.Json)], [.. _exceptions]);
+
+    /// <summary>
+    /// Takes a revision of an alarm, in the order of the cores. Returns false if an exception holds it back. It reopens a closed alarm if
+    /// the attack went on after that, and after the time until which it stays closed whatever comes.
+    /// </summary>
+    public bool Takes(Alarm alarm)
+    {
+        ArgumentNullException.ThrowIfNull(alarm);
+        if (_exceptions.FindLastIndex(one => Covers(one.Exception, alarm)) is >= 0 and var at)
+        {
+            var isNew = alarm.Revision == 1;
+            _exceptions[at] = _exceptions[at] with { Held = _exceptions[at].Held + (isNew ? 1 : 0), LastHeld = _now };
+            if (isNew) _held.Add();
+            return false;
+        }
+
+        if (_cases.Count == 0 || Find(alarm.Id.ToString()) is not { State: AlarmState.Closed } closed) return true;
+        if (TimeOf(alarm.Last) <= (closed.ClosedUntil ?? closed.Since)) return true; // The revision only tells what was before.
+        Keep(closed with { State = AlarmState.Open }, new(_now, null, "reopened", "the attack goes on"));
+        return true;
+    }
+
+    /// <summary>Returns why an action would not count now; null if it would, or if the decision is about something else.</summary>
+    /// <param name="decision">The decision.</param>
+    /// <param name="time">The time, nanoseconds since 1970 UTC.</param>
+    public string? Refusal(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.Kind != DecisionKind.Alarms) return null;
+        var errors = new ConfigErrors();
+        if (AlarmAction.Parse(decision.Text, errors) is not { } action) return string.Join("; ", errors.Items);
+        if (decision.Time.ToUnixTimeSeconds() <= _signed.GetValueOrDefault(decision.Operator))
+            return $"\"{decision.Operator}\" did something with alarms at the same time or later; do it again";
+        if (decision.IsAhead(time) || decision.Time < TimeOf(time) - AgeMax)
+            return string.Create(CultureInfo.InvariantCulture, $"it was signed at {decision.Time:u}, and the cores have {TimeOf(time):u}");
+        return action.Deed switch
+        {
+            AlarmDeed.Close when action.Until is { } until => SpanMistake(until - decision.Time, AlarmAction.ClosedMax),
+            AlarmDeed.Snooze => SpanMistake(action.Until - decision.Time, AlarmAction.SnoozeMax),
+            AlarmDeed.Except when SpanMistake(action.Until - decision.Time, AlarmAction.ExceptionMax) is { } mistake => mistake,
+            AlarmDeed.Except when KeyMistake(action.Key) is { } mistake => mistake,
+            AlarmDeed.Except when _exceptions.Count == ExceptionsMax && _exceptions.TrueForAll(one => one.Exception.HoldsAt(_now)) =>
+                string.Create(CultureInfo.InvariantCulture, $"there are {ExceptionsMax} exceptions already; end some of them"),
+            AlarmDeed.Unexcept when _exceptions.Find(one => one.Exception.Number == action.Exception).Exception?.HoldsAt(_now) != true =>
+                string.Create(CultureInfo.InvariantCulture, $"there is no exception {action.Exception} that still holds"),
+            _ => null,
+        };
+    }
+
+    /// <inheritdoc />
+    public bool Allows(SignedText decision, long time) => Refusal(decision, time) is null;
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.Kind != DecisionKind.Alarms || AlarmAction.Parse(decision.Text, new()) is not { } action) return;
+        _now = TimeOf(time);
+        var old = (_now - AgeMax).ToUnixTimeSeconds();
+        foreach (var (signer, _) in _signed.Where(one => one.Value < old).ToList()) _signed.Remove(signer);
+        _signed[decision.Operator] = decision.Time.ToUnixTimeSeconds();
+        var who = decision.PersonName ?? decision.Operator;
+        if (action.Deed == AlarmDeed.Unexcept) End(action.Exception, who);
+        if (action.Deed == AlarmDeed.Except) Add(action, who);
+        foreach (var alarm in action.Alarms)
+            Keep(Next(Find(alarm) ?? new(alarm, 0) { Since = _now }, action, who), new(_now, who, action.Did, action.Text));
+    }
+
+    /// <inheritdoc />
+    /// <remarks>Nothing until somebody did something.</remarks>
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        ArgumentNullException.ThrowIfNull(destination);
+        if (_change == 0) return;
+        using var json = new Utf8JsonWriter(destination);
+        json.WriteStartObject();
+        json.WriteString("time", _now);
+        json.WriteNumber("change", _change);
+        json.WriteNumber("exception_next", _exceptionNext);
+        json.WriteStartObject("signed");
+        foreach (var (signer, seconds) in _signed) json.WriteNumber(signer, seconds);
+        json.WriteEndObject();
+        json.WriteStartArray("cases");
+        foreach (var one in _byChange.Values) json.WriteRawValue(one.Json.Span, skipInputValidation: true);
+        json.WriteEndArray();
+        json.WriteStartArray("exceptions");
+        foreach (var one in _exceptions)
+        {
+            json.WriteStartObject();
+            json.WritePropertyName("exception");
+            json.WriteRawValue(one.Exception.ToJson(), skipInputValidation: true);
+            json.WriteNumber("held", one.Held);
+            if (one.LastHeld is { } last) json.WriteString("last_held", last);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        Clear();
+        if (state.IsEmpty) return;
+        try
+        {
+            using var document = JsonDocument.Parse(state.ToArray());
+            Read(document.RootElement);
+        }
+        catch (Exception wrong) when (wrong is JsonException or KeyNotFoundException or InvalidOperationException)
+        {
+            throw new FormatException("The work on alarms cannot be read.", wrong);
+        }
+    }
+
+    private static AlarmCase Next(AlarmCase before, AlarmAction action, string who)
+    {
+        AlarmCase To(AlarmState state) => before with { State = state, ClosedUntil = null, SnoozedUntil = null };
+        return action.Deed switch
+        {
+            AlarmDeed.Acknowledge => To(AlarmState.Acknowledged) with { Assignee = before.Assignee ?? who },
+            AlarmDeed.Close => To(AlarmState.Closed) with { ClosedUntil = action.Until },
+            AlarmDeed.Except => To(AlarmState.Closed),
+            AlarmDeed.Reopen => To(AlarmState.Open),
+            AlarmDeed.Snooze => To(AlarmState.Open) with { SnoozedUntil = action.Until },
+            AlarmDeed.Assign => before with { Assignee = action.To },
+            _ => before,
+        };
+    }
+
+    private bool Covers(AlarmException exception, Alarm alarm) =>
+        exception.HoldsAt(_now) && exception.Rule == alarm.RuleId
+        && (!exception.IsExact || exception.Key.Length == alarm.Key.Length)
+        && exception.Key.All(one => alarm.Key.Any(has => has.Field == one.Field && KeyNetwork.Covers(one.Field, one.Value, has.Value)));
+
+    private static string? KeyMistake(IEnumerable<ExceptionField> key) =>
+        key.Select(one => KeyNetwork.MistakeIn(one.Field, one.Value)).FirstOrDefault(mistake => mistake is not null) is { } wrong
+            ? $"key: {wrong}"
+            : null;
+
+    private static string? SpanMistake(TimeSpan? span, TimeSpan most) => span > TimeSpan.Zero && span <= most
+        ? null
+        : string.Create(CultureInfo.InvariantCulture, $"until: must be in the future, and at most {most.TotalDays} days away");
+
+    private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
+
+    private void Add(AlarmAction action, string who)
+    {
+        // There is one that has ended; otherwise the action does not count.
+        if (_exceptions.Count == ExceptionsMax) _exceptions.RemoveAt(_exceptions.FindIndex(one => !one.Exception.HoldsAt(_now)));
+        var (until, reason) = (action.Until!.Value, action.Text!);
+        var exception = new AlarmException(_exceptionNext++, action.Rule!, [.. action.Key], _now, until, who, reason, action.Alarms[0]);
+        _exceptions.Add(new(exception with { IsExact = action.IsExact }, 0, null));
+    }
+
+    private void End(long number, string who)
+    {
+        var at = _exceptions.FindIndex(one => one.Exception.Number == number);
+        _exceptions[at] = _exceptions[at] with { Exception = _exceptions[at].Exception with { Until = _now, EndedBy = who } };
+        _change++;
+    }
+
+    private void Keep(AlarmCase next, AlarmNote note)
+    {
+        if (next.State != Find(next.Alarm)?.State) next = next with { Since = _now };
+        Put((next with { Change = ++_change }).With(note));
+        while (_cases.Count > CasesMax || (_bytes > BytesMax && _cases.Count > 1))
+        {
+            // Not the new one: an alarm that somebody closes would be open again at once.
+            var old = _byChange.Values.SkipLast(1).FirstOrDefault(one => one.Case.State == AlarmState.Closed) ?? _byChange.Values.First();
+            Remove(old);
+            Tell(old);
+            _dropped.Add();
+        }
+    }
+
+    private void Put(AlarmCase next)
+    {
+        if (_cases.TryGetValue(next.Alarm, out var before)) Remove(before);
+        var kept = new KeptCase(next, next.ToJson());
+        _cases.Add(next.Alarm, kept);
+        _byChange.Add(next.Change, kept);
+        _bytes += kept.Json.Length;
+        Tell(kept);
+    }
+
+    private void Tell(KeptCase one)
+    {
+        if (AlarmId.TryParse(one.Case.Alarm, out var id)) Changed(id);
+    }
+
+    private void Remove(KeptCase old)
+    {
+        _cases.Remove(old.Case.Alarm);
+        _byChange.Remove(old.Case.Change);
+        _bytes -= old.Json.Length;
+    }
+
+    private void Clear()
+    {
+        KeptCase[] before = [.. _cases.Values];
+        _cases.Clear();
+        _byChange.Clear();
+        foreach (var one in before) Tell(one);
+        _signed.Clear();
+        _exceptions.Clear();
+        (_now, _change, _exceptionNext, _bytes) = (default, 0, 1, 0);
+    }
+
+    private void Read(JsonElement state)
+    {
+        _now = state.GetProperty("time").GetDateTimeOffset();
+        _change = state.GetProperty("change").GetInt64();
+        _exceptionNext = state.GetProperty("exception_next").GetInt64();
+        foreach (var one in state.GetProperty("signed").EnumerateObject()) _signed.Add(one.Name, one.Value.GetInt64());
+        foreach (var one in state.GetProperty("cases").EnumerateArray())
+            Put(AlarmCase.FromJson(one.GetRawText()) ?? throw new JsonException("This is no case of an alarm."));
+        foreach (var one in state.GetProperty("exceptions").EnumerateArray())
+        {
+            _exceptions.Add(new(
+                AlarmException.FromJson(one.GetProperty("exception").GetRawText()) ?? throw new JsonException("This is no exception."),
+                one.GetProperty("held").GetInt64(),
+                one.TryGetProperty("last_held", out var last) ? last.GetDateTimeOffset() : null));
+        }
+    }
+
+    private sealed record KeptCase(AlarmCase Case, ReadOnlyMemory<byte> Json);
+}

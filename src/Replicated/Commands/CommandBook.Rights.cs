@@ -1,0 +1,108 @@
+using System.Globalization;
+using Massif.Cep;
+using Massif.Domain;
+
+namespace Massif.Replicated.Commands;
+
+/// <content>Who may order what.</content>
+public sealed partial class CommandBook
+{
+    private const int ProposalsMax = 1_000; // Of one person.
+
+    /// <summary>Returns why a request would not count now; null if it would, or if the decision is about something else.</summary>
+    /// <param name="decision">The decision.</param>
+    /// <param name="time">The time, nanoseconds since 1970 UTC.</param>
+    public string? Refusal(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.Kind != DecisionKind.Commands) return null;
+        var errors = new ConfigErrors();
+        if (CommandRequest.Parse(decision.Text, errors) is not { } request)
+            return string.Join("; ", errors.Items.Select(error => error.Message));
+        var now = TimeOf(time);
+        if (decision.IsAhead(time) || decision.Time < now - AgeMax)
+            return string.Create(CultureInfo.InvariantCulture, $"it was signed at {decision.Time:u}, and the cores have {now:u}");
+        if (_seen.ContainsKey(DigestOf(decision))) return "it was ordered already";
+        return RightRefusal(decision, request) ?? request.Deed switch
+        {
+            CommandDeed.Undo or CommandDeed.Approve => request.Commands.Select(id => RefusalOn(id, request.Deed, decision))
+                .FirstOrDefault(refusal => refusal is not null),
+            CommandDeed.Policy => null,
+            _ => ProposalRefusal(decision, request) ?? PlaceRefusal(request),
+        };
+    }
+
+    /// <summary>Returns whether somebody may order without a second person: not an analyst, who may only propose.</summary>
+    internal bool IsTrusted(SignedText decision) => decision.PersonName is { } name
+        ? people().Find(name) is { Role: >= PersonRole.Operator }
+        : domain.Operators.Any(known => known.Id == decision.Operator && known.Role == OperatorRole.Admin);
+
+    private string? RightRefusal(SignedText decision, CommandRequest request)
+    {
+        var name = decision.PersonName ?? decision.Operator;
+        if (request.Deed == CommandDeed.Policy)
+        {
+            var mayDecide = decision.PersonName is null ? IsTrusted(decision) : people().Find(name) is { Role: PersonRole.Administrator };
+            return mayDecide ? null : $"\"{name}\" may not decide the policy for commands: an administrator may";
+        }
+
+        return IsTrusted(decision) || request.Deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query
+            ? null
+            : $"\"{name}\" is an analyst, who can propose that addresses are denied or allowed, and nothing else";
+    }
+
+    private string? RefusalOn(string id, CommandDeed deed, SignedText decision)
+    {
+        if (Find(id) is not { } command) return $"there is no command {id}";
+        if (!command.IsOpen) return $"command {id} has ended already: it is {YamlMap.Word(command.State)}";
+        if (deed == CommandDeed.Undo) return null;
+        if (command.State != CommandStage.Proposed) return $"command {id} does not wait for anybody: it is {YamlMap.Word(command.State)}";
+        if (command.By == (decision.PersonName ?? decision.Operator)) return "somebody else has to approve it, not who proposed it";
+        // The domain and its policy may be others since it was proposed.
+        return command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range ? DenyRefusal(range) : null;
+    }
+
+    private string? DenyRefusal(AddressRange range)
+    {
+        if (CommandLimits.RefusalOf(range, domain) is { } refusal) return refusal;
+        if (EdgeAddress.RefusalOf(range, _addresses.Of(domain)) is { } own) return own;
+        foreach (var never in _policy.Never)
+            if (range.Hits(never)) return $"{range}: the policy of the domain never blocks {never}";
+        return null;
+    }
+
+    private bool IsExempt(AddressRange range) => _policy.Never.Any(range.Hits);
+
+    private bool IsExempt(CommandRecord command) =>
+        command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range && IsExempt(range);
+
+    /// <summary>So that nobody can use up the room of all others with what never takes effect.</summary>
+    private string? ProposalRefusal(SignedText decision, CommandRequest request)
+    {
+        if (IsTrusted(decision) && !_policy.NeedsSecondPerson(request)) return null;
+        var by = decision.PersonName ?? decision.Operator;
+        var open = _commands.Values.Count(one => one.Command.State == CommandStage.Proposed && one.Command.By == by);
+        return open + request.Addresses.Count > ProposalsMax
+            ? string.Create(CultureInfo.InvariantCulture, $"{open} proposals of \"{by}\" wait already; at most {ProposalsMax} are possible")
+            : null;
+    }
+
+    private string? PlaceRefusal(CommandRequest request)
+    {
+        if (request.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
+            return $"the domain has no edge {unknown}";
+        if (domain.Edges.Count == 0) return "the domain has no edge";
+        if (_ends.Count + Math.Max(1, request.Addresses.Count) > OpenMax)
+            return string.Create(CultureInfo.InvariantCulture, $"there are {_ends.Count} commands; at most {OpenMax} are possible at once");
+        if (request.Deed == CommandDeed.Set && request.Length > EdgeSetting.LengthMax) return "a setting can be changed for at most a day";
+        if (request.Deed == CommandDeed.Set && ValueRefusal(request.Setting!, request.Value!) is { } wrong) return wrong;
+        if (request.Deed == CommandDeed.Query && !EdgeQuestion.Names.Contains(request.Setting))
+            return $"edges do not know the question {request.Setting}";
+        if (request.Deed != CommandDeed.Deny) return null;
+        return request.Addresses.Select(DenyRefusal).FirstOrDefault(refusal => refusal is not null);
+    }
+
+    /// <summary>Each edge has parsers of its own, so only the edge knows their names.</summary>
+    private static string? ValueRefusal(string setting, string value) => EdgeSetting.RefusalOf(setting, value)
+        ?? (setting == EdgeSetting.Filter && !EventFilter.TryParse(value, out _, out var mistake) ? $"{setting}: {mistake}" : null);
+}

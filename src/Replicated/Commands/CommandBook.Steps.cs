@@ -1,0 +1,315 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Protocol;
+
+namespace Massif.Replicated.Commands;
+
+/// <content>How a command begins, changes and ends.</content>
+public sealed partial class CommandBook
+{
+    private const int DetailMax = 200; // Of an edge, which may be Byzantine, in characters. Answers may be longer.
+
+    private static IEnumerable<(string Target, string? Value)> TargetsOf(CommandRequest request) =>
+        request.Deed is CommandDeed.Set or CommandDeed.Query
+            ? [(request.Setting!, request.Value)]
+            : request.Addresses.Distinct().Select(range => (range.ToString(), (string?)null));
+
+    private IEnumerable<DomainNode> EdgesOf(IReadOnlyList<string> ids) =>
+        ids.Count == 0 ? domain.Edges : domain.Edges.Where(edge => ids.Contains(edge.Id));
+
+    private void Add(
+        CommandRequest request, string target, string? value, string by, CommandStage state, string? alarm = null, string? refusal = null)
+    {
+        var id = Digest.Of(System.Text.Encoding.UTF8.GetBytes(string.Create(
+            CultureInfo.InvariantCulture, $"command {domain.Name} {domain.Epoch} {_time} {++_number}"))).A;
+        var until = _now + (state == CommandStage.Proposed ? ApprovalMax : request.Length);
+        var command = new CommandRecord(
+            id.ToString("x16", CultureInfo.InvariantCulture), 0, request.Deed, target, state, by, _now, until)
+        {
+            Edges = [.. EdgesOf(request.Edges).Select(edge => new CommandPlace(edge.Id, state, refusal, _now))],
+            IsForAll = request.Edges.Count == 0,
+            Value = value,
+            Reason = request.Reason,
+            Alarm = alarm,
+            Seconds = (long)request.Length.TotalSeconds,
+        };
+        (refusal is null ? _made : _notMade).Add();
+        Put(command.With(new(_now, state == CommandStage.Sent ? "ordered" : YamlMap.Word(state), by, refusal ?? request.Reason)));
+        if (state == CommandStage.Sent) Send(Find(command.Id)!);
+    }
+
+    /// <summary>Puts a command into the states of its edges.</summary>
+    private void Send(CommandRecord command)
+    {
+        foreach (var place in command.Edges)
+            if (place.State == CommandStage.Sent && domain.Find(place.Id) is { Role: NodeRole.Edge } edge) SendTo(edge, command);
+    }
+
+    /// <summary>Puts a command into the state of an edge, where it replaces another one for the same target.</summary>
+    private void SendTo(DomainNode edge, CommandRecord command)
+    {
+        var next = ForEdge(command);
+        if (command.Alarm is not null && IsDeniedUntil(edge, command.Target, command.Until) is { } longer)
+        {
+            EndAt(Find(command.Id)!, edge.Id, CommandStage.Undone, $"{longer} denies it for longer");
+            return;
+        }
+
+        var before = _edges.Find(edge.Index.Value, next.Target);
+        if (before is null && !_edges.HasRoom(edge.Index.Value, isOfRule: command.Alarm is not null))
+        {
+            EndAt(Find(command.Id)!, edge.Id, CommandStage.Refused, "the edge has too many commands");
+            return;
+        }
+
+        var earlier = before is null ? null : Find(IdOf(before.Id));
+        if (command.Action == CommandDeed.Deny && earlier is { Action: CommandDeed.Allow })
+        {
+            EndAt(Find(command.Id)!, edge.Id, CommandStage.Refused, CommandForecast.ReasonOf(earlier));
+            return;
+        }
+
+        if (earlier is not null) Replace(earlier, Find(command.Id)!, edge.Id);
+        _edges.Set(edge.Index.Value, next);
+    }
+
+    private void Replace(CommandRecord earlier, CommandRecord command, string edge)
+    {
+        EndAt(earlier, edge, CommandStage.Undone, $"replaced by {command.Id}");
+        Put(command with { Edges = [.. command.Edges.Select(place => place.Id == edge ? place with { Replaces = earlier.Id } : place)] });
+    }
+
+    /// <summary>Returns the id of the command that denies a target at an edge at least until a time; null if none does.</summary>
+    private string? IsDeniedUntil(DomainNode edge, string target, DateTimeOffset until) =>
+        _edges.Find(edge.Index.Value, target) is { Kind: CommandKind.Deny } known && known.Until >= NanosecondsOf(until)
+            ? IdOf(known.Id)
+            : null;
+
+    private static string IdOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
+
+    private static ulong NumberOf(string id) => ulong.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+
+    private static EdgeCommand ForEdge(CommandRecord command)
+    {
+        var kind = command.Action switch
+        {
+            CommandDeed.Deny => CommandKind.Deny,
+            CommandDeed.Allow => CommandKind.Allow,
+            CommandDeed.Set => CommandKind.Set,
+            _ => CommandKind.Query,
+        };
+        return new(
+            NumberOf(command.Id),
+            kind,
+            command.Target,
+            command.Value ?? command.Reason ?? "",
+            NanosecondsOf(command.Until),
+            IsConfirmed: kind != CommandKind.Deny);
+    }
+
+    private void Approve(CommandRecord command, string by, string? reason)
+    {
+        var places = command.Edges.Select(place => IsOpen(place.State) ? place with { State = CommandStage.Sent, Since = _now } : place);
+        var next = command with
+        {
+            State = CommandStage.Sent,
+            Until = _now + TimeSpan.FromSeconds(command.Seconds),
+            Edges = [.. places],
+        };
+        Put(next.With(new(_now, "approved", by, reason)));
+        Send(Find(command.Id)!);
+    }
+
+    /// <summary>Ends a command everywhere.</summary>
+    private void End(CommandRecord command, CommandStage state, string? by, string? reason)
+    {
+        foreach (var place in command.Edges) TakeAway(command, place.Id);
+        var places = command.Edges.Select(place => !IsOpen(place.State) ? place : place with
+        {
+            State = state,
+            Since = _now,
+            Replaces = null,
+            Detail = (place.State, state) switch
+            {
+                (CommandStage.Active or CommandStage.Failed, CommandStage.Undone) => CommandFollower.NotLifted,
+                (CommandStage.Sent, CommandStage.Expired) => CommandPlace.NeverConfirmed,
+                _ => null,
+            },
+        });
+        Put((command with { State = state, Edges = [.. places] }).With(new(_now, YamlMap.Word(state), by, reason)));
+    }
+
+    /// <summary>Ends a command at one edge.</summary>
+    private void EndAt(CommandRecord command, string edge, CommandStage state, string detail)
+    {
+        TakeAway(command, edge);
+        Move(command, edge, state, detail, by: null);
+    }
+
+    private void TakeAway(CommandRecord command, string edge)
+    {
+        if (domain.Find(edge) is { } node) _edges.Remove(node.Index.Value, ForEdge(command).Target, NumberOf(command.Id));
+    }
+
+    /// <summary>Notes where a command stands at an edge, and from this where it stands as a whole.</summary>
+    private void Move(CommandRecord command, string edge, CommandStage state, string? detail, string? by)
+    {
+        if (detail?.Length == 0) detail = null;
+        var at = command.Edges.ToList().FindIndex(place => place.Id == edge);
+        if (at < 0 || (command.Edges[at].State, command.Edges[at].Detail) == (state, detail)) return;
+        var places = command.Edges.SetItem(at, new(edge, state, detail, _now));
+        Put((command with { Edges = places, State = StateOf(places) }).With(new(_now, YamlMap.Word(state), by ?? edge, detail)));
+    }
+
+    private static bool IsOpen(CommandStage state) =>
+        state is CommandStage.Proposed or CommandStage.Sent or CommandStage.Active or CommandStage.Failed;
+
+    /// <summary>Where a command stands as a whole: what is in force anywhere counts first, and what has ended last.</summary>
+    private static CommandStage StateOf(ImmutableArray<CommandPlace> places)
+    {
+        CommandStage[] order =
+        [
+            CommandStage.Active, CommandStage.Sent, CommandStage.Failed, CommandStage.Proposed, CommandStage.Answered,
+            CommandStage.Expired, CommandStage.Undone, CommandStage.Refused,
+        ];
+        return order.First(state => state == CommandStage.Refused || places.Any(place => place.State == state));
+    }
+
+    /// <summary>An edge says what became of a command. It can lie only about itself.</summary>
+    private void Take(ushort source, CommandReport report)
+    {
+        var edge = domain.Nodes[source];
+        if (report.State == CommandReport.Addresses)
+        {
+            TakeAddresses(edge, report);
+            return;
+        }
+
+        if (Find(report.Command) is not { } command || command.Edges.FirstOrDefault(place => place.Id == edge.Id) is not { } place) return;
+        var outcome = Array.ConvertAll(Enum.GetValues<CommandOutcome>(), one => (CommandOutcome?)one)
+            .FirstOrDefault(one => YamlMap.Word(one!.Value) == report.State);
+        var detail = report.Detail.Length > DetailMax && command.Action != CommandDeed.Query ? report.Detail[..DetailMax] : report.Detail;
+        if (outcome is CommandOutcome.Withdrawn or CommandOutcome.Expired or CommandOutcome.Reverted
+            && (place.Detail == CommandPlace.NeverConfirmed || place.IsNotLifted || (place with { Detail = detail }).IsNotLifted))
+            Move(command, edge.Id, place.State, detail, null);
+        if (!IsOpen(place.State) || place.State == CommandStage.Proposed) return; // It ended before the edge knew, or never went there.
+        switch (outcome)
+        {
+            case CommandOutcome.Active when command.Action == CommandDeed.Query:
+                EndAt(command, edge.Id, CommandStage.Answered, detail);
+                break;
+            case CommandOutcome.Active or CommandOutcome.Failed:
+                Confirm(edge, command);
+                Move(command, edge.Id, outcome == CommandOutcome.Active ? CommandStage.Active : CommandStage.Failed, detail, null);
+                break;
+            case CommandOutcome.Refused:
+                EndAt(command, edge.Id, CommandStage.Refused, detail);
+                if (place.Replaces is { } replaced && Find(replaced) is { } earlier) OrderAgain(edge, earlier);
+                break;
+            case CommandOutcome.Expired: EndAt(command, edge.Id, CommandStage.Expired, detail); break;
+            case CommandOutcome.Reverted: EndAt(command, edge.Id, CommandStage.Undone, detail); break;
+        }
+    }
+
+    /// <summary>
+    /// An edge has refused a block that replaced another one. Whoever prolongs a block does not want to lift it, so the earlier one is
+    /// ordered again for the rest of its time. It gets a new id, because what has ended never takes effect again (K5).
+    /// </summary>
+    private void OrderAgain(DomainNode edge, CommandRecord earlier)
+    {
+        if (earlier.Action != CommandDeed.Deny || earlier.Until <= _now || _ends.Count >= OpenMax) return;
+        if (AddressRange.Parse(earlier.Target, out _) is not { } range || DenyRefusal(range) is not null) return;
+        var request = new CommandRequest(CommandDeed.Deny) { Edges = [edge.Id], Length = earlier.Until - _now, Reason = earlier.Reason };
+        Add(request, earlier.Target, null, earlier.By, CommandStage.Sent, earlier.Alarm);
+        Noted?.Invoke(edge.Id, _time, [$"{range} denied at {edge.Id} again: it refused the block that replaced {earlier.Id}"]);
+    }
+
+    /// <summary>An edge names its addresses: blocks of them end everywhere.</summary>
+    private void TakeAddresses(DomainNode edge, in CommandReport report)
+    {
+        var (isOther, dropped) = _addresses.Take(edge.Index.Value, report, _now.ToUnixTimeSeconds());
+        _addressesDropped.Add(dropped);
+        if (!isOther) return;
+        _change++;
+        var known = _addresses.Of(domain).ToList();
+        foreach (var command in _byChange.Values.Select(one => one.Command).Where(one => one.IsOpen).ToList())
+        {
+            if (command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range
+                && EdgeAddress.RefusalOf(range, known) is { } reason)
+                End(command, CommandStage.Undone, edge.Id, reason);
+        }
+    }
+
+    /// <summary>The report came through, so the command has not cut the edge off (K6).</summary>
+    private void Confirm(DomainNode edge, CommandRecord command)
+    {
+        var sent = ForEdge(command);
+        if (_edges.Find(edge.Index.Value, sent.Target) is { IsConfirmed: false } known && known.Id == sent.Id)
+            _edges.Set(edge.Index.Value, known with { IsConfirmed = true });
+    }
+
+    /// <summary>The domain has other edges: commands for all edges reach new ones, and removed ones are forgotten.</summary>
+    private void BeginEpoch()
+    {
+        _epoch = domain.Epoch;
+        foreach (var gone in _edges.States.Keys.Where(edge => domain.Nodes[edge].Role != NodeRole.Edge).ToList()) _edges.Forget(gone);
+        _addresses.Keep(edge => domain.Nodes[edge].Role == NodeRole.Edge);
+        var open = _byChange.Values.Select(one => one.Command).Where(one => one.IsOpen).ToList();
+        foreach (var (command, place) in open.SelectMany(one => one.Edges.Select(place => (one, place))))
+        {
+            if (IsOpen(place.State) && domain.Find(place.Id) is not { Role: NodeRole.Edge })
+                Move(Find(command.Id)!, place.Id, CommandStage.Undone, "the edge is not in the domain any more", null);
+        }
+
+        foreach (var id in open.Where(one => one.IsForAll).Select(one => one.Id))
+        {
+            if (Find(id) is not { IsOpen: true } command) continue;
+            var missing = domain.Edges.Where(edge => command.Edges.All(place => place.Id != edge.Id)).ToList();
+            if (missing.Count == 0) continue;
+            var state = command.State == CommandStage.Proposed ? CommandStage.Proposed : CommandStage.Sent;
+            Put(command with { Edges = command.Edges.AddRange(missing.Select(edge => new CommandPlace(edge.Id, state, null, _now))) });
+            if (state != CommandStage.Sent) continue;
+            foreach (var edge in missing) SendTo(edge, command);
+        }
+    }
+
+    private void Put(CommandRecord command)
+    {
+        if (_commands.TryGetValue(command.Id, out var before)) Remove(before);
+        command = command with { Change = ++_change };
+        Keep(command);
+        while (_commands.Count - _ends.Count > EndedMax)
+        {
+            // An attacker can make a rule name many addresses. These must not push out what people have undone, or it would come back.
+            var hasManySmall = _withoutEffect > EndedMax / 2;
+            Remove(_byChange.Values.First(one => hasManySmall ? IsWithoutEffect(one.Command) : !one.Command.IsOpen));
+        }
+    }
+
+    /// <summary>Returns whether a rule ordered it, and nothing came of it.</summary>
+    private static bool IsWithoutEffect(CommandRecord command) =>
+        command is { Alarm: not null, State: CommandStage.Refused or CommandStage.Simulated };
+
+    private void Keep(CommandRecord command)
+    {
+        var kept = new Kept(command, command.ToJson());
+        _commands.Add(command.Id, kept);
+        _byChange.Add(command.Change, kept);
+        if (command.Alarm is not null) KeepOrdered(command);
+        if (IsWithoutEffect(command)) _withoutEffect++;
+        if (!command.IsOpen) return;
+        _ends.Add((NanosecondsOf(command.Until), command.Id));
+        if (command.Alarm is not null) _automatic++;
+    }
+
+    private void Remove(Kept old)
+    {
+        _commands.Remove(old.Command.Id);
+        _byChange.Remove(old.Command.Change);
+        if (old.Command.Alarm is not null) RemoveOrdered(old.Command);
+        if (IsWithoutEffect(old.Command)) _withoutEffect--;
+        if (_ends.Remove((NanosecondsOf(old.Command.Until), old.Command.Id)) && old.Command.Alarm is not null) _automatic--;
+    }
+}

@@ -1,0 +1,226 @@
+using System.Collections.Immutable;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Commands;
+
+/// <summary>What changed in the commands.</summary>
+/// <param name="Change">The number of the last change: what to ask for next.</param>
+/// <param name="Commands">The JSON of the commands that changed since, in the order of their last change.</param>
+/// <param name="Policy">What the domain decided about commands, as YAML.</param>
+public sealed record CommandPage(long Change, ImmutableArray<ReadOnlyMemory<byte>> Commands, string Policy)
+{
+    /// <summary>Gets the addresses of edges, which no command blocks.</summary>
+    public ImmutableArray<EdgeAddress> Addresses { get; init; } = [];
+}
+
+/// <summary>
+/// Commands to edges, in the one order of all replicas: who or which rule ordered what, who approved it, and what became of it at each edge
+/// (docs/internals/protocols/commands.md, MASSIF D5.1.1 section 3.3).
+/// </summary>
+/// <param name="domain">The domain.</param>
+/// <param name="people">Returns the people of the domain.</param>
+/// <param name="counters">Counts what is refused and dropped.</param>
+public sealed partial class CommandBook(DomainDescription domain, Func<PeopleList> people, Counters counters) : IOrderedApplication
+{
+    /// <summary>Most commands that have not ended.</summary>
+    public const int OpenMax = CommandState.CommandsMax;
+
+    /// <summary>Most of them that rules may have ordered, so that people always have room.</summary>
+    public const int AutomaticMax = OpenMax / 2;
+
+    /// <summary>Most commands that have ended and are still shown.</summary>
+    public const int EndedMax = 2_000;
+
+    private static readonly TimeSpan AgeMax = TimeSpan.FromMinutes(10); // Of a signature: a later one may be an old decision again.
+    private static readonly TimeSpan ApprovalMax = TimeSpan.FromDays(1);
+
+    private readonly Counters.Counter _made = counters.Of("massif_commands_total");
+    private readonly Counters.Counter _notMade = counters.Of("massif_commands_refused_total");
+    private readonly Counters.Counter _addressesDropped = counters.Of("massif_edge_addresses_dropped_total");
+    private readonly Dictionary<string, Kept> _commands = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<long, Kept> _byChange = [];
+    private readonly SortedSet<(long Until, string Id)> _ends = []; // Of open commands.
+    private readonly SortedDictionary<string, long> _seen = new(StringComparer.Ordinal); // Digests of requests, and when they were signed.
+    private readonly EdgeCommands _edges = new();
+    private readonly EdgeAddresses _addresses = new();
+    private readonly BatchUnpacker _unpacker = new();
+    private readonly bool _hasUrgent = domain.Channels.Any(channel => channel.Class == StreamClass.Urgent);
+    private CommandPolicy _policy = CommandPolicy.Default;
+    private uint _epoch; // For which the edges are known.
+    private DateTimeOffset _now;
+    private long _time;
+    private long _change;
+    private long _number;
+    private int _automatic;
+    private int _withoutEffect; // Those of rules that were refused or simulated.
+    private bool _isInCut;
+
+    /// <summary>Gets or sets who is told of each newer state of an edge.</summary>
+    public Action<NewEdgeState>? Changed { get; set; }
+
+    /// <summary>Gets or sets who is told that the state was replaced as a whole.</summary>
+    public Action? Replaced { get; set; }
+
+    /// <summary>Gets or sets who notes what a rule ordered: who, when, and what in words.</summary>
+    public Action<string, long, IReadOnlyList<string>>? Noted { get; set; }
+
+    /// <inheritdoc />
+    public string Name => "commands";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    /// <remarks>The edges end commands by themselves. The cores follow, so that the book says so although no event comes.</remarks>
+    public long? Deadline => _ends.Count == 0 ? null : _ends.Min.Until;
+
+    /// <summary>Returns the commands that an edge has to carry out now.</summary>
+    public CommandState StateOf(NodeIndex edge) => _edges.Of(edge.Value);
+
+    /// <summary>
+    /// Returns whether the commands of an edge change in the present cut. Until it ends, they are no state that can be signed.
+    /// </summary>
+    public bool IsChanging(NodeIndex edge) => _edges.IsChanging(edge.Value);
+
+    /// <summary>Returns what changed after a number; 0 returns all.</summary>
+    public CommandPage After(long change) =>
+        new(_change, [.. _byChange.SkipWhile(one => one.Key <= change).Select(one => one.Value.Json)], _policy.ToString())
+        {
+            Addresses = [.. _addresses.Of(domain)],
+        };
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        (_time, _now, _isInCut) = (time, TimeOf(time), true);
+        if (_epoch != domain.Epoch) BeginEpoch();
+    }
+
+    /// <inheritdoc />
+    /// <remarks>
+    /// Edges report on the urgent stream, so the many other batches need not be unpacked here; unless the domain has no urgent channel.
+    /// </remarks>
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        if (_hasUrgent && header.Instance.Stream.Class != StreamClass.Urgent) return;
+        if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
+        var batch = _unpacker.Unpack(payload.Span, header.UnpackedLength);
+        if (batch.IndexOf("command_state"u8) < 0 || !BatchReader.TryOpen(batch, out var events, out _)) return;
+        foreach (var one in events)
+            if (CommandReport.TryRead(one, out var report)) Take(header.Instance.Stream.Source, report.Value);
+    }
+
+    /// <inheritdoc />
+    public bool Allows(SignedText decision, long time) => Refusal(decision, time) is null;
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.Kind != DecisionKind.Commands || CommandRequest.Parse(decision.Text, new()) is not { } request) return;
+        (_time, _now) = (time, TimeOf(time));
+        var old = (_now - AgeMax - AgeMax).ToUnixTimeSeconds();
+        foreach (var (digest, _) in _seen.Where(one => one.Value < old).ToList()) _seen.Remove(digest);
+        _seen[DigestOf(decision)] = decision.Time.ToUnixTimeSeconds();
+        var who = decision.PersonName ?? decision.Operator;
+        switch (request.Deed)
+        {
+            case CommandDeed.Undo:
+                foreach (var id in request.Commands) End(Find(id)!, CommandStage.Undone, who, request.Reason);
+                break;
+            case CommandDeed.Approve:
+                foreach (var id in request.Commands) Approve(Find(id)!, who, request.Reason);
+                break;
+            case CommandDeed.Policy:
+                _policy = request.Policy!;
+                _change++;
+                foreach (var known in _byChange.Values.Select(one => one.Command).Where(one => one.IsOpen && IsExempt(one)).ToList())
+                    End(known, CommandStage.Undone, who, "the policy exempts it now");
+                break;
+            default:
+                var state = !IsTrusted(decision) || _policy.NeedsSecondPerson(request) ? CommandStage.Proposed : CommandStage.Sent;
+                foreach (var (target, value) in TargetsOf(request)) Add(request, target, value, who, state);
+                break;
+        }
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+        while (_ends.Count > 0 && _ends.Min is var (until, id) && until <= _time)
+        {
+            var command = Find(id)!;
+            End(command, command.State == CommandStage.Proposed ? CommandStage.Undone : CommandStage.Expired, null,
+                command.State == CommandStage.Proposed ? "nobody approved it" : null);
+        }
+
+        _isInCut = false;
+        foreach (var state in _edges.EndCut(domain.Epoch)) Changed?.Invoke(state);
+    }
+
+    /// <summary>A rule orders something because of an alarm.</summary>
+    public void React(ReactionOrder order)
+    {
+        ArgumentNullException.ThrowIfNull(order);
+        if (AddressRange.Parse(order.Address, out _) is not { } range) return;
+        var (by, target, named) = ($"rule {order.Rule}", range.ToString(), EdgesOf(order.Edges).ToList());
+        var settled = SettledBy(order, by, target);
+        var edges = named.FindAll(edge => !settled.Exists(one => one.IsForAll || one.Edges.Any(place => place.Id == edge.Id)));
+        if ((settled.Count > 0 && edges.Count == 0) || IsDenied(order, target, edges)) return;
+        var request = new CommandRequest(CommandDeed.Deny)
+        {
+            Addresses = [range],
+            Edges = edges.Count == named.Count ? order.Edges : edges.ConvertAll(edge => edge.Id),
+            Length = order.Length,
+            Reason = order.Reason.Length <= CommandRequest.TextMax ? order.Reason : order.Reason[..CommandRequest.TextMax],
+        };
+        var refusal = RefusalOf(range, edges);
+        var waits = order.NeedsApproval || _policy.NeedsSecondPerson(request);
+        var state = refusal is not null ? CommandStage.Refused
+            : order.IsSimulated ? CommandStage.Simulated
+            : waits ? CommandStage.Proposed
+            : CommandStage.Sent;
+        Add(request, target, null, by, state, order.Alarm, refusal);
+        Noted?.Invoke(by, _time, refusal is not null
+            ? [$"{range} not denied: {refusal} (alarm {order.Alarm})"]
+            : [.. request.Changes().Select(line =>
+                $"{(order.IsSimulated ? "simulated: " : waits ? "proposed: " : "")}{line} (alarm {order.Alarm})")]);
+    }
+
+    private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
+
+    private static long NanosecondsOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
+
+    private static string DigestOf(SignedText decision) => Digest.Of(decision.ToBytes()).ToString()[..32];
+
+    private CommandRecord? Find(string id) => _commands.GetValueOrDefault(id)?.Command;
+
+    private sealed record Kept(CommandRecord Command, ReadOnlyMemory<byte> Json);
+}
+
+/// <summary>What a rule orders because of an alarm.</summary>
+/// <param name="Rule">Id of the rule.</param>
+/// <param name="Alarm">Id of the alarm.</param>
+/// <param name="Address">The address to block.</param>
+/// <param name="Length">For how long.</param>
+/// <param name="Edges">Ids of the edges; empty for all of them.</param>
+/// <param name="Reason">Why, for people.</param>
+/// <param name="IsSimulated">Whether it only shows what it would do.</param>
+/// <param name="NeedsApproval">Whether a person has to approve it.</param>
+public sealed record ReactionOrder(
+    string Rule,
+    string Alarm,
+    string Address,
+    TimeSpan Length,
+    IReadOnlyList<string> Edges,
+    string Reason,
+    bool IsSimulated,
+    bool NeedsApproval);

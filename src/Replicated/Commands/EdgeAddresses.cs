@@ -1,0 +1,96 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using Massif.Domain;
+using Massif.Events;
+
+namespace Massif.Replicated.Commands;
+
+/// <summary>The addresses that edges have named as their own, in the one order of all replicas. An edge may be Byzantine.</summary>
+internal sealed class EdgeAddresses
+{
+    /// <summary>
+    /// Most different addresses that an edge can name within a day. Each one ends blocks, so without this limit an edge could lift them
+    /// all, a few at a time.
+    /// </summary>
+    public const int DayMax = 2 * EdgeAddress.Max;
+
+    private const long Day = 86_400;
+
+    private readonly SortedDictionary<ushort, ImmutableList<Named>> _named = [];
+
+    /// <summary>Returns the addresses that edges have now.</summary>
+    public IEnumerable<EdgeAddress> Of(DomainDescription domain) => _named.SelectMany(edge =>
+        edge.Value.Where(one => one.Gone is null).Select(one => new EdgeAddress(domain.Nodes[edge.Key].Id, one.Address)));
+
+    /// <summary>Takes a report of an edge. Returns whether anything is other than before, and how many addresses were too many.</summary>
+    /// <param name="edge">The position of the edge.</param>
+    /// <param name="report">The report.</param>
+    /// <param name="second">Agreed time, in seconds since 1970 UTC.</param>
+    public (bool IsOther, int Dropped) Take(ushort edge, in CommandReport report, long second)
+    {
+        if (report.Command is not ("0" or "1" or "2")) return default;
+        var machine = byte.Parse(report.Command, CultureInfo.InvariantCulture);
+        var named = report.Detail.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Take(machine == 0 ? EdgeAddress.Max : EdgeAddress.Max / 2)
+            .Select(text => AddressRange.Parse(text, out _)).OfType<AddressRange>().Where(range => range.IsSingle).ToList();
+        var before = _named.GetValueOrDefault(edge, []);
+        // An edge has one machine or two: then each of them speaks for itself.
+        var next = before.RemoveAll(one => one.Gone + Day <= second).ConvertAll(one =>
+            one.Gone is null && !named.Contains(one.Address) && (one.Machine == machine || one.Machine == 0 || machine == 0)
+                ? one with { Gone = second }
+                : one);
+        var dropped = 0;
+        foreach (var address in named)
+        {
+            var at = next.FindIndex(one => one.Address == address);
+            if (at >= 0) next = next.SetItem(at, new(machine, address, null));
+            else if (next.Count < DayMax) next = next.Add(new(machine, address, null));
+            else dropped++;
+        }
+
+        _named[edge] = next;
+        return (!next.SequenceEqual(before), dropped);
+    }
+
+    /// <summary>Forgets the edges that are gone.</summary>
+    public void Keep(Func<ushort, bool> isEdge)
+    {
+        foreach (var edge in _named.Keys.Where(edge => !isEdge(edge)).ToList()) _named.Remove(edge);
+    }
+
+    /// <summary>Forgets everything.</summary>
+    public void Clear() => _named.Clear();
+
+    /// <summary>Writes all as an array.</summary>
+    public void Write(Utf8JsonWriter json)
+    {
+        json.WriteStartArray("addresses");
+        foreach (var (edge, one) in _named.SelectMany(edge => edge.Value.Select(one => (edge.Key, one))))
+        {
+            json.WriteStartArray();
+            json.WriteNumberValue(edge);
+            json.WriteNumberValue(one.Machine);
+            json.WriteStringValue(one.Address.ToString());
+            json.WriteNumberValue(one.Gone ?? 0);
+            json.WriteEndArray();
+        }
+
+        json.WriteEndArray();
+    }
+
+    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
+    public void Read(JsonElement addresses)
+    {
+        foreach (var one in addresses.EnumerateArray())
+        {
+            var address = AddressRange.Parse(one[2].GetString()!, out var mistake) ?? throw new JsonException(mistake);
+            var gone = one[3].GetInt64();
+            var edge = one[0].GetUInt16();
+            _named[edge] = _named.GetValueOrDefault(edge, []).Add(new(one[1].GetByte(), address, gone == 0 ? null : gone));
+        }
+    }
+
+    /// <summary>An address, the machine of the edge that has it, and since when it has it no more, in seconds since 1970 UTC.</summary>
+    private sealed record Named(byte Machine, AddressRange Address, long? Gone);
+}

@@ -1,0 +1,88 @@
+using System.Globalization;
+using Massif.Cep;
+using Massif.Domain;
+
+namespace Massif.Replicated.Commands;
+
+/// <summary>Makes orders of alarms whose rules have a reaction (docs/detect/rules.md). Equal rules and alarms make equal orders.</summary>
+/// <param name="rules">The rules.</param>
+/// <param name="takesReplayed">Whether replayed events count like those of now, as in a demonstration.</param>
+public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
+{
+    private readonly Dictionary<string, (RuleReaction Reaction, AddressRange[] Except)> _byRule = rules.Rules
+        .Select(rule => rule.Definition)
+        .Where(rule => rule.Reaction is { Mode: not ReactionMode.Off })
+        .ToDictionary(
+            rule => rule.Id,
+            rule => (rule.Reaction!, RangesOf(rule.Reaction!.Except)),
+            StringComparer.Ordinal);
+
+    /// <summary>Gets the rules.</summary>
+    internal RuleSet Rules { get; } = rules;
+
+    /// <summary>Returns why rules cannot hold in a domain: a reaction names an edge that it does not have. Null if they can.</summary>
+    public static string? MistakeIn(RuleSet rules, DomainDescription domain)
+    {
+        ArgumentNullException.ThrowIfNull(rules);
+        ArgumentNullException.ThrowIfNull(domain);
+        foreach (var rule in rules.Rules.Select(rule => rule.Definition))
+        {
+            if (rule.Reaction?.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
+                return $"{rule.Id}: reaction.edges: the domain has no edge {unknown}";
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns why only somebody who may order blocks can change rules like this; null if an analyst can.</summary>
+    internal static string? WhyNotByAnalyst(RuleSet before, RuleSet after)
+    {
+        var changes = Replicated.Rules.RuleChanges.Between(before, after);
+        var blocking = changes.Added.Concat(changes.Changed.Select(rule => rule.After))
+            .FirstOrDefault(rule => rule.Reaction is { Mode: ReactionMode.On, NeedsApproval: false });
+        return blocking is null
+            ? null
+            : $"{blocking.Id}: an analyst can only propose blocks, so the reaction needs approval: true, or an operator changes this rule";
+    }
+
+    /// <summary>Returns which address an alarm makes a rule block; null if none.</summary>
+    /// <param name="rule">The id of the rule.</param>
+    /// <param name="key">The key of the alarm.</param>
+    /// <param name="count">What the rule measured.</param>
+    public AddressRange? TargetOf(string rule, IEnumerable<AlarmKeyField> key, long count)
+    {
+        if (!_byRule.TryGetValue(rule, out var known) || count < known.Reaction.AtLeast) return null;
+        var address = key.FirstOrDefault(field => field.Field == known.Reaction.Deny).Value; // Null for a field that may be absent.
+        return address is not null && AddressRange.Parse(address, out _) is { } range && !known.Except.Any(range.Overlaps) ? range : null;
+    }
+
+    /// <summary>Returns what a revision of an alarm orders; null if nothing.</summary>
+    /// <remarks>Who attacked in an old log does not attack now, so replayed events are only simulated.</remarks>
+    public ReactionOrder? OrderOf(Alarm alarm)
+    {
+        ArgumentNullException.ThrowIfNull(alarm);
+        if (TargetOf(alarm.RuleId, alarm.Key, alarm.Count) is not { } range) return null;
+        var reaction = _byRule[alarm.RuleId].Reaction;
+        return new(
+            alarm.RuleId,
+            alarm.Id.ToString(),
+            range.ToString(),
+            TimeSpan.FromSeconds(reaction.Seconds),
+            reaction.IsAtOrigin ? alarm.Edges : reaction.Edges,
+            ReasonOf(alarm),
+            IsSimulated: reaction.Mode == ReactionMode.Simulated || (alarm.Replayed && !takesReplayed),
+            reaction.NeedsApproval);
+    }
+
+    private static AddressRange[] RangesOf(IEnumerable<string> texts) =>
+        [.. texts.Select(text => AddressRange.Parse(text, out _)).OfType<AddressRange>()];
+
+    private static string ReasonOf(Alarm alarm)
+    {
+        var seconds = Math.Max(1, (alarm.Last - alarm.First) / 1_000_000_000);
+        var time = CommandRequest.Shown(TimeSpan.FromSeconds(seconds));
+        var reason = string.Create(
+            CultureInfo.InvariantCulture, $"{alarm.Title} ({YamlMap.Word(alarm.Severity)} severity, count {alarm.Count} within {time})");
+        return reason.Length <= CommandRequest.TextMax ? reason : alarm.Title;
+    }
+}

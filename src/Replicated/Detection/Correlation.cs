@@ -1,0 +1,240 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Collections.Immutable;
+using System.Text;
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Rules;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Detection;
+
+/// <summary>Correlation and its alarms, over all edges in the one order: equal at all correct replicas.</summary>
+public sealed class Correlation : IOrderedApplication, ICorrelationOutput
+{
+    private readonly DomainDescription _domain;
+    private readonly ImmutableArray<string> _channels;
+    private CorrelationEngine _engine;
+    private string _rulesText = ""; // As an operator decided them; empty while those of the node's own file hold.
+    private long _rulesSigned; // When, by the operator's clock, in seconds since 1970 UTC.
+    private long _eventsBefore, _forgottenBefore; // Of earlier rules.
+    private readonly TimeOrder _inTime = new();
+    private readonly ArrayBufferWriter<byte> _part = new(); // Kept: it grows to megabytes, and is copied before it is used again.
+    private readonly Counters.Counter _delivered;
+    private readonly Counters.Counter _correlated;
+    private readonly Counters.Counter _alarmsMade;
+    private readonly Counters.Counter _alarmsDropped;
+    private readonly Counters.Counter _unreadable;
+    private readonly Counters.Counter _late;
+    private readonly Counters.Counter _forgotten;
+
+    /// <summary>Makes one without state.</summary>
+    public Correlation(DomainDescription domain, RuleSet rules, Counters counters)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        ArgumentNullException.ThrowIfNull(rules);
+        ArgumentNullException.ThrowIfNull(counters);
+        _domain = domain;
+        Clocks = new(domain);
+        _channels = [.. domain.Channels.Select(channel => channel.Name)];
+        _engine = new(rules) { Channels = _channels };
+        Rules = rules;
+        _delivered = counters.Of("massif_events_delivered_total");
+        _correlated = counters.Of("massif_events_correlated_total");
+        _alarmsMade = counters.Of("massif_alarms_total");
+        _alarmsDropped = counters.Of("massif_alarms_dropped_total");
+        _late = counters.Of("massif_batches_late_total");
+        _forgotten = counters.Of("massif_rule_keys_forgotten_total");
+        _unreadable = counters.Of("massif_batches_unreadable_total");
+    }
+
+    /// <summary>Gets the rules that hold now.</summary>
+    public RuleSet Rules { get; private set; }
+
+    /// <summary>
+    /// Gets the rules as an operator decided them, and when, in seconds since 1970 UTC. Empty while those of the node's own file hold.
+    /// </summary>
+    public (string Text, long Version) DecidedRules => (_rulesText, _rulesSigned);
+
+    /// <summary>Gets the rules that held before the last decision, for those who process the same decision after this.</summary>
+    public (string Text, RuleSet Rules) Before { get; private set; } = ("", RuleSet.Empty);
+
+    /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
+    public int ChangedAlarms => _engine.ChangedAlarms;
+
+    /// <summary>Gets the alarms that are kept.</summary>
+    public AlarmStore Store { get; } = new();
+
+    /// <summary>Gets what the edges say of their clocks.</summary>
+    internal EdgeClocks Clocks { get; }
+
+    /// <summary>Gets or sets who is told of each new alarm, in the order of the cores.</summary>
+    public Action<Alarm>? Raised { get; set; }
+
+    /// <summary>Gets or sets what takes each revision of an alarm first. It counts only if the answer is true.</summary>
+    public Func<Alarm, bool> Takes { get; set; } = static _ => true;
+
+    /// <summary>Gets or sets what knows whether a decision may make these rules hold.</summary>
+    public Func<SignedText, RuleSet, bool> MayDecide { get; set; } = static (_, _) => true;
+
+    /// <summary>Gets or sets what finds matches of batches that wait; null for nothing.</summary>
+    public IMatchAhead? Ahead
+    {
+        get;
+        set
+        {
+            field = value;
+            value?.Use(Rules, _rulesText);
+        }
+    }
+
+    /// <summary>Gets the number of events applied since the start of the process or of the epoch.</summary>
+    public long EventsApplied => _correlated.Value;
+
+    /// <inheritdoc />
+    public string Name => "correlation";
+
+    /// <inheritdoc />
+    public byte Version => 10;
+
+    /// <summary>Gets how many batches wait for those of other edges.</summary>
+    public int Waiting => _inTime.Count;
+
+    /// <inheritdoc />
+    public long? Deadline
+    {
+        get
+        {
+            var (batch, alarm) = (_inTime.Deadline, _engine.Deadline - TimeOrder.DelayNanoseconds);
+            return batch is null || alarm < batch ? alarm : batch;
+        }
+    }
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        _inTime.BeginCut(time);
+        LimitTimes();
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        Ahead?.Ask(header, payload);
+        _inTime.Add(header, payload, Correlate);
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+        _inTime.EndCut(Correlate);
+        _engine.OnTime(this);
+        _late.Value = _inTime.Late;
+        _forgotten.Value = _forgottenBefore + _engine.ForgottenKeys;
+    }
+
+    /// <inheritdoc />
+    public bool Allows(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        return decision.Kind != DecisionKind.Rules
+            || (decision.Time.ToUnixTimeSeconds() > _rulesSigned && !decision.IsAhead(time)
+                && RuleFile.Parse("rules", decision.Text, new()) is { } rules && MayDecide(decision, rules));
+    }
+
+    /// <inheritdoc />
+    /// <remarks>New rules hold from the same place of the order on at all replicas. Unchanged ones keep their state.</remarks>
+    public void Decide(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.Kind != DecisionKind.Rules || RuleFile.Parse("rules", decision.Text, new()) is not { } rules) return;
+        Before = (_rulesText, Rules);
+        (_rulesText, _rulesSigned) = (decision.Text, decision.Time.ToUnixTimeSeconds());
+        var state = new ArrayBufferWriter<byte>();
+        _engine.Snapshot(state);
+        Use(rules);
+        _engine.Restore(state.WrittenSpan);
+    }
+
+    /// <inheritdoc />
+    public void OnAlarm(Alarm alarm)
+    {
+        if (!Takes(alarm)) return;
+        var isFirst = !Store.Has(alarm.Id); // Also of a later revision: an exception can have held back the earlier ones.
+        if (!Store.Add(alarm)) return;
+        if (isFirst) _alarmsMade.Add();
+        _alarmsDropped.Value = Store.Dropped;
+        Raised?.Invoke(isFirst ? alarm.AsFirst() : alarm);
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        ArgumentNullException.ThrowIfNull(destination);
+        BinaryPrimitives.WriteInt64LittleEndian(destination.GetSpan(sizeof(long)), _rulesSigned);
+        destination.Advance(sizeof(long));
+        WritePart(destination, part => part.Write(Encoding.UTF8.GetBytes(_rulesText)));
+        WritePart(destination, _inTime.Snapshot);
+        WritePart(destination, _engine.Snapshot);
+        WritePart(destination, Store.Snapshot);
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        _rulesSigned = BinaryPrimitives.ReadInt64LittleEndian(state);
+        state = state[sizeof(long)..];
+        _rulesText = Encoding.UTF8.GetString(TakePart(ref state));
+        if (_rulesText.Length > 0)
+        {
+            Use(RuleFile.Parse("rules", _rulesText, new())
+                ?? throw new FormatException("This version cannot read the rules of the domain."));
+        }
+
+        _inTime.Restore(TakePart(ref state));
+        LimitTimes(); // The state may be from the middle of a cut, which does not begin again.
+        _engine.Restore(TakePart(ref state));
+        Store.Restore(TakePart(ref state));
+    }
+
+    /// <summary>An event counts as at most so late, so that an edge with a wrong clock cannot suppress alarms.</summary>
+    private void LimitTimes() => _engine.LatestTime = _inTime.Agreed + TimeOrder.DelayNanoseconds;
+
+    private void Correlate(BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        var stream = StreamNames.Of(_domain, header.Instance.Incarnation);
+        var matches = Ahead?.Take(header) ?? _engine.Find(payload.Span, header.UnpackedLength);
+        Clocks.Take(header.Instance.Stream.Source, matches.Quality);
+        if (_engine.OnBatch(stream, header.Instance.Seq, matches, this) == BatchOutcome.Unreadable) _unreadable.Add();
+        _delivered.Value = _correlated.Value = _eventsBefore + _engine.Counters.Events;
+    }
+
+    private void Use(RuleSet rules)
+    {
+        _eventsBefore += _engine.Counters.Events;
+        _forgottenBefore += _engine.ForgottenKeys;
+        _engine = new(rules) { LatestTime = _engine.LatestTime, Channels = _channels };
+        Rules = rules;
+        Ahead?.Use(rules, _rulesText);
+    }
+
+    private void WritePart(IBufferWriter<byte> destination, Action<IBufferWriter<byte>> write)
+    {
+        _part.ResetWrittenCount();
+        write(_part);
+        BinaryPrimitives.WriteInt32LittleEndian(destination.GetSpan(sizeof(int)), _part.WrittenCount);
+        destination.Advance(sizeof(int));
+        destination.Write(_part.WrittenSpan);
+    }
+
+    private static ReadOnlySpan<byte> TakePart(ref ReadOnlySpan<byte> state)
+    {
+        var length = BinaryPrimitives.ReadInt32LittleEndian(state);
+        var part = state.Slice(sizeof(int), length);
+        state = state[(sizeof(int) + length)..];
+        return part;
+    }
+}

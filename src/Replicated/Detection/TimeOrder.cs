@@ -1,0 +1,157 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+
+namespace Massif.Replicated.Detection;
+
+/// <summary>Puts the batches of all edges in the order of time: each waits until nothing earlier is to be expected (T10).</summary>
+/// <remarks>
+/// The time of a batch is its edge's clock when it was closed, at most the agreed time of its cut plus the delay, and never before that of
+/// the batch before it from the same edge. A batch is handed on when agreed time has passed its own by the delay. One that comes later than
+/// that is late: it goes first. So an edge with a wrong clock delays no other edge. Pure: a function of the calls.
+/// </remarks>
+internal sealed class TimeOrder
+{
+    /// <summary>How long a batch waits for those of other edges, in nanoseconds: 150 ms.</summary>
+    public const long DelayNanoseconds = 150_000_000;
+
+    /// <summary>Most bytes that wait; beyond them the first batches are handed on early: 32 MiB.</summary>
+    public const long BytesMax = 32 * 1024 * 1024;
+
+    private const int HeadBytes = 8 + 8 + 4 + 4;
+    private const int TimeBytes = 2 + 1 + 8 + 8;
+
+    private readonly SortedSet<Held> _held = new(Held.Order);
+
+    // Of the last batch of each stream, while it is after the frontier.
+    private readonly SortedDictionary<StreamIncarnation, long> _times = new(IncarnationComparer.Instance);
+    private long _frontier = long.MinValue; // Everything up to this time was handed on.
+    private long _bytes;
+
+    /// <summary>Gets the agreed time of the cut under way, or of the last one, in nanoseconds since 1970 UTC.</summary>
+    public long Agreed { get; private set; }
+
+    /// <summary>Gets how many batches wait.</summary>
+    public int Count => _held.Count;
+
+    /// <summary>Gets how many batches came too late for their place since the process started.</summary>
+    public long Late { get; private set; }
+
+    /// <summary>Gets when the next batch is due, in agreed time, nanoseconds since 1970 UTC; null when none waits.</summary>
+    public long? Deadline => _held.Count > 0 ? _held.Min.Time + DelayNanoseconds : null;
+
+    /// <summary>Begins a cut.</summary>
+    /// <param name="agreed">Its agreed time, nanoseconds since 1970 UTC.</param>
+    public void BeginCut(long agreed) => Agreed = agreed;
+
+    /// <summary>Takes the next batch of the one order.</summary>
+    /// <param name="header">Its header.</param>
+    /// <param name="payload">Its packed events.</param>
+    /// <param name="handOn">Takes the first batches when more than <see cref="BytesMax"/> wait.</param>
+    public void Add(in BatchHeader header, ReadOnlyMemory<byte> payload, Action<BatchHeader, ReadOnlyMemory<byte>> handOn)
+    {
+        var incarnation = header.Instance.Incarnation;
+        var time = Math.Max(
+            Math.Min(header.WallNanoseconds, Agreed + DelayNanoseconds), _times.GetValueOrDefault(incarnation, long.MinValue));
+        if (time <= _frontier) Late++;
+        _times[incarnation] = time;
+        _held.Add(new(time, header, payload));
+        _bytes += payload.Length;
+        while (_bytes > BytesMax) HandOnFirst(handOn);
+    }
+
+    /// <summary>Ends a cut: hands on in the order of time what need not wait any more.</summary>
+    public void EndCut(Action<BatchHeader, ReadOnlyMemory<byte>> handOn)
+    {
+        _frontier = Math.Max(_frontier, Agreed - DelayNanoseconds);
+        while (_held.Count > 0 && _held.Min.Time <= _frontier) HandOnFirst(handOn);
+        foreach (var (incarnation, _) in _times.Where(last => last.Value <= _frontier).ToList()) _times.Remove(incarnation);
+    }
+
+    /// <summary>Writes the state.</summary>
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        var head = destination.GetSpan(HeadBytes + (TimeBytes * _times.Count));
+        BinaryPrimitives.WriteInt64LittleEndian(head, _frontier);
+        BinaryPrimitives.WriteInt64LittleEndian(head[8..], Agreed);
+        BinaryPrimitives.WriteInt32LittleEndian(head[16..], _held.Count);
+        BinaryPrimitives.WriteInt32LittleEndian(head[20..], _times.Count);
+        var rest = head[HeadBytes..];
+        foreach (var (incarnation, time) in _times)
+        {
+            BinaryPrimitives.WriteUInt16LittleEndian(rest, incarnation.Stream.Source);
+            rest[2] = (byte)incarnation.Stream.Class;
+            BinaryPrimitives.WriteUInt64LittleEndian(rest[3..], incarnation.Number);
+            BinaryPrimitives.WriteInt64LittleEndian(rest[11..], time);
+            rest = rest[TimeBytes..];
+        }
+
+        destination.Advance(HeadBytes + (TimeBytes * _times.Count));
+        foreach (var held in _held) Write(destination, held);
+    }
+
+    /// <summary>Takes what <see cref="Snapshot"/> wrote.</summary>
+    /// <exception cref="FormatException">The bytes are something else.</exception>
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        _held.Clear();
+        _times.Clear();
+        _bytes = 0;
+        (_frontier, Agreed) = (BinaryPrimitives.ReadInt64LittleEndian(state), BinaryPrimitives.ReadInt64LittleEndian(state[8..]));
+        var (held, times) = (BinaryPrimitives.ReadInt32LittleEndian(state[16..]), BinaryPrimitives.ReadInt32LittleEndian(state[20..]));
+        state = state[HeadBytes..];
+        for (; times > 0; times--, state = state[TimeBytes..])
+        {
+            var stream = new StreamId(BinaryPrimitives.ReadUInt16LittleEndian(state), (StreamClass)state[2]);
+            var incarnation = new StreamIncarnation(stream, BinaryPrimitives.ReadUInt64LittleEndian(state[3..]));
+            _times.Add(incarnation, BinaryPrimitives.ReadInt64LittleEndian(state[11..]));
+        }
+
+        for (; held > 0; held--)
+        {
+            var next = Read(ref state);
+            _held.Add(next);
+            _bytes += next.Payload.Length;
+        }
+    }
+
+    private void HandOnFirst(Action<BatchHeader, ReadOnlyMemory<byte>> handOn)
+    {
+        var next = _held.Min;
+        _held.Remove(next);
+        _bytes -= next.Payload.Length;
+        handOn(next.Header, next.Payload);
+    }
+
+    private static void Write(IBufferWriter<byte> destination, in Held held)
+    {
+        var head = destination.GetSpan(sizeof(long) + BatchHeader.Length);
+        BinaryPrimitives.WriteInt64LittleEndian(head, held.Time);
+        held.Header.Write(head[sizeof(long)..]);
+        destination.Advance(sizeof(long) + BatchHeader.Length);
+        destination.Write(held.Payload.Span);
+    }
+
+    private static Held Read(ref ReadOnlySpan<byte> state)
+    {
+        var time = BinaryPrimitives.ReadInt64LittleEndian(state);
+        if (!BatchHeader.TryRead(state.Slice(sizeof(long), BatchHeader.Length), out var header))
+            throw new FormatException("A batch that waits has no header.");
+        state = state[(sizeof(long) + BatchHeader.Length)..];
+        var payload = state[..header.PayloadLength].ToArray();
+        state = state[payload.Length..];
+        return new(time, header, payload);
+    }
+
+    private readonly record struct Held(long Time, BatchHeader Header, ReadOnlyMemory<byte> Payload)
+    {
+        public static readonly IComparer<Held> Order = Comparer<Held>.Create(static (x, y) =>
+        {
+            var byTime = x.Time.CompareTo(y.Time);
+            if (byTime != 0) return byTime;
+            var byStream = IncarnationComparer.Instance.Compare(x.Header.Instance.Incarnation, y.Header.Instance.Incarnation);
+            return byStream != 0 ? byStream : x.Header.Instance.Seq.CompareTo(y.Header.Instance.Seq);
+        });
+    }
+}

@@ -1,0 +1,231 @@
+using System.Buffers;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+
+namespace Massif.Replicated.Feeds;
+
+/// <summary>
+/// The feed: one sequence of everything that the replicas agreed on (batches, alarms, decisions, faults). Each entry has a position, equal
+/// at all correct replicas, and counted through all epochs. Outputs and clients read it.
+/// </summary>
+/// <remarks>It must be the last ordered application, because it takes the alarms and decisions of the others.</remarks>
+public abstract class AgreedFeed : IOrderedApplication
+{
+    private const int EntriesPerRecord = 1_000;
+    private const int BytesPerRecord = 256 * 1024;
+
+    private readonly List<FeedEntry> _cut = []; // Of the cut under way.
+    private readonly uint _restartedIn;
+    private FeedState _state = new();
+
+    /// <summary>Creates an empty feed.</summary>
+    /// <param name="restartedIn">The present epoch if an operator restarted the domain with it; else 0.</param>
+    protected AgreedFeed(uint restartedIn) => (_restartedIn, Outputs) = (restartedIn, OutputList.Empty);
+
+    /// <summary>Gets the position of the last entry; 0 if there is none.</summary>
+    public ulong Head => _state.Next - 1;
+
+    /// <summary>Gets the number of events up to the head.</summary>
+    public long Events => _state.Events;
+
+    /// <summary>Gets the outputs.</summary>
+    public OutputList Outputs { get; private set; }
+
+    /// <summary>Gets when the outputs were decided, in seconds since 1970 UTC; 0 before the first decision.</summary>
+    public long OutputsVersion => _state.Signed;
+
+    /// <summary>Gets the number of the next new output.</summary>
+    internal uint NumberNext => _state.NumberNext;
+
+    /// <summary>Gets the outputs with their numbers, as gateways get them.</summary>
+    public AgreedOutputs Agreed =>
+        new([.. _state.Outputs.Select(one => (new OutputKey(one.Number, one.Revision), one.Start))], _state.Text)
+        {
+            Version = (ulong)_state.Signed,
+            RestartEpoch = _state.RestartEpoch,
+            RestartPosition = _state.RestartPosition,
+        };
+
+    /// <summary>
+    /// Gets the last epoch that an operator began by restarting the domain, and the position then; 0 for none. It is right as soon as the
+    /// replica has the state with which the epoch began, also before the first cut.
+    /// </summary>
+    public (uint Epoch, ulong Position) LastRestart =>
+        _restartedIn > _state.RestartEpoch ? (_restartedIn, Head) : (_state.RestartEpoch, _state.RestartPosition);
+
+    /// <inheritdoc />
+    public string Name => "feed";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        _state.Time = time;
+        (_state.RestartEpoch, _state.RestartPosition) = LastRestart;
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        var (source, seq) = (header.Instance.Incarnation, header.Instance.Seq);
+        var head = new OutputItemHead(OutputItemKind.Batch, _state.Time, source, seq, header.UnpackedLength, header.PayloadHash);
+        _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
+    }
+
+    /// <summary>Takes an alarm that correlation raised in this cut.</summary>
+    public void Add(Alarm alarm)
+    {
+        ArgumentNullException.ThrowIfNull(alarm);
+        Add(OutputItemKind.Alarm, alarm.ToBytes(isDescribed: true)); // Gateways do not know the rules.
+    }
+
+    /// <summary>Takes a decision that was ordered in this cut.</summary>
+    public void Add(PastDecision decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        Add(OutputItemKind.Decision, decision.ToJson());
+    }
+
+    /// <inheritdoc />
+    public bool Allows(SignedText decision, long time) => decision?.Kind != DecisionKind.Outputs || Accept(decision, time) is not null;
+
+    /// <inheritdoc />
+    public void Accuse(NodeFault fault)
+    {
+        ArgumentNullException.ThrowIfNull(fault);
+        Add(OutputItemKind.Fault, fault.ToJson());
+    }
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.Kind != DecisionKind.Outputs || Accept(decision, time) is not { } outputs) return;
+        var named = new List<NumberedOutput>();
+        foreach (var output in outputs.Outputs)
+        {
+            // A known output goes on where it is, also when it sends something else from now on.
+            if (_state.Outputs.FirstOrDefault(one => one.Name == output.Name) is { } known)
+            {
+                var isSame = Outputs.Outputs.First(before => before.Name == output.Name).SendsLike(output);
+                named.Add(isSame ? known : known with { Revision = known.Revision + 1 });
+            }
+            else
+            {
+                var start = output.From == OutputStart.Now ? Head + (ulong)_cut.Count : 0;
+                named.Add(new(output.Name, _state.NumberNext++, 1, start));
+            }
+        }
+
+        (_state.Signed, _state.Text, _state.Outputs, Outputs) = (decision.Time.ToUnixTimeSeconds(), outputs.Text, named, outputs);
+    }
+
+    /// <summary>Returns the outputs that a decision brings; null if it does not count any more.</summary>
+    private OutputList? Accept(SignedText decision, long time)
+    {
+        // A Byzantine leader may propose an earlier decision again.
+        if (decision.Time.ToUnixTimeSeconds() <= _state.Signed || decision.IsAhead(time)) return null;
+        if (OutputList.Parse("outputs", decision.Text, new()) is not { } outputs
+            || outputs.Outputs.Any(output => OutputCondition.MistakeIn(output) is not null)) return null;
+        return outputs.Replaces is null || outputs.Replaces == Outputs.Hash ? outputs : null;
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+        for (var at = 0; at < _cut.Count;)
+        {
+            var (count, bytes) = (0, 0L);
+            while (at + count < _cut.Count && count < EntriesPerRecord && bytes < BytesPerRecord) bytes += _cut[at + count++].Data.Length;
+            var record = new FeedRecord(_state.Next, _state.Events, _cut.GetRange(at, count));
+            Store(record);
+            _state.Next += (ulong)count;
+            _state.Events += record.Entries.Sum(entry => entry.Events);
+            at += count;
+        }
+
+        _cut.Clear();
+        OnHeadMoved();
+    }
+
+    /// <inheritdoc />
+    /// <remarks>Entries of a cut under way are a record behind the state.</remarks>
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        ArgumentNullException.ThrowIfNull(destination);
+        _state.Cut = _cut.Count > 0 ? new FeedRecord(_state.Next, _state.Events, _cut).ToBytes() : [];
+        using var json = new Utf8JsonWriter(destination);
+        JsonSerializer.Serialize(json, _state, FeedJsonContext.Default.FeedState);
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        try
+        {
+            _state = JsonSerializer.Deserialize(state, FeedJsonContext.Default.FeedState)!;
+        }
+        catch (JsonException wrong)
+        {
+            throw new FormatException("The state of the feed cannot be read.", wrong);
+        }
+
+        Outputs = OutputList.Parse("outputs", _state.Text, new()) ?? throw new FormatException("This version cannot read the outputs.");
+        _cut.Clear();
+        if (_state.Cut.Length > 0) _cut.AddRange(FeedRecord.Read(_state.Cut).Entries);
+        OnHeadMoved();
+    }
+
+    /// <summary>Stores entries on this replica.</summary>
+    internal abstract void Store(FeedRecord record);
+
+    /// <summary>Called when <see cref="Head"/> may have changed.</summary>
+    protected abstract void OnHeadMoved();
+
+    private void Add(OutputItemKind kind, byte[] data) =>
+        _cut.Add(new(new(kind, _state.Time, default, 0, data.Length, Digest.Of(data)), 0, data));
+}
+
+/// <summary>An output and its number.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Number">Its number, which is never used again.</param>
+/// <param name="Revision">Rises when it sends something else.</param>
+/// <param name="Start">The position before its first entry.</param>
+internal sealed record NumberedOutput(string Name, uint Number, uint Revision, ulong Start);
+
+/// <summary>The state of the feed, equal at all correct replicas.</summary>
+internal sealed class FeedState
+{
+    public ulong Next { get; set; } = 1;
+
+    public long Events { get; set; }
+
+    public long Time { get; set; } // Agreed time of the cut under way.
+
+    public string Text { get; set; } = OutputList.Empty.Text;
+
+    public long Signed { get; set; } // When the outputs were decided, in seconds since 1970 UTC.
+
+    public uint NumberNext { get; set; } = 1;
+
+    public uint RestartEpoch { get; set; }
+
+    public ulong RestartPosition { get; set; }
+
+    public IReadOnlyList<NumberedOutput> Outputs { get; set; } = [];
+
+    public byte[] Cut { get; set; } = [];
+}
+
+/// <summary>Writes and reads the state of the feed as JSON.</summary>
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(FeedState))]
+internal sealed partial class FeedJsonContext : JsonSerializerContext;

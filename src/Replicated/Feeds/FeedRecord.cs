@@ -1,0 +1,81 @@
+using System.Buffers.Binary;
+using Massif.Domain;
+using Massif.Reb.Wire;
+
+namespace Massif.Replicated.Feeds;
+
+/// <summary>One entry of the feed: a batch, an alarm, a decision or a fault.</summary>
+/// <param name="Head">The head of the whole entry as an item of an output.</param>
+/// <param name="Events">How many events the batch has; 0 for others.</param>
+/// <param name="Data">The bytes of what is no batch. Those of a batch stand in the journal.</param>
+internal readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadOnlyMemory<byte> Data)
+{
+    /// <summary>Returns whether a reader of this content has to look at it.</summary>
+    public bool IsFor(OutputContent content) => content == Head.Kind switch
+    {
+        OutputItemKind.Alarm => OutputContent.Alarms,
+        OutputItemKind.Decision => OutputContent.Changes,
+        OutputItemKind.Fault => OutputContent.Evidence,
+        _ => content == OutputContent.Gaps ? OutputContent.Gaps : OutputContent.Events, // A batch can have both.
+    };
+}
+
+/// <summary>Entries of the feed in a row, from one cut: what the log of the feed stores as one record.</summary>
+/// <param name="First">The position of the first entry.</param>
+/// <param name="EventsBefore">How many events all entries before it have.</param>
+/// <param name="Entries">The entries, at least one.</param>
+internal sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<FeedEntry> Entries)
+{
+    private const int HeadBytes = 8 + 8 + 4;
+    private const int EntryBytes = OutputItemHead.Length + 2 + 4;
+
+    /// <summary>Gets the position of the last entry.</summary>
+    public ulong Last => First + (ulong)Entries.Count - 1;
+
+    /// <summary>Gets the entry at a position of this record.</summary>
+    public FeedEntry this[ulong position] => Entries[(int)(position - First)];
+
+    /// <summary>Returns how many events are before a position of this record, since the domain began.</summary>
+    public long CountEvents(ulong position) => EventsBefore + Entries.Take((int)(position - First)).Sum(entry => entry.Events);
+
+    /// <summary>Returns the bytes of the record.</summary>
+    public byte[] ToBytes()
+    {
+        var bytes = new byte[HeadBytes + Entries.Sum(entry => EntryBytes + entry.Data.Length)];
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes, First);
+        BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(8), EventsBefore);
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(16), Entries.Count);
+        var rest = bytes.AsSpan(HeadBytes);
+        foreach (var entry in Entries)
+        {
+            entry.Head.Write(rest[..OutputItemHead.Length]);
+            BinaryPrimitives.WriteUInt16LittleEndian(rest[OutputItemHead.Length..], (ushort)entry.Events);
+            BinaryPrimitives.WriteInt32LittleEndian(rest[(OutputItemHead.Length + 2)..], entry.Data.Length);
+            entry.Data.Span.CopyTo(rest[EntryBytes..]);
+            rest = rest[(EntryBytes + entry.Data.Length)..];
+        }
+
+        return bytes;
+    }
+
+    /// <summary>Reads what <see cref="ToBytes"/> wrote; the log has checked that the bytes did not change.</summary>
+    public static FeedRecord Read(ReadOnlySpan<byte> bytes)
+    {
+        var entries = new FeedEntry[BinaryPrimitives.ReadInt32LittleEndian(bytes[16..])];
+        var rest = bytes[HeadBytes..];
+        for (var i = 0; i < entries.Length; i++)
+        {
+            if (!OutputItemHead.TryRead(rest[..OutputItemHead.Length], out var head))
+                throw new FormatException("The feed has an unknown entry.");
+            var length = BinaryPrimitives.ReadInt32LittleEndian(rest[(OutputItemHead.Length + 2)..]);
+            entries[i] = new(
+                head, BinaryPrimitives.ReadUInt16LittleEndian(rest[OutputItemHead.Length..]), rest.Slice(EntryBytes, length).ToArray());
+            rest = rest[(EntryBytes + length)..];
+        }
+
+        return new(FirstOf(bytes), BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]), entries);
+    }
+
+    /// <summary>Returns the position of the first entry without reading the others.</summary>
+    public static ulong FirstOf(ReadOnlySpan<byte> bytes) => BinaryPrimitives.ReadUInt64LittleEndian(bytes);
+}

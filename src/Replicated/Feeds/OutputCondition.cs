@@ -1,0 +1,116 @@
+using System.Globalization;
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+
+namespace Massif.Replicated.Feeds;
+
+/// <summary>What of the feed belongs to an output: its content and its condition (<c>where</c>).</summary>
+public sealed class OutputCondition
+{
+    private static readonly EventFilter Losses = FilterOf("event.dataset == massif and event.action == loss");
+
+    private static readonly IReadOnlyList<RecordField<PastDecision>> ChangeFields =
+    [
+        new("user.name", FieldKind.Text, change => [change.Operator]),
+        new("event.action", FieldKind.Word, change => [ActionOf(change.Kind)])
+        {
+            Words = [.. DecisionKind.Released.Select(ActionOf)],
+        },
+        new("message", FieldKind.Text, change => [string.Join("; ", change.Changes)]),
+    ];
+
+    private static readonly IReadOnlyList<RecordField<NodeFault>> FaultFields =
+    [
+        new("massif.fault.node", FieldKind.Text, fault => [fault.Node]),
+        new("massif.fault.kind", FieldKind.Word, fault => [fault.Kind])
+        {
+            Words = [.. Enum.GetNames<EvidenceKind>().Select(NodeFault.WordOf)],
+        },
+        new("massif.fault.reported_by", FieldKind.Set, fault => fault.ReportedBy),
+        new("massif.fault.proved", FieldKind.Word, fault => [fault.IsProved ? "true" : "false"]) { Words = ["false", "true"] },
+    ];
+
+    private static readonly string AlarmWork = DecisionKind.Alarms;
+
+    private readonly OutputContent _content;
+    private readonly Predicate<ReadOnlyMemory<byte>>? _holds;
+
+    private OutputCondition(OutputContent content, EventFilter? events, Predicate<ReadOnlyMemory<byte>>? holds) =>
+        (_content, Events, _holds) = (content, events, holds);
+
+    /// <summary>Gets the condition for single events; null if whole batches belong to the output.</summary>
+    internal EventFilter? Events { get; }
+
+    /// <summary>Gets whether what people do with alarms belongs to the output, whatever its condition.</summary>
+    private bool HasAlarmWork { get; init; }
+
+    /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
+    public static string? MistakeIn(OutputDefinition output)
+    {
+        TryRead(output, out var mistake);
+        return mistake;
+    }
+
+    /// <summary>Returns the condition of an output, which was checked when it was decided.</summary>
+    internal static OutputCondition Of(OutputDefinition output)
+    {
+        var condition = TryRead(output, out _);
+        Invariant.Holds(condition is not null);
+        return condition!;
+    }
+
+    /// <summary>Returns whether an entry can belong to the output. Of a batch, its events have to be looked at.</summary>
+    internal bool Accepts(in FeedEntry entry) => (entry.IsFor(_content) && _holds?.Invoke(entry.Data) != false)
+        || (HasAlarmWork && entry.Head.Kind == OutputItemKind.Decision && PastDecision.FromJson(entry.Data.Span).Kind == AlarmWork);
+
+    private static OutputCondition? TryRead(OutputDefinition output, out string? mistake)
+    {
+        ArgumentNullException.ThrowIfNull(output);
+        mistake = null;
+        var (content, where) = (output.Content, output.Where);
+        if (content is OutputContent.Events or OutputContent.Gaps)
+        {
+            var filter = default(EventFilter);
+            if (where is not null && !EventFilter.TryParse(where, out filter, out mistake)) return null;
+            return new(content, content == OutputContent.Events ? filter : filter is null ? Losses : Losses.And(filter), null);
+        }
+
+        if (content is OutputContent.Alarms or OutputContent.Incidents)
+            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, out mistake);
+        if (where is null) return new(content, null, null);
+        Predicate<ReadOnlyMemory<byte>>? holds = content switch
+        {
+            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), out mistake),
+            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), out mistake),
+        };
+        return holds is null ? null : new(content, null, holds);
+    }
+
+    /// <summary>An output gets each alarm once, when it is raised. One whose condition names the revision gets the changes too.</summary>
+    private static OutputCondition? OfAlarms(string? where, bool isForPeople, out string? mistake)
+    {
+        mistake = null;
+        var holds = new Predicate<Alarm>(_ => true);
+        if (where is not null && !RecordFilter.TryParse(where, AlarmFields.All, out holds, out mistake)) return null;
+        var changes = isForPeople || where?.Contains(AlarmFields.Revision, StringComparison.Ordinal) == true;
+        return new(OutputContent.Alarms, null, Holds) { HasAlarmWork = isForPeople };
+
+        bool Holds(ReadOnlyMemory<byte> data) => Alarm.Read(data.Span) is var alarm && (changes || alarm.Revision == 1) && holds(alarm);
+    }
+
+    private static Predicate<ReadOnlyMemory<byte>>? On<T>(
+        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, out string? mistake) =>
+        RecordFilter.TryParse(where, fields, out var holds, out mistake) ? data => holds(read(data)) : null;
+
+    private static string ActionOf(string kind) => string.Create(CultureInfo.InvariantCulture, $"{kind}-changed");
+
+    private static EventFilter FilterOf(string condition)
+    {
+        var isRead = EventFilter.TryParse(condition, out var filter, out _);
+        Invariant.Holds(isRead);
+        return filter!;
+    }
+}

@@ -1,0 +1,147 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
+
+namespace Massif.Replicated.Rules;
+
+/// <summary>Rules that hold, or held before.</summary>
+/// <param name="Number">The number of the decision in the history; 0 for the rules of the nodes' own files.</param>
+/// <param name="Time">Agreed time of the decision; null for those of the nodes' own files.</param>
+/// <param name="Operator">Who signed it; null for those of the nodes' own files.</param>
+/// <param name="Rules">How many rules there are.</param>
+/// <param name="Changes">What changed, one line each.</param>
+public sealed record RuleVersion(
+    long Number,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? Time,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Operator,
+    int Rules,
+    ImmutableArray<string> Changes);
+
+/// <summary>
+/// The present rules and those before them, to which an operator can go back. Equal at all correct replicas. It must come after the
+/// history, from which it takes who decided what.
+/// </summary>
+/// <param name="before">Returns the rules before the present decision. Their text is empty for those of the nodes' own files.</param>
+/// <param name="history">Returns the decisions, of which the last one is the present decision.</param>
+public sealed class EarlierRules(Func<(string Text, RuleSet Rules)> before, Func<IReadOnlyList<PastDecision>> history) : IOrderedApplication
+{
+    /// <summary>Most versions that are kept.</summary>
+    public const int Most = 20;
+
+    /// <summary>Most characters of their texts. Above it the oldest ones go, but not the rules before the last decision.</summary>
+    public const int LengthMax = 2 * 1024 * 1024;
+
+    // Before the JSON of several versions. Until there are any, the state is the text of the earlier rules, which cannot begin like this.
+    private const byte IsList = 1;
+
+    private static readonly string Kind = DecisionKind.Rules;
+
+    private ImmutableList<KeptRules> _versions = [];
+    private string _text = ""; // The earlier rules, from a state without versions.
+
+    /// <summary>Gets the rules before the last decision; empty for those of the nodes' own files, and if there was no decision.</summary>
+    public string Text => _versions is [.., var earlier, _] ? earlier.Text : _text;
+
+    /// <summary>Gets the versions that are kept, oldest first; the last one holds. Empty before the first decision.</summary>
+    public IReadOnlyList<RuleVersion> Versions => [.. _versions.Select(one => one.Version)];
+
+    /// <inheritdoc />
+    public string Name => "earlier-rules";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <summary>Returns the text of a version, which is empty for the rules of the nodes' own files; null if it is not kept.</summary>
+    public string? Find(long number) => _versions.Find(one => one.Version.Number == number)?.Text;
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+    }
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.Kind != DecisionKind.Rules || RuleFile.Parse("rules", decision.Text, new()) is not { } rules) return;
+        var decisions = history();
+        if (_versions.IsEmpty)
+        {
+            var (text, old) = before();
+            var known = text.Length > 0 ? decisions.SkipLast(1).LastOrDefault(one => one.Kind == Kind) : null;
+            _versions = [new(VersionOf(known, old), text)];
+        }
+
+        _versions = _versions.Add(new(VersionOf(decisions[^1], rules), decision.Text));
+        while (_versions.Count > Most || (_versions.Count > 2 && _versions.Sum(one => (long)one.Text.Length) > LengthMax))
+            _versions = _versions.RemoveAt(0);
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        ArgumentNullException.ThrowIfNull(destination);
+        if (_versions.IsEmpty)
+        {
+            destination.Write(Encoding.UTF8.GetBytes(_text));
+            return;
+        }
+
+        destination.Write([IsList]);
+        using var json = new Utf8JsonWriter(destination, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }); // Shorter.
+        JsonSerializer.Serialize(json, _versions, EarlierRulesJson.Default.ImmutableListKeptRules);
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        (_versions, _text) = ([], "");
+        if (state is not [IsList, ..])
+        {
+            _text = Encoding.UTF8.GetString(state);
+            return;
+        }
+
+        try
+        {
+            _versions = JsonSerializer.Deserialize(state[1..], EarlierRulesJson.Default.ImmutableListKeptRules) ?? [];
+        }
+        catch (JsonException wrong)
+        {
+            throw new FormatException("The earlier rules cannot be read.", wrong);
+        }
+    }
+
+    private static RuleVersion VersionOf(PastDecision? decision, RuleSet rules) =>
+        new(decision?.Number ?? 0, decision?.Time, decision?.Operator, rules.Rules.Length, decision?.Changes ?? []);
+}
+
+/// <summary>A version with its text.</summary>
+/// <param name="Version">What is known of it.</param>
+/// <param name="Text">The rules as they were signed; empty for those of the nodes' own files.</param>
+internal sealed record KeptRules(RuleVersion Version, string Text);
+
+/// <summary>Writes and reads the versions as JSON.</summary>
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(ImmutableList<KeptRules>))]
+internal sealed partial class EarlierRulesJson : JsonSerializerContext;

@@ -1,0 +1,103 @@
+using Massif.Cep;
+using Massif.Domain;
+
+namespace Massif.Replicated.Rules;
+
+/// <summary>What differs between two sets of rules.</summary>
+/// <param name="Added">The new rules, in the order of the file.</param>
+/// <param name="Removed">The rules that are gone.</param>
+/// <param name="Changed">The rules that are in both, but differ. Those that make other alarms forget what they have counted.</param>
+public sealed record RuleChanges(
+    IReadOnlyList<RuleDefinition> Added,
+    IReadOnlyList<RuleDefinition> Removed,
+    IReadOnlyList<(RuleDefinition Before, RuleDefinition After)> Changed)
+{
+    private const int NamesShown = 20;
+
+    /// <summary>Gets whether there is no difference.</summary>
+    public bool None => Added.Count + Removed.Count + Changed.Count == 0;
+
+    /// <summary>Compares two sets.</summary>
+    public static RuleChanges Between(RuleSet before, RuleSet after)
+    {
+        ArgumentNullException.ThrowIfNull(before);
+        ArgumentNullException.ThrowIfNull(after);
+        var old = before.Rules.ToDictionary(rule => rule.Definition.Id, StringComparer.Ordinal);
+        var ids = after.Rules.Select(rule => rule.Definition.Id).ToHashSet(StringComparer.Ordinal);
+        return new(
+            [.. after.Rules.Where(rule => !old.ContainsKey(rule.Definition.Id)).Select(rule => rule.Definition)],
+            [.. before.Rules.Where(rule => !ids.Contains(rule.Definition.Id)).Select(rule => rule.Definition)],
+            [
+                .. from rule in after.Rules
+                   where old.ContainsKey(rule.Definition.Id)
+                   let known = old[rule.Definition.Id]
+                   where !known.Digest.SequenceEqual(rule.Digest) || Differences(known.Definition, rule.Definition).Count > 0
+                   select (known.Definition, rule.Definition),
+            ]);
+    }
+
+    /// <summary>Returns the properties that differ, each with both values. Examples do not count.</summary>
+    public static IReadOnlyList<(string Property, string Before, string After)> Differences(RuleDefinition before, RuleDefinition after) =>
+        [.. Properties(before).Zip(Properties(after), (x, y) => (x.Name, x.Value, y.Value)).Where(one => one.Item2 != one.Item3)];
+
+    /// <summary>Returns the changes in words, one line for each kind, for the history.</summary>
+    public IReadOnlyList<string> ToLines()
+    {
+        if (None) return ["rules: no change"];
+        var lines = new List<string>();
+        Add("added", Added.Select(rule => rule.Id));
+        Add("removed", Removed.Select(rule => rule.Id));
+        Add("changed", Changed.Select(
+            rule => $"{rule.After.Id} ({string.Join(", ", Differences(rule.Before, rule.After).Select(one => one.Property))})"));
+        return lines;
+
+        void Add(string what, IEnumerable<string> names)
+        {
+            var all = names.ToList();
+            if (all.Count == 0) return;
+            var others = all.Count > NamesShown ? $" and {all.Count - NamesShown} more" : "";
+            lines.Add($"{all.Count} rule{(all.Count == 1 ? "" : "s")} {what}: {string.Join(", ", all.Take(NamesShown))}{others}");
+        }
+    }
+
+    /// <summary>Returns the properties of a rule with their values as text, which are empty for those that it does not have.</summary>
+    public static IEnumerable<(string Name, string Value)> Properties(RuleDefinition rule) =>
+    [
+        ("version", $"{rule.Version}"),
+        ("title", rule.Title),
+        ("description", rule.Description),
+        ("severity", rule.Severity.ToString().ToLowerInvariant()),
+        ("attack", string.Join(", ", rule.Attack)),
+        ("where", rule.Where),
+        ("key", string.Join(", ", rule.Key)),
+        ("threshold", $"{rule.Threshold}"),
+        ("distinct", rule.Distinct),
+        ("sum", rule.Sum),
+        ("average", rule.Average),
+        ("percentile", rule.Percentile.Length == 0 ? "" : $"{rule.PercentileOf} of {rule.Percentile}"),
+        ("first_seen", rule.FirstSeen),
+        ("learn_seconds", rule.FirstSeen.Length == 0 ? "" : $"{rule.LearnSeconds}"),
+        (rule.InOrder ? "sequence" : "all_of", string.Join("; ", rule.Steps.Select(StepText))),
+        ("unless", rule.Unless is null ? "" : StepText(rule.Unless)),
+        ("window_seconds", $"{rule.WindowSeconds}"),
+        ("close_seconds", $"{rule.CloseSeconds}"),
+        ("reaction", rule.Reaction is null ? "" : ReactionText(rule.Reaction)),
+    ];
+
+    /// <summary>Returns everything about a reaction in words, such as <c>simulated: deny source.ip for 1 h at all edges</c>.</summary>
+    public static string ReactionText(RuleReaction reaction)
+    {
+        ArgumentNullException.ThrowIfNull(reaction);
+        var edges = reaction.IsAtOrigin ? "the edges of the alarm"
+            : reaction.Edges.Count == 0 ? "all edges"
+            : string.Join(", ", reaction.Edges);
+        var time = CommandRequest.Shown(TimeSpan.FromSeconds(reaction.Seconds));
+        var text = $"{YamlMap.Word(reaction.Mode)}: deny {reaction.Deny} for {time} at {edges}";
+        if (reaction.AtLeast > 1) text += $", from a count of {reaction.AtLeast} on";
+        if (reaction.Except.Count > 0) text += $", except {string.Join(", ", reaction.Except)}";
+        return reaction.NeedsApproval ? $"{text}, if a person approves it" : text;
+    }
+
+    private static string StepText(RuleStep step) =>
+        $"{step.Where}{(step.Count > 1 ? $", {step.Count} times" : "")}{(step.Key.Count > 0 ? $", by {string.Join(", ", step.Key)}" : "")}";
+}

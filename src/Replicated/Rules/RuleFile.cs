@@ -1,0 +1,56 @@
+using System.Runtime.CompilerServices;
+using Massif.Cep;
+using Massif.Domain;
+
+namespace Massif.Replicated.Rules;
+
+/// <summary>
+/// Reads a rule file: the key <c>rules:</c> with a list of rules. All mistakes are reported together, with file and line.
+/// </summary>
+public static class RuleFile
+{
+    /// <summary>Most rules of a file.</summary>
+    public const int RulesMax = 5_000;
+
+    // A decision is read where it is checked, noted and applied. To compile thousands of rules takes seconds.
+    private static readonly ConditionalWeakTable<string, RuleSet> Known = [];
+
+    /// <summary>Reads a text; <paramref name="file"/> is its name in messages.</summary>
+    public static RuleSet? Parse(string file, string text, ConfigErrors errors)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        if (Known.TryGetValue(text, out var known)) return known;
+        if (PackedText.Unpack(text, out var mistake) is not { } plain)
+        {
+            errors.Add(file, 1, "packed", mistake);
+            return null;
+        }
+
+        var rules = Read(YamlDocument.Parse(file, plain, errors), errors);
+        if (rules is not null) Known.AddOrUpdate(text, rules);
+        return rules;
+    }
+
+    internal static RuleSet? Read(YamlMap? root, ConfigErrors errors)
+    {
+        if (root is null) return null;
+        var before = errors.Count;
+        var maps = root.Maps("rules", 1, RulesMax);
+        root.End();
+        if (RuleSet.TryCreate([.. maps.Select(RuleReader.Read)], out var rules, out var mistakes) && errors.Count == before) return rules;
+
+        // A key that is missing or malformed is already reported. Its default value must not cause a second message.
+        var told = errors.Items.Select(error => error.Key).ToHashSet(StringComparer.Ordinal);
+        foreach (var mistake in mistakes)
+        {
+            var map = RuleReader.MapOf(maps[mistake.Rule], mistake.Step);
+            if (told.Contains($"{map.Path}.{mistake.Property}")) continue;
+            var (inner, property) = (map, mistake.Property);
+            if (property.Split('.') is [var outer, var last]) (inner, property) = (map.Map(outer)!, last);
+            var place = mistake.Column > 0 ? $"column {mistake.Column}: " : "";
+            inner.Error(property, place + mistake.Message);
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,120 @@
+using Massif.Cep;
+using Massif.Domain;
+
+namespace Massif.Replicated.Rules;
+
+/// <summary>Reads one rule of a rule file.</summary>
+internal static class RuleReader
+{
+    private const int ExamplesMax = 50, LinesMax = 200, AttackMax = 32;
+
+    /// <summary>Reads the rule and its examples.</summary>
+    public static RuleDefinition Read(YamlMap map)
+    {
+        var sequence = map.Maps("sequence", 0, RuleDefinition.StepsMax);
+        var all = map.Maps("all_of", 0, RuleDefinition.StepsMax);
+        if (sequence.Count > 0 && all.Count > 0) map.Error("all_of", "stands beside 'sequence'; a rule has one of them");
+        var (steps, first) = (sequence.Count > 0 ? sequence : all, map.Text("first_seen", ""));
+        var window = first.Length > 0 ? RuleDefinition.MemorySecondsMax : RuleDefinition.WindowSecondsMax;
+        var definition = new RuleDefinition
+        {
+            Id = map.Text("id"),
+            Version = (int)map.Integer("version", 1, int.MaxValue),
+            Title = map.Text("title"),
+            Description = map.Text("description", ""),
+            Severity = map.Enum<AlarmSeverity>("severity", AlarmSeverity.Medium),
+            Attack = TextsOf(map, "attack", 0, AttackMax, "a technique of ATT&CK"),
+            Where = map.Text("where", steps.Count > 0 ? "" : null),
+            Key = TextsOf(map, "key", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
+            Threshold = map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
+            Distinct = map.Text("distinct", ""),
+            Sum = map.Text("sum", ""),
+            Average = map.Text("average", ""),
+            Percentile = map.Text("percentile", ""),
+            PercentileOf = (int)map.Integer("percentile_of", 1, 100, 95),
+            FirstSeen = first,
+            LearnSeconds = (int)map.Integer("learn_seconds", 0, RuleDefinition.MemorySecondsMax, 24 * 3600),
+            Steps = [.. steps.Select(StepOf)],
+            InOrder = sequence.Count > 0,
+            Unless = map.Map("unless", required: false) is { } unless ? StepOf(unless) : null,
+            WindowSeconds = (int)map.Integer("window_seconds", 1, window, 60),
+            CloseSeconds = (int)map.Integer(
+                map.Has("suppress_seconds") ? "suppress_seconds" : "close_seconds", // The older name, in files that people have.
+                0,
+                RuleDefinition.CloseSecondsMax,
+                4 * 3600),
+            Reaction = map.Map("reaction", required: false) is { } reaction ? ReactionReader.Read(reaction) : null,
+            Examples = [.. map.Maps("examples", 0, ExamplesMax).Select(ExampleOf)],
+        };
+        map.End();
+        return definition;
+    }
+
+    /// <summary>Returns the map of a step in which there is a mistake; that of the rule if there is none.</summary>
+    /// <param name="map">The rule.</param>
+    /// <param name="step">The number of the step, from 1; 0 for the rule itself.</param>
+    public static YamlMap MapOf(YamlMap map, int step)
+    {
+        if (step == 0) return map;
+        var steps = map.Maps("sequence", 0, RuleDefinition.StepsMax);
+        if (steps.Count == 0) steps = map.Maps("all_of", 0, RuleDefinition.StepsMax);
+        return step <= steps.Count ? steps[step - 1] : map.Map("unless", required: false) ?? map;
+    }
+
+    private static bool HasAmount(YamlMap map) => map.Has("sum") || map.Has("average") || map.Has("percentile");
+
+    private static RuleStep StepOf(YamlMap map)
+    {
+        var step = new RuleStep
+        {
+            Where = map.Text("where"),
+            Key = TextsOf(map, "key", 0, RuleDefinition.KeyFieldsMax, "the name of a field"),
+            Count = (int)map.Integer("count", 1, RuleStep.CountMax, 1),
+        };
+        map.End();
+        return step;
+    }
+
+    private static RuleExample ExampleOf(YamlMap map)
+    {
+        if (!map.Has("alarms")) map.Error("alarms", "is missing: the keys of the alarms, or [] if there must be none");
+        var example = new RuleExample(
+            map.LineOf("lines"),
+            [.. map.List("lines", 1, LinesMax).Select(line => LineOf(map, line))],
+            TextsOf(map, "alarms", 0, LinesMax, "the values of a key, separated by a space"));
+        map.End();
+        return example;
+    }
+
+    private static ExampleLine LineOf(YamlMap example, YamlNode item)
+    {
+        if (item is YamlScalar scalar) return new(scalar.Text);
+        if (item is not YamlMap map)
+        {
+            example.Error(item, $"is {item.Kind}", "a line of a log, or a map with 'line' or 'fields'");
+            return new("");
+        }
+
+        var fields = map.Map("fields", required: false)?.Entries ?? new Dictionary<string, YamlNode>();
+        var line = new ExampleLine(
+            map.Text("line", fields.Count > 0 ? "" : null),
+            fields.ToDictionary(field => field.Key, field => (field.Value as YamlScalar)?.Text ?? "", StringComparer.Ordinal),
+            (int)map.Integer("repeat", 1, RuleDefinition.ThresholdMax, 1),
+            (int)map.Integer("every_seconds", 0, RuleDefinition.WindowSecondsMax, 1));
+        map.End();
+        return line;
+    }
+
+    /// <summary>Reads a list of texts.</summary>
+    public static List<string> TextsOf(YamlMap map, string key, int least, int most, string allowed)
+    {
+        var texts = new List<string>();
+        foreach (var item in map.List(key, least, most))
+        {
+            if (item is YamlScalar scalar) texts.Add(scalar.Text);
+            else map.Error(item, $"is {item.Kind}", allowed);
+        }
+
+        return texts;
+    }
+}
