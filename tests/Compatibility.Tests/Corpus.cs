@@ -1,0 +1,16 @@
+namespace Massif.Compatibility.Tests;
+
+/// <summary>The recordings in <c>Releases/</c>, one directory for each release.</summary>
+internal static class Corpus
+{
+    private static readonly string Root = Path.Combine(AppContext.BaseDirectory, "Releases");
+
+    public static IEnumerable<string> Releases => Directory.GetDirectories(Root).Select(path => Path.GetFileName(path)).Order();
+
+    /// <summary>Returns the matching files in one folder of every release, relative to <c>Releases/</c>.</summary>
+    public static IEnumerable<string> Files(string folder, string pattern) =>
+        Releases.SelectMany(release => Directory.GetFiles(PathOf(release, folder), pattern).Order())
+            .Select(path => Path.GetRelativePath(Root, path));
+
+    public static string PathOf(params string[] parts) => Path.Combine([Root, .. parts]);
+}
