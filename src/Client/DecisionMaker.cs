@@ -1,71 +1,68 @@
-using System.Text.Json;
+using Massif.Client.Level1;
 using Massif.Domain;
 using NSec.Cryptography;
 
 namespace Massif.Client;
 
-/// <summary>Signs decisions, sends them to all cores and waits until the cores have put them into their order.</summary>
+/// <summary>Signs decisions, submits them to all cores, and waits until f + 1 cores confirm the outcome.</summary>
 public static class DecisionMaker
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
+    private const int PollsPerSubmission = 10;
 
-    /// <summary>Makes a decision. Returns why the cores have not taken it, one line each; empty if they have.</summary>
+    /// <summary>Makes a decision. Returns why it is not confirmed, one line each; empty if it took effect.</summary>
     /// <param name="client">The cores.</param>
-    /// <param name="domain">The domain in its present epoch.</param>
+    /// <param name="domain">The domain in its current epoch.</param>
     /// <param name="kind">What the text decides.</param>
     /// <param name="id">Id of the operator, or <c>CONSOLE/PERSON</c>.</param>
     /// <param name="key">The Ed25519 key of the operator or console.</param>
     /// <param name="text">The text.</param>
-    /// <param name="cancel">Ends the waiting; the cores may take the decision nevertheless.</param>
-    public static async Task<IReadOnlyList<string>> MakeAsync(
+    /// <param name="cancel">Ends the waiting; the decision may still take effect.</param>
+    public static Task<IReadOnlyList<string>> MakeAsync(
         VotingClient client, DomainDescription domain, string kind, string id, Key key, string text, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentNullException.ThrowIfNull(domain);
-        var decision = SignedText.Sign(domain, kind, id, key, await NextTimeAsync(client, kind, id, cancel), text);
-        for (var began = DateTime.UtcNow; DateTime.UtcNow - began < Longest; await Task.Delay(Again, cancel))
-        {
-            var answers = await client.DecideAsync(decision.ToBytes(), cancel);
-            var refusals = answers.Where(answer => answer.Refused).ToList();
-            if (refusals.Count > domain.Quorums.Faults)
-            {
-                // They may have it already, and refuse it the second time.
-                if (await client.GetHistoryAsync(cancel) is { } past && Has(past, decision)) return [];
-                return
-                [
-                    .. refusals.GroupBy(answer => answer.Trouble)
-                        .Select(alike => $"{string.Join(", ", alike.Select(answer => answer.Replica))}: {alike.Key}"),
-                ];
-            }
-
-            for (var wait = 0; wait < 10; wait++)
-            {
-                if (await client.GetHistoryAsync(cancel) is { } history && Has(history, decision)) return [];
-                await Task.Delay(Again / 10, cancel);
-            }
-        }
-
-        return ["The cores have not agreed on it within a minute. See: massif status"];
+        return domain.FeatureLevel == FeatureLevels.Level1
+            ? new Level1Submission(client, domain, kind, id, key, text).RunAsync(null, cancel)
+            : SubmitAsync(client, domain, SignedText.SignPrecise(domain, kind, id, key, TimeProvider.System.GetUtcNow(), text), cancel);
     }
 
-    /// <summary>
-    /// Returns a time above that of the last decision of this kind, because the cores ignore one that is not newer. Several people can work
-    /// with alarms at once: there, only the person's own decisions count.
-    /// </summary>
-    private static async Task<DateTimeOffset> NextTimeAsync(
-        VotingClient client, string kind, string id, CancellationToken cancel)
+    /// <summary>Like <see cref="MakeAsync"/>, for rules. Fails if the rules are no longer the ones that the new text is based on.</summary>
+    public static Task<IReadOnlyList<string>> ReplaceRulesAsync(
+        VotingClient client, DomainDescription domain, string id, Key key, (string Before, string After) rules, CancellationToken cancel)
     {
-        var now = TimeProvider.System.GetUtcNow();
-        if (await client.GetHistoryAsync(cancel) is not { } history) return now;
-        var last = history.EnumerateArray().Where(past => past.GetProperty("kind").GetString() == kind)
-            .Where(past => kind is not (DecisionKind.Alarms or DecisionKind.Commands) || past.GetProperty("operator").GetString() == id)
-            .Select(past => past.GetProperty("decided_at").GetDateTimeOffset()).DefaultIfEmpty(now.AddSeconds(-1)).Max();
-        return last.AddSeconds(1) > now ? last.AddSeconds(1) : now;
+        ArgumentNullException.ThrowIfNull(domain);
+        if (domain.FeatureLevel == FeatureLevels.Level1)
+            return new Level1Submission(client, domain, DecisionKind.Rules, id, key, rules.After).RunAsync(rules.Before, cancel);
+        var text = new RulesDecision(rules.After, RulesDecision.HashOf(rules.Before)).ToString();
+        return MakeAsync(client, domain, DecisionKind.Rules, id, key, text, cancel);
     }
 
-    private static bool Has(JsonElement history, SignedText decision) => history.EnumerateArray().Any(past =>
-        past.GetProperty("kind").GetString() == decision.Kind
-        && past.GetProperty("decided_at").GetDateTimeOffset() == decision.Time
-        && past.GetProperty("operator").GetString() == decision.Operator);
+    private static async Task<IReadOnlyList<string>> SubmitAsync(
+        VotingClient client, DomainDescription domain, SignedText decision, CancellationToken cancel)
+    {
+        var (began, wasRejected) = (TimeProvider.System.GetTimestamp(), false);
+        var answers = await client.DecideAsync(decision.ToBytes(), cancel);
+        while (true)
+        {
+            var rejections = Submissions.Rejections(answers.Where(answer => answer.Code != RejectionCodes.Busy), domain);
+            // A core that accepted it may still get it ordered, and then only the receipt counts.
+            var isFinal = rejections.Count > 0 && (wasRejected || answers.All(answer => answer.Trouble is not null));
+            var polls = isFinal || answers.Any(answer => answer.Code == RejectionCodes.Busy) ? 1 : PollsPerSubmission;
+            for (var poll = 0; poll < polls; poll++)
+            {
+                await Submissions.PauseAsync(cancel);
+                if (await client.GetReceiptAsync(decision, cancel) is not { } receipt) continue;
+                if (receipt.Applied) return [];
+                // The receipt has only a code. The cores explain it when they see the decision again.
+                var explained = (await client.DecideAsync(decision.ToBytes(), cancel)).Where(answer => answer.Code == receipt.Code);
+                return Submissions.Rejections(explained, domain) is [_, ..] lines ? lines : [$"The cores rejected it: {receipt.Code}."];
+            }
+
+            if (isFinal) return rejections;
+            if (TimeProvider.System.GetElapsedTime(began) > Submissions.Timeout) return Submissions.Unconfirmed(answers);
+            wasRejected = rejections.Count > 0;
+            answers = await client.DecideAsync(decision.ToBytes(), cancel);
+        }
+    }
 }

@@ -19,7 +19,11 @@ internal sealed record Answer(JsonDocument? Document, bool Absent, string? Troub
 /// <param name="Replica">Id of the replica.</param>
 /// <param name="Refused">Whether it will not take it later either; otherwise it may only be busy.</param>
 /// <param name="Trouble">Why it did not take it; null if it did.</param>
-public sealed record PostAnswer(string Replica, bool Refused, string? Trouble);
+public sealed record PostAnswer(string Replica, bool Refused, string? Trouble)
+{
+    /// <summary>Gets the error code; null if there is no error, or the replica runs release 0.1.0.</summary>
+    public string? Code { get; init; }
+}
 
 /// <summary>Sends queries to one replica.</summary>
 internal sealed class ReplicaConnection : IDisposable
@@ -86,9 +90,9 @@ internal sealed class ReplicaConnection : IDisposable
         {
             using var content = new ReadOnlyMemoryContent(body);
             using var response = await _http.PostAsync(new Uri(path, UriKind.Relative), content, patience.Token);
-            return response.IsSuccessStatusCode
-                ? new(Address.Id, false, null)
-                : new(Address.Id, response.StatusCode == HttpStatusCode.Conflict, await RefusalAsync(response, patience.Token));
+            if (response.IsSuccessStatusCode) return new(Address.Id, false, null);
+            var (message, code) = await ErrorAsync(response, patience.Token);
+            return new(Address.Id, response.StatusCode == HttpStatusCode.Conflict, message) { Code = code };
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -144,19 +148,23 @@ internal sealed class ReplicaConnection : IDisposable
     }
 
     // With the reason that the replica gives: which limit was reached, for example.
-    private static async Task<string> RefusalAsync(HttpResponseMessage response, CancellationToken cancel)
+    private static async Task<string> RefusalAsync(HttpResponseMessage response, CancellationToken cancel) =>
+        (await ErrorAsync(response, cancel)).Message;
+
+    private static async Task<(string Message, string? Code)> ErrorAsync(HttpResponseMessage response, CancellationToken cancel)
     {
         var status = $"answers {(int)response.StatusCode}";
         try
         {
             await response.Content.LoadIntoBufferAsync(RefusalBytesMax, cancel);
             using var refusal = JsonDocument.Parse(await response.Content.ReadAsByteArrayAsync(cancel));
-            return $"{status}: {refusal.RootElement.GetProperty("error").GetString()}";
+            var code = refusal.RootElement.TryGetProperty("code", out var found) ? found.GetString() : null;
+            return ($"{status}: {refusal.RootElement.GetProperty("error").GetString()}", code);
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or JsonException
             or InvalidOperationException or KeyNotFoundException)
         {
-            return status;
+            return (status, null);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using Massif.Domain;
 
@@ -115,6 +116,20 @@ public sealed class VotingClient : IDisposable
     /// <summary>Sends the signed decision of an operator to all replicas. It is ordered once f+1 of them have it.</summary>
     public async Task<IReadOnlyList<PostAnswer>> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
         await Task.WhenAll(_replicas.Select(replica => replica.PostAsync("/v1/decisions", decision, cancel)));
+
+    /// <summary>Returns the receipt for a decision; null until f+1 replicas return the same one.</summary>
+    public async Task<Receipt?> GetReceiptAsync(SignedText decision, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        var digest = decision.Digest.ToString();
+        return await AgreedAsync($"/v1/decisions/{digest}", cancel) is { } receipt
+            ? new(digest, Property(receipt, "number")?.GetInt64(), Property(receipt, "code")?.GetString())
+            : null;
+    }
+
+    /// <summary>Returns <see cref="GetHistoryAsync"/> as records.</summary>
+    public async Task<IReadOnlyList<PastDecision>?> GetDecisionsAsync(CancellationToken cancel) =>
+        (await GetHistoryAsync(cancel))?.EnumerateArray().Select(one => PastDecision.FromJson(JsonMarshal.GetRawUtf8Value(one))).ToList();
 
     /// <summary>Returns the signed description that follows an epoch; null if f+1 replicas do not have the same.</summary>
     public async Task<string?> GetDescriptionAfterAsync(uint epoch, CancellationToken cancel)

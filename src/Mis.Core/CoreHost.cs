@@ -7,6 +7,7 @@ using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
@@ -49,7 +50,6 @@ public sealed class CoreHost
     private readonly DomainDescription _domain;
     private readonly ReplicaParts _parts;
     private readonly Replica _replica;
-    private Reactions _reactions = new(RuleSet.Empty);
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="StorageFormatException">The journal has another format version.</exception>
@@ -59,44 +59,37 @@ public sealed class CoreHost
         ArgumentNullException.ThrowIfNull(rules);
         (_domain, _parts) = (parts.Domain, parts);
         Deliveries = new(parts.Domain);
-        Correlation = new(parts.Domain, rules, parts.Counters);
-        Cases = new(parts.Counters);
-        People = new(() => Feed!.Outputs);
-        History = new(parts.Domain, () => People.List, () => Feed!.Outputs) { RulesBefore = () => Correlation.Before.Rules };
-        EarlierRules = new(() => Correlation.Before, () => History.Decisions);
-        EdgeTroubles = new(parts.Domain);
-        Commands = new(parts.Domain, () => People.List, parts.Counters) { Noted = History.NoteRule };
         Feed = new(parts.Disk, parts.JournalLimitBytes / FeedPart, _domain.RestartedBy is null ? 0 : _domain.Epoch);
-        (Correlation.Takes, Correlation.Raised, History.Noted) = (Cases.Takes, Raise, Feed.Add);
-        Correlation.MayDecide = (decision, next) => BlockingRefusal(decision, next) is null;
-        (Correlation.Store.IsInWork, Cases.Changed) = (Cases.IsInWork, Correlation.Store.Rank);
-        // The history and the earlier rules compare with what was before, so they come later.
-        _replica = new(parts, Deliveries, [Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles], Feed, Commands, now);
+        State = new(parts.Domain, rules, Feed, parts.Counters);
+        _replica = new(parts, Deliveries, State.Applications, Feed, Commands, now);
     }
+
+    /// <summary>Gets the replicated applications.</summary>
+    public ReplicatedState State { get; }
 
     /// <summary>Gets the batches as they are delivered.</summary>
     public DeliveredBatches Deliveries { get; }
 
     /// <summary>Gets correlation and its alarms.</summary>
-    public Correlation Correlation { get; }
+    public Correlation Correlation => State.Correlation;
 
     /// <summary>Gets the work of people on alarms.</summary>
-    public AlarmCases Cases { get; }
+    public AlarmCases Cases => State.Cases;
 
     /// <summary>Gets the commands to edges.</summary>
-    public CommandBook Commands { get; }
+    public CommandBook Commands => State.Commands;
 
     /// <summary>Gets which edges do not block what they should.</summary>
-    public EdgeTroubles EdgeTroubles { get; }
+    public EdgeTroubles EdgeTroubles => State.EdgeTroubles;
 
     /// <summary>Gets the decisions of operators.</summary>
-    public DecisionHistory History { get; }
+    public DecisionHistory History => State.History;
 
     /// <summary>Gets the present rules and those before them.</summary>
-    public EarlierRules EarlierRules { get; }
+    public EarlierRules EarlierRules => State.EarlierRules;
 
     /// <summary>Gets the people of the domain and their roles.</summary>
-    public AgreedPeople People { get; }
+    public AgreedPeople People => State.People;
 
     /// <summary>Gets the feed: everything that was agreed on, in one sequence.</summary>
     public Feed Feed { get; }
@@ -123,25 +116,13 @@ public sealed class CoreHost
     /// <summary>Takes the signed decision of an operator. Returns why it does not count; null if it does.</summary>
     /// <param name="decision">The bytes of a <see cref="SignedText"/>.</param>
     /// <param name="now">The time of this machine.</param>
-    public string? Decide(ReadOnlySpan<byte> decision, DateTimeOffset now)
+    public Rejection? Decide(ReadOnlySpan<byte> decision, DateTimeOffset now)
     {
-        if (!SignedText.TryParse(decision, out var text)) return "it is not a signed decision, or longer than 512 KiB";
-        if (text.Refusal(_domain) is { } refusal) return refusal; // First: whoever can only read must not cause long work.
-        // Then: who has seen what operators signed can send it again and again, and to read thousands of rules takes seconds.
-        var (signed, last) = (text.Time.ToUnixTimeSeconds(), LastOf(text.Kind));
-        if ((text.Text, signed) == last) return null; // The client sent it to all cores, and the others were faster.
-        if (signed <= last.Version) return $"the {text.Kind} were decided at the same time or later; sign it again";
-        var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
-        if ((People.Refusal(text) ?? Cases.Refusal(text, time) ?? Commands.Refusal(text, time)) is { } refused) return refused;
-        if (ChannelMistake(text) is { } wrong) return wrong;
-        if (text.Kind == DecisionKind.Rules)
-        {
-            var errors = new ConfigErrors();
-            if (RuleFile.Parse("rules", text.Text, errors) is not { } rules) return string.Join("; ", errors.Items);
-            if ((Reactions.MistakeIn(rules, _domain) ?? BlockingRefusal(text, rules)) is { } ofReaction) return ofReaction;
-        }
-
-        return text.Kind == DecisionKind.Outputs && OutputMistake(text.Text) is { } mistake ? mistake : _replica.Order.Submit(decision);
+        if (!SignedText.TryParse(decision, out var text))
+            return new(RejectionCodes.Malformed, "it is not a signed decision, or longer than 512 KiB");
+        if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
+        if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
+        return State.Decisions.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100) ?? _replica.Order.Submit(decision);
     }
 
     /// <summary>
@@ -163,46 +144,6 @@ public sealed class CoreHost
     {
         var (point, lost) = (_replica.Order.StateForRestart(), _replica.Start.EchoForbidden);
         return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost);
-    }
-
-    /// <summary>Whoever may only propose blocks must not order them through a rule.</summary>
-    private string? BlockingRefusal(SignedText decision, RuleSet rules) =>
-        Commands.IsTrusted(decision) ? null : Reactions.WhyNotByAnalyst(Correlation.Rules, rules);
-
-    /// <summary>Takes each revision of an alarm, in the order of the cores. One that stays closed makes no command.</summary>
-    private void Raise(Alarm alarm)
-    {
-        Feed.Add(alarm);
-        if (_reactions.Rules != Correlation.Rules) _reactions = new(Correlation.Rules, _domain.Demo);
-        if (_reactions.OrderOf(alarm) is { } order && Cases.Find(order.Alarm) is not { State: AlarmState.Closed }) Commands.React(order);
-    }
-
-    /// <summary>Returns the last decision about rules or outputs, and when it was signed. The applications judge other kinds.</summary>
-    private (string Text, long Version) LastOf(string kind) => kind switch
-    {
-        DecisionKind.Rules => Correlation.DecidedRules,
-        DecisionKind.Outputs => (Feed.Outputs.Text, Feed.OutputsVersion),
-        _ => ("", long.MinValue),
-    };
-
-    private string? ChannelMistake(SignedText decision)
-    {
-        if (decision.Kind != DecisionKind.People || PeopleList.Parse("people", decision.Text, new()) is not { } people) return null;
-        return People.List.NewChannelsIn(people).Except(_domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown
-            ? $"the domain has no channel {unknown}"
-            : null;
-    }
-
-    private string? OutputMistake(string text)
-    {
-        var errors = new ConfigErrors();
-        if (OutputList.Parse("outputs", text, errors) is not { } outputs) return string.Join("; ", errors.Items);
-        if (outputs.Replaces is { } replaced && replaced != Feed.Outputs.Hash)
-            return "the outputs were changed by somebody else in the meantime; look at them again: massif output show";
-        var homeless = outputs.Outputs.FirstOrDefault(output => _domain.Find(output.Gateway) is not { Role: NodeRole.Gateway });
-        if (homeless is not null) return $"{homeless.Name}: the domain has no gateway {homeless.Gateway}";
-        var mistakes = outputs.Outputs.Select(output => (output.Name, Mistake: OutputCondition.MistakeIn(output)));
-        return mistakes.FirstOrDefault(one => one.Mistake is not null) is { Mistake: { } where } one ? $"{one.Name}: where: {where}" : null;
     }
 
     /// <summary>Returns a reader of the feed; it may be used between turns.</summary>

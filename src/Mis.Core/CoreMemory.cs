@@ -5,6 +5,7 @@ using Massif.Hosting;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Outputs;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Rules;
 using Massif.Telemetry;
@@ -39,6 +40,7 @@ internal static class CoreMemory
             ChainPointBytes * IncarnationProgress.RecentMax);
         bound.Add("latest alarms and decisions of the feed", 1, FeedLog.RecentBytesMax);
         bound.Add("what people did with alarms, with a copy of it", 2, AlarmCases.BytesMax * 2L); // As JSON and as objects.
+        bound.Add("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner, ReceiptLog.MaxBytes);
         bound.Add("earlier rules, with a copy of them", 2, EarlierRules.LengthMax * 2L);
         bound.Add("stored alarms, with their copies in snapshots and checkpoints", 3, AlarmStore.BytesDefault + AlarmBytes);
     }

@@ -74,8 +74,12 @@ public sealed class CoreReadModel(
         AskAsync(host => host.FindBatch(edge, incarnation, seq), cancel);
 
     /// <inheritdoc />
-    public Task<string?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
+    public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
         AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow()), cancel);
+
+    /// <inheritdoc />
+    public Task<Receipt?> FindReceiptAsync(string digest, CancellationToken cancel) =>
+        AskAsync(host => host.State.Decisions.FindReceipt(digest), cancel);
 
     /// <inheritdoc />
     public Task<IReadOnlyList<PastDecision>> GetHistoryAsync(CancellationToken cancel) => AskAsync(host => host.History.Decisions, cancel);

@@ -36,7 +36,6 @@ public sealed class Replica
         Kernel.Add(new CommandProtocol(Kernel, commands) { LacksState = () => Order.LacksStart });
         Kernel.Add(deliveries);
         foreach (var application in ordered) Kernel.Add(application);
-        Kernel.Add(feed); // The last one, because it takes what the others make.
         Kernel.Start(now);
     }
 

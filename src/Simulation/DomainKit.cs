@@ -171,6 +171,10 @@ internal sealed class DomainKit
         return SignedText.Sign(present, kind, id, keys.Signature, DateTimeOffset.FromUnixTimeSeconds(second), text);
     }
 
+    /// <summary>Like the method above, with a time that counts from the start of the run, so that the decision has not expired.</summary>
+    public SignedText SignInRun(DomainDescription present, string kind, long second, string text, bool byFormer = false) =>
+        Sign(present, kind, (SimulatedClock.WallStart / VirtualTime.Second) + second, text, byFormer);
+
     private RunEpoch WithKeys(DomainDescription domain)
     {
         var members = string.Join(' ', domain.Nodes.Select(node => node.Role == NodeRole.Retired ? 0 : node.Since).Prepend(domain.Epoch));

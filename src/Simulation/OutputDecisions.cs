@@ -36,7 +36,7 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
         }
 
         var number = _texts.Count + 1;
-        _signed = world.Kit.Sign(world.Domain, DecisionKind.Outputs, number, _text);
+        _signed = world.Kit.SignInRun(world.Domain, DecisionKind.Outputs, number, _text);
         _texts.Add(_signed.Time, _signed.Text);
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs the outputs {string.Join(", ", _outputs)}");
         world.Administration!.Stale?.Note(_signed);

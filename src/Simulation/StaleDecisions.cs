@@ -10,11 +10,11 @@ namespace Massif.Simulation;
 /// </summary>
 internal sealed class StaleDecisions(DomainWorld world, Prng prng)
 {
-    /// <summary>When the decisions from the future were signed, in seconds since 1970 UTC: in the year 2100.</summary>
-    private const long Future = 4_102_444_800;
+    /// <summary>When the decisions from the future were signed, in seconds since the start of the run: 75 years later.</summary>
+    private const long Future = 75L * 365 * 86_400;
 
-    /// <summary>In 2023: after all decisions of a run, which count from 1970, and before its present time.</summary>
-    private const long Late = 1_700_000_000;
+    /// <summary>After all decisions of a run, which count from its start, and not so far ahead that it would be rejected.</summary>
+    private const long Late = 200;
 
     private const int Number = 1_000_000;
 
@@ -52,6 +52,6 @@ internal sealed class StaleDecisions(DomainWorld world, Prng prng)
     private SignedText Sign(long second, bool byFormer)
     {
         var kind = prng.Chance(50) ? DecisionKind.Rules : DecisionKind.People;
-        return world.Kit.Sign(world.Domain, kind, second, TextDecisions.Text(kind, Number), byFormer);
+        return world.Kit.SignInRun(world.Domain, kind, second, TextDecisions.Text(kind, Number), byFormer);
     }
 }

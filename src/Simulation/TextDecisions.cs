@@ -34,7 +34,7 @@ internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
             return _signed;
         }
 
-        _signed = world.Kit.Sign(world.Domain, kind, ++_signatures, _text);
+        _signed = world.Kit.SignInRun(world.Domain, kind, ++_signatures, _text);
         world.Administration!.Stale!.Note(_signed);
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs {kind} {_names.Count - 1}");
         return _signed;

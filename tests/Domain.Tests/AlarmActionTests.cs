@@ -12,7 +12,7 @@ public sealed class AlarmActionTests
         { new(AlarmDeed.Close) { Alarms = [Id], Text = "blocked" }, $"alarm {Id} closed: blocked" },
         {
             new(AlarmDeed.Close) { Alarms = [Id], Text = "blocked", Until = Until },
-            $"alarm {Id} closed until 2027-01-31 12:00Z whatever comes: blocked"
+            $"alarm {Id} closed until 2027-01-31 12:00Z, even if it fires again: blocked"
         },
         { new(AlarmDeed.Reopen) { Alarms = [Id] }, $"alarm {Id} reopened" },
         { new(AlarmDeed.Assign) { Alarms = [Id], To = "alice@example.org" }, $"alarm {Id} assigned to alice@example.org" },
@@ -33,13 +33,17 @@ public sealed class AlarmActionTests
         { new(AlarmDeed.Unexcept) { Exception = 3 }, "exception 3 ended" },
     };
 
-    [Fact]
-    public void The_history_says_which_alarms_are_closed()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_history_says_which_alarms_are_closed(bool hasCodes)
     {
-        var read = Actions.SelectMany(row => ((AlarmAction)row[0]).Changes()).Select(AlarmStateChange.Read).OfType<AlarmStateChange>();
+        var forged = new AlarmAction(AlarmDeed.Comment) { Alarms = [Id], Text = $"alarm {Id} closed" };
+        var changes = Actions.Select(row => (AlarmAction)row[0]).Append(forged).SelectMany(action => action.Describe()).ToList();
+        var entry = new PastDecision(1, default, default, "ann", "alarms", 1, default) { Details = changes };
+        var read = AlarmStateChange.In(hasCodes ? entry : entry.Rendered() with { Details = null });
         var (open, closed) = (new AlarmStateChange(Id, false, null), new AlarmStateChange(Id, true, null));
         Assert.Equal([open, closed, closed with { Until = Until }, open, open, closed, closed], read);
-        Assert.Null(AlarmStateChange.Read($"alarm {Id} commented: alarm {Id} closed"));
     }
 
     [Theory]

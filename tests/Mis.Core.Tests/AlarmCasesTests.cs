@@ -25,15 +25,7 @@ public sealed class AlarmCasesTests : IDisposable
     public AlarmCasesTests()
     {
         _cases = new(_counters);
-        _correlation = new(_test.Domain, Rules, _counters)
-        {
-            Takes = alarm =>
-            {
-                if (!_cases.Takes(alarm)) return false;
-                _taken.Add(alarm);
-                return true;
-            },
-        };
+        _correlation = new(_test.Domain, Rules, _counters, _cases, (alarm, _) => _taken.Add(alarm));
     }
 
     public void Dispose() => _test.Dispose();
@@ -127,17 +119,16 @@ public sealed class AlarmCasesTests : IDisposable
     [Fact]
     public void An_attack_that_outlives_an_exception_reaches_outputs_as_a_new_alarm()
     {
-        var told = new List<Alarm>();
-        _correlation.Raised = told.Add;
         Do(5, "ann", Exception($"{1:x32}", until: 50));
         Deliver(10, 10, 2);
         Deliver(30, 12, 8);
-        Assert.Empty(told);
+        Assert.Empty(_taken);
         Deliver(60, 50, 20);
         Deliver(130, 120, 5);
-        Assert.Equal([1, _taken[^1].Revision], told.Select(alarm => alarm.Revision));
-        Assert.True(_taken[0].Revision > 1);
-        Assert.Equal((_taken[0].Id, _taken[0].Count, _taken[0].Events.Length), (told[0].Id, told[0].Count, told[0].Events.Length));
+        Assert.Equal(2, _taken.Count);
+        Assert.Equal((1, _taken[1].Id), (_taken[0].Revision, _taken[0].Id));
+        Assert.True(_taken[1].Revision > 2); // The exception held back the first ones.
+        Assert.True(_taken[0].Count > 10);
         Assert.Equal((1, 1), (_correlation.Store.Alarms, _counters.Of("massif_alarms_total").Value));
     }
 
@@ -147,7 +138,7 @@ public sealed class AlarmCasesTests : IDisposable
     public void An_exact_exception_covers_no_alarm_that_has_more_in_its_key(bool isExact, bool isHeld)
     {
         var rules = RuleSet.Of(Rules.Rules[0].Definition with { Key = ["source.ip", "event.outcome"] });
-        Correlation both = new(_test.Domain, rules, _counters) { Takes = _cases.Takes };
+        Correlation both = new(_test.Domain, rules, _counters, _cases);
         Do(20, "ann", Exception($"{1:x32}", until: 1_000) with { IsExact = isExact });
         both.BeginCut(Time(30));
         var payload = FakeReplica.Logins(30, 2);
@@ -163,16 +154,30 @@ public sealed class AlarmCasesTests : IDisposable
     [Fact]
     public void An_alarm_is_in_work_until_it_is_closed()
     {
-        var told = new List<(string Id, bool InWork)>();
-        _cases.Changed = id => told.Add((id.ToString(), _cases.IsInWork(id)));
-        var one = $"{1:x32}";
+        var one = Alarm(10);
+        var id = _taken[0].Id;
         Do(20, "ann", new(AlarmDeed.Comment) { Alarms = [one], Text = "x" });
+        Assert.True(_cases.IsInWork(id));
         Do(21, "ann", new(AlarmDeed.Snooze) { Alarms = [one], Until = At(100) });
         var state = Snapshot(_cases);
         Do(22, "ann", new(AlarmDeed.Close) { Alarms = [one] });
+        Assert.False(_cases.IsInWork(id));
         _cases.Restore(state);
+        Assert.True(_cases.IsInWork(id));
         _cases.Restore([]);
-        Assert.Equal([(one, true), (one, true), (one, false), (one, false), (one, true), (one, false)], told);
+        Assert.False(_cases.IsInWork(id));
+    }
+
+    [Fact]
+    public void A_full_store_keeps_the_alarm_on_which_somebody_works()
+    {
+        var cases = new AlarmCases(_counters, alarmsKept: 100);
+        var alarms = TestAlarms.Make(300);
+        cases.Store.Add(alarms[0]);
+        var comment = new AlarmAction(AlarmDeed.Comment) { Alarms = [alarms[0].Id.ToString()], Text = "x" };
+        cases.Apply(comment, Signed(20, "ann", comment), Time(20));
+        foreach (var alarm in alarms.Skip(1)) cases.Store.Add(alarm);
+        Assert.Equal((true, false), (cases.Store.Has(alarms[0].Id), cases.Store.Has(alarms[1].Id)));
     }
 
     /// <summary>An attacker could open very many again, and so push out those on which people work.</summary>
@@ -199,24 +204,6 @@ public sealed class AlarmCasesTests : IDisposable
         Assert.Equal((At(30), "bob"), (ended.Until, ended.EndedBy));
         Assert.Equal("there is no exception 1 that still holds", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 1 }));
         Assert.Equal("there is no exception 2 that still holds", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 2 }));
-    }
-
-    [Fact]
-    public void An_earlier_action_does_not_come_again()
-    {
-        var id = Alarm(10);
-        var close = Signed(20, "ann", new(AlarmDeed.Close) { Alarms = [id] });
-        Assert.True(_cases.Allows(close, Time(20)));
-        _cases.Decide(close, Time(20));
-        Assert.False(_cases.Allows(close, Time(21)));
-        Assert.True(_cases.Allows(Signed(20, "bob", new(AlarmDeed.Close) { Alarms = [id] }), Time(20))); // Two people work at once.
-        Do(21, "ann", new(AlarmDeed.Reopen) { Alarms = [id] });
-        Assert.False(_cases.Allows(close, Time(22)));
-
-        var day = 86_400;
-        Do(day + 100, "bob", new(AlarmDeed.Comment) { Alarms = [id], Text = "x" }); // From now on nothing is known of ann.
-        Assert.False(_cases.Allows(close, Time(day + 100)));
-        Assert.False(_cases.Allows(Signed(day + 1_000, "eve", new(AlarmDeed.Close) { Alarms = [id] }), Time(day + 100)));
     }
 
     [Theory]
@@ -246,7 +233,7 @@ public sealed class AlarmCasesTests : IDisposable
         restored.Restore(Snapshot(_cases));
         Assert.Equal(Snapshot(_cases), Snapshot(restored));
         var next = Signed(400, "cid", Exception(id, until: 1_000));
-        foreach (var one in (AlarmCases[])[_cases, restored]) one.Decide(next, Time(400));
+        foreach (var one in (AlarmCases[])[_cases, restored]) one.Apply(AlarmAction.Parse(next.Text, new())!, next, Time(400));
         Assert.Equal(Snapshot(_cases), Snapshot(restored));
         Assert.Equal([1, 2], restored.After(0).Exceptions.Select(one => one.Exception.Number));
         restored.Restore([]);
@@ -346,7 +333,7 @@ public sealed class AlarmCasesTests : IDisposable
     private static SignedText Signed(long second, string who, AlarmAction action) =>
         new(DecisionKind.Alarms, 1, who, At(second), action.ToString(), default);
 
-    private string? Refusal(long second, string who, AlarmAction action) => _cases.Refusal(Signed(second, who, action), Time(second));
+    private string? Refusal(long second, string who, AlarmAction action) => _cases.Validate(action, Signed(second, who, action));
 
     private void Do(long second, string who, AlarmAction action)
     {
@@ -354,7 +341,7 @@ public sealed class AlarmCasesTests : IDisposable
         _signed = second;
         Cut(second);
         Assert.Null(Refusal(second, who, action));
-        _cases.Decide(Signed(second, who, action), Time(second));
+        _cases.Apply(action, Signed(second, who, action), Time(second));
     }
 
     /// <summary>Does something with 6,000 alarms, with so long texts that there is no room for all.</summary>

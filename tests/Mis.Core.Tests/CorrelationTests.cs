@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Rules;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Tests;
@@ -51,9 +52,8 @@ public sealed class CorrelationTests : IDisposable
     public void The_feed_is_told_each_alarm_once()
     {
         var counters = new Counters();
-        var correlation = new Correlation(_test.Domain, Rules, counters);
         var told = new List<Alarm>();
-        correlation.Raised = told.Add;
+        var correlation = new Correlation(_test.Domain, Rules, counters, raised: (alarm, _) => told.Add(alarm));
         Apply(correlation, 1, FakeReplica.Logins(1, 2));
         correlation.OnAlarm(Assert.Single(told)); // As when a restart applies again what the snapshot has.
         Assert.Single(told);
@@ -94,7 +94,7 @@ public sealed class CorrelationTests : IDisposable
     {
         const string Text = "rules: [{id: texts, version: 1, title: Texts, where: message contains Invalid, key: [source.ip]}]\n";
         var correlation = Make();
-        correlation.Decide(new(DecisionKind.Rules, 1, "admin", DateTimeOffset.UnixEpoch, Text, default), 1);
+        correlation.Replace(RuleFile.Parse("rules", Text, new())!, Text, 1);
         Apply(correlation, 1, FakeReplica.Logins(1, 1, message: "Failed password"));
         Apply(correlation, 2, FakeReplica.Logins(2, 1, message: "Invalid user"));
         Assert.Equal(1, correlation.Store.Last);
@@ -106,10 +106,10 @@ public sealed class CorrelationTests : IDisposable
         const string Before = "{id: x, version: 1, title: X, where: event.outcome == failure, key: [source.ip], threshold: 2";
         var texts = new[] { "", ", reaction: {deny: source.ip, for: 1h}" }.Select(reaction => $"rules: [{Before}{reaction}}}]\n").ToArray();
         var correlation = Make();
-        correlation.Decide(new(DecisionKind.Rules, 1, "admin", DateTimeOffset.UnixEpoch, texts[0], default), 1);
+        correlation.Replace(RuleFile.Parse("rules", texts[0], new())!, texts[0], 1);
         var digest = correlation.Rules.Digest;
         Apply(correlation, 1, FakeReplica.Logins(1, 1));
-        correlation.Decide(new(DecisionKind.Rules, 1, "admin", DateTimeOffset.UnixEpoch, texts[1], default), 1);
+        correlation.Replace(RuleFile.Parse("rules", texts[1], new())!, texts[1], 1);
         Assert.Equal(0, correlation.Store.Last);
         Apply(correlation, 2, FakeReplica.Logins(2, 1));
         Assert.Equal(1, correlation.Store.Last);
@@ -123,7 +123,7 @@ public sealed class CorrelationTests : IDisposable
             "rules: [{id: answer, version: 1, title: No answer, where: event.outcome == failure, key: [source.ip], "
             + "unless: {where: event.outcome == success}, window_seconds: 10}]\n";
         var correlation = Make();
-        correlation.Decide(new(DecisionKind.Rules, 1, "admin", DateTimeOffset.UnixEpoch, Text, default), 1);
+        correlation.Replace(RuleFile.Parse("rules", Text, new())!, Text, 1);
         Apply(correlation, 1, FakeReplica.Logins(1, 1));
         correlation.BeginCut(2_000_000_000);
         correlation.EndCut();

@@ -18,7 +18,7 @@ public sealed class EarlierDecisionTests : IDisposable
 
     public EarlierDecisionTests()
     {
-        _domain = _test.With(new DomainOperator("ann", OperatorRole.Admin, _keys.Public.Signature));
+        _domain = _test.At(FeatureLevels.Level1, new DomainOperator("ann", OperatorRole.Admin, _keys.Public.Signature));
         var self = new NodeIndex(0);
         _macs = new(_domain, self, _keys.Agreement);
         var parts = new ReplicaParts(
@@ -41,9 +41,8 @@ public sealed class EarlierDecisionTests : IDisposable
     public void An_earlier_decision_is_refused_before_its_text_is_read(string kind, string text)
     {
         HasDecided(kind, text, second: 20);
-        var refusal = $"the {kind} were decided at the same time or later; sign it again";
-        Assert.Equal(refusal, Decide(kind, "what nobody can read: [\n", second: 19));
-        Assert.Equal(refusal, Decide(kind, "what nobody can read: [\n", second: 20));
+        Assert.Equal(RejectionCodes.Superseded, Decide(kind, "what nobody can read: [\n", second: 19));
+        Assert.Equal(RejectionCodes.Superseded, Decide(kind, "what nobody can read: [\n", second: 20));
     }
 
     [Theory]
@@ -66,14 +65,11 @@ public sealed class EarlierDecisionTests : IDisposable
         Assert.Null(Decide(kind, text, second: 20));
     }
 
-    private void HasDecided(string kind, string text, int second)
-    {
-        foreach (var application in (IOrderedApplication[])[_host.Correlation, _host.Feed])
-            application.Decide(Sign(kind, text, second), time: second * 1_000_000_000L);
-    }
+    private void HasDecided(string kind, string text, int second) =>
+        _host.State.Decisions.Decide(Sign(kind, text, second), time: second * 1_000_000_000L);
 
     private string? Decide(string kind, string text, int second) =>
-        _host.Decide(Sign(kind, text, second).ToBytes(), DateTimeOffset.FromUnixTimeSeconds(100));
+        _host.Decide(Sign(kind, text, second).ToBytes(), DateTimeOffset.FromUnixTimeSeconds(100))?.Code;
 
     private SignedText Sign(string kind, string text, int second) =>
         SignedText.Sign(_domain, kind, "ann", _keys.Signature, DateTimeOffset.FromUnixTimeSeconds(second), text);

@@ -84,6 +84,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/events/{edge}/{incarnation}/{seq}/{index}", "9", 404)]
     [InlineData("/v1/batches/{edge}/{incarnation}", "?after=x", 400)]
     [InlineData("/v1/history")]
+    [InlineData("/v1/decisions/{digest}")]
     [InlineData("/v1/outputs")]
     [InlineData("/v1/rules")]
     [InlineData("/v1/rules/earlier")]
@@ -102,6 +103,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             .Replace("{id}", id, StringComparison.Ordinal)
             .Replace("{edge}/{incarnation}", "edge1/7", StringComparison.Ordinal)
             .Replace("{seq}/{index}", "1/1", StringComparison.Ordinal)
+            .Replace("{digest}", new string('0', 64), StringComparison.Ordinal)
             .Replace("{epoch}", "1", StringComparison.Ordinal)
             .Replace("{number}", "1", StringComparison.Ordinal);
         using var answer = await _client.GetAsync(new Uri(asked + more, UriKind.Relative), _patience.Token);
@@ -123,7 +125,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     private static void DoEverything(AlarmCases cases)
     {
         void Do(long time, AlarmAction action) =>
-            cases.Decide(new(DecisionKind.Alarms, 1, "ann", DateTimeOffset.UnixEpoch, action.ToString(), default), time);
+            cases.Apply(action, new(DecisionKind.Alarms, 1, "ann", DateTimeOffset.UnixEpoch, action.ToString(), default), time);
         var (id, until) = ("1db601c05fddf3397da4a6b9d3dacdb2", DateTimeOffset.UnixEpoch.AddDays(1));
         Do(1, new(AlarmDeed.Except)
         {

@@ -91,7 +91,7 @@ internal sealed class ReactingCore : IDisposable
     {
         Cut(second);
         var decision = new SignedText(kind, 1, "ann", DateTimeOffset.FromUnixTimeSeconds(second), text, default);
-        foreach (var application in Applications) application.Decide(decision, second * 1_000_000_000);
+        Host.State.Decisions.Decide(decision, second * 1_000_000_000);
     }
 
     public void Dispose()

@@ -52,8 +52,8 @@ public sealed class ReactionTests
     public void An_analyst_cannot_block_through_a_rule(string before, string after, bool isAllowed)
     {
         using var core = new ReactingCore(With(before));
-        bool Allows(string who) => core.Host.Correlation.Allows(
-            new(DecisionKind.Rules, 1, who, DateTimeOffset.FromUnixTimeSeconds(100), With(after), default), 100_000_000_000);
+        bool Allows(string who) => core.Host.State.Decisions.Admit(
+            new(DecisionKind.Rules, 1, who, DateTimeOffset.FromUnixTimeSeconds(100), With(after), default), 100_000_000_000) is null;
         Assert.Equal(isAllowed, Allows("al"));
         Assert.True(Allows("ann"));
     }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Massif.Cep;
 using Massif.Domain;
+using Massif.Replicated;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Rules;
 
@@ -23,27 +24,24 @@ public sealed class RuleChangesTests : IDisposable
     [Fact]
     public void The_history_says_which_rules_are_new_gone_and_changed()
     {
-        var before = RuleFile.Parse("rules", Before, new())!;
-        var history = new DecisionHistory(_test.Domain, () => PeopleList.Empty, () => OutputList.Empty) { RulesBefore = () => before };
-        history.Decide(new(DecisionKind.Rules, 1, "ann", default, After, default), time: 1);
+        var kept = new Kept(_test);
+        foreach (var text in new[] { Before, After, After }) kept.Decide(DecisionKind.Rules, "ann", text);
         Assert.Equal(
-            "1 rule added: three; 1 rule removed: two; 1 rule changed: one (version, threshold)",
-            string.Join("; ", Assert.Single(history.Decisions).Changes));
-        history.Decide(new(DecisionKind.Rules, 1, "ann", default, Before, default), time: 2);
-        Assert.Equal("rules: no change", string.Join("; ", history.Decisions[1].Changes)); // Compared with the rules before.
+            ["1 rule added: three; 1 rule removed: two; 1 rule changed: one (version, threshold)", "rules: no change"],
+            kept.State.History.Decisions.Skip(1).Select(one => string.Join("; ", one.Changes)));
     }
 
     [Fact]
     public void The_versions_of_the_rules_are_kept_with_who_decided_them()
     {
-        var kept = new Kept(_test.Domain, "");
+        var kept = new Kept(_test);
         kept.Decide(DecisionKind.Rules, "ann", Before);
         kept.Decide(DecisionKind.Outputs, "ann", "outputs: []");
         kept.Decide(DecisionKind.Rules, "bob", After);
         Assert.Equal(["0 1 : ", "1 2 ann: 2 rules added: one, two", "3 2 bob: 1 rule added: three"], Texts(kept.Earlier));
         Assert.Equal((Before, "", After, null), (kept.Earlier.Text, kept.Earlier.Find(0), kept.Earlier.Find(3), kept.Earlier.Find(2)));
 
-        var restored = new Kept(_test.Domain, After);
+        var restored = new Kept(_test);
         restored.Earlier.Restore(StateOf(kept.Earlier));
         Assert.Equal((Before, 3), (restored.Earlier.Text, restored.Earlier.Versions.Count));
         Assert.Equal(StateOf(kept.Earlier), StateOf(restored.Earlier));
@@ -53,7 +51,7 @@ public sealed class RuleChangesTests : IDisposable
     [Fact]
     public void A_state_without_versions_goes_on()
     {
-        var kept = new Kept(_test.Domain, "");
+        var kept = new Kept(_test);
         kept.Decide(DecisionKind.Rules, "ann", Before);
         kept.Earlier.Restore("rules: [older]"u8);
         Assert.Equal("rules: [older]"u8, StateOf(kept.Earlier));
@@ -66,10 +64,12 @@ public sealed class RuleChangesTests : IDisposable
     [Fact]
     public void The_oldest_versions_go_when_there_are_many_or_they_are_long()
     {
-        var kept = new Kept(_test.Domain, "");
+        var kept = new Kept(_test);
         for (var i = 0; i < EarlierRules.Most + 5; i++) kept.Decide(DecisionKind.Rules, "ann", $"{Before} # {i}");
         Assert.Equal(Enumerable.Range(6, EarlierRules.Most), kept.Earlier.Versions.Select(one => (int)one.Number));
-        for (var i = 0; i < 3; i++) kept.Decide(DecisionKind.Rules, "ann", $"{Before} # {i}{new string('x', EarlierRules.LengthMax)}");
+        var rules = kept.State.Correlation.Rules;
+        for (var number = 26; number <= 28; number++)
+            kept.Earlier.Add(default, (new('x', EarlierRules.LengthMax), rules), [new(number, default, default, "ann", "rules", 1, [])]);
         Assert.Equal([27, 28], kept.Earlier.Versions.Select(one => one.Number));
     }
 
@@ -83,30 +83,19 @@ public sealed class RuleChangesTests : IDisposable
         return state.WrittenSpan.ToArray();
     }
 
-    /// <summary>The parts of a replica that a decision about rules goes through, in their order.</summary>
-    private sealed class Kept
+    /// <summary>A replica with the administrators ann and bob.</summary>
+    private sealed class Kept(TestDomain test)
     {
-        private static readonly RuleSet Own = RuleSet.Of(FakeReplica.Rule);
-        private readonly DecisionHistory _history;
-        private (string Text, RuleSet Rules) _before;
-        private string _present;
+        private readonly TestState _test = new(
+            test.With(new("ann", OperatorRole.Admin, null!), new("bob", OperatorRole.Admin, null!)), RuleSet.Of(FakeReplica.Rule));
 
-        public Kept(DomainDescription domain, string present)
-        {
-            _present = present;
-            _history = new(domain, () => PeopleList.Empty, () => OutputList.Empty) { RulesBefore = () => _before.Rules };
-            Earlier = new(() => _before, () => _history.Decisions);
-        }
+        private long _second;
 
-        public EarlierRules Earlier { get; }
+        public ReplicatedState State => _test.State;
 
-        public void Decide(string kind, string who, string text)
-        {
-            var decision = new SignedText(kind, 1, who, default, text, default);
-            if (kind == DecisionKind.Rules)
-                (_before, _present) = ((_present, _present.Length == 0 ? Own : RuleFile.Parse("rules", _present, new())!), text);
-            _history.Decide(decision, time: 1);
-            Earlier.Decide(decision, time: 1);
-        }
+        public EarlierRules Earlier => State.EarlierRules;
+
+        public void Decide(string kind, string who, string text) =>
+            Assert.Null(_test.Order(new(kind, 1, who, DateTimeOffset.FromUnixTimeSeconds(++_second), text, default), _second));
     }
 }

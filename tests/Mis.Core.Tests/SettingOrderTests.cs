@@ -22,11 +22,10 @@ public sealed class SettingOrderTests : IDisposable
     [InlineData("volume", "11", "edges have no setting volume")]
     public void A_value_that_no_edge_can_use_is_refused_at_once(string setting, string value, string? reason)
     {
-        var people = PeopleList.Parse("people", "people: [{name: ann, role: operator}]", new())!;
-        var book = new CommandBook(_test.Domain, () => people, new());
+        var book = new TestState(_test.Domain).State.Commands;
         var request = new CommandRequest(CommandDeed.Set) { Setting = setting, Value = value };
         var decision = new SignedText(DecisionKind.Commands, 1, "console1/ann", Now, request.ToString(), default);
-        var refusal = book.Refusal(decision, Now.ToUnixTimeMilliseconds() * 1_000_000);
+        var refusal = book.Validate(request, decision);
         if (reason is null) Assert.Null(refusal);
         else Assert.StartsWith(reason, refusal, StringComparison.Ordinal);
     }

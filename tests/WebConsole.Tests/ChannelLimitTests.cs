@@ -117,7 +117,7 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         _team.Decide(DecisionKind.Outputs, "outputs: []");
         Assert.Equal(4, (await new VisitorClient(_client, new KeyOwner(null)).GetHistoryAsync(default))!.Count);
         var seen = Assert.Single((await new VisitorClient(_client, new LimitedVisitor("payments")).GetHistoryAsync(default))!);
-        Assert.Equal("people", seen.GetProperty("kind").GetString());
+        Assert.Equal("people", seen.Kind);
     }
 
     /// <summary>So that the limit is in one place, which no page can forget.</summary>

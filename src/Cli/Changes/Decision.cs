@@ -12,7 +12,9 @@ internal static class Decision
         if (session.ReadKey() is not var (id, key)) return ExitCodes.Usage;
         using var owned = key;
         using var client = session.Connect();
-        var troubles = await DecisionMaker.MakeAsync(client, session.Domain, kind, id, key, text, cancel);
+        var troubles = kind == DecisionKind.Rules && session.RulesRead is { } before
+            ? await DecisionMaker.ReplaceRulesAsync(client, session.Domain, id, key, (before, text), cancel)
+            : await DecisionMaker.MakeAsync(client, session.Domain, kind, id, key, text, cancel);
         foreach (var trouble in troubles) session.Say(trouble);
         return troubles.Count == 0 ? ExitCodes.Ok : ExitCodes.Failed;
     }

@@ -34,6 +34,9 @@ internal sealed class DomainSession
     /// <summary>Gets or sets whether new epochs are followed only in memory, without updating the directory.</summary>
     public bool IsReadOnly { get; set; }
 
+    /// <summary>Gets or sets the decided rules as this command read them. Its decision fails if they have changed since.</summary>
+    public string? RulesRead { get; set; }
+
     private string KeyFile => Path.Combine(_path, "clients", "operator", "key.pem") is var file && File.Exists(file)
         ? file
         : Path.Combine(_path, "key.pem");

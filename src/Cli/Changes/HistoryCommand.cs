@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using Massif.Cli.Commands;
+using Massif.Domain;
 
 namespace Massif.Cli.Changes;
 
@@ -52,12 +54,11 @@ internal static class HistoryCommand
         }
 
         var table = new TextTable("TIME", "OPERATOR", "EPOCH", "CHANGE");
-        foreach (var decision in decisions.EnumerateArray())
+        foreach (var decision in decisions.EnumerateArray().Select(one => PastDecision.FromJson(JsonMarshal.GetRawUtf8Value(one))))
         {
-            var time = decision.GetProperty("time").GetDateTimeOffset().ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
-            var changes = decision.GetProperty("changes").EnumerateArray().Select(line => line.GetString()).DefaultIfEmpty("new epoch");
-            var (who, epoch) = (decision.GetProperty("operator").GetString()!, decision.GetProperty("epoch").ToString());
-            table.Row(time, who, epoch, string.Join("; ", changes));
+            var time = decision.Time.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+            var epoch = decision.Epoch.ToString(CultureInfo.InvariantCulture);
+            table.Row(time, decision.Operator, epoch, string.Join("; ", decision.Lines().DefaultIfEmpty("new epoch")));
         }
 
         table.Print(parse);

@@ -24,6 +24,7 @@ internal static class RuleChange
             return null;
         }
 
+        session.RulesRead = decided;
         var signed = KnownRules.OrOwn(session.Directory, decided);
         return PackedText.Unpack(signed, out _) ?? signed;
     }

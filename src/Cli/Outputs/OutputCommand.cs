@@ -265,13 +265,6 @@ internal static class OutputCommand
         }
 
         if (await Decision.MakeAsync(session, DecisionKind.Outputs, text, cancel) is not ExitCodes.Ok and var failure) return failure;
-        if ((await PresentAsync(session, cancel))?.Text.TrimEnd() != text.TrimEnd())
-        {
-            session.Say(
-                "Somebody else changed the outputs at the same moment, and came first. Nothing of this change was done; try again.");
-            return ExitCodes.Failed;
-        }
-
         parse.InvocationConfiguration.Output.WriteLine("The cores have agreed on it. See: massif output ls");
         return ExitCodes.Ok;
     }

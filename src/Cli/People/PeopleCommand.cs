@@ -100,7 +100,7 @@ internal static class PeopleCommand
         if (change(session, present) is not { } text) return ExitCodes.Usage;
         var errors = new ConfigErrors();
         if (PeopleList.Parse("people", text, errors) is not { } next) return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
-        if (present.ChangesTo(next) is not { Count: > 0 } changes)
+        if (ChangeWording.Lines(present.ChangesTo(next)) is not { Count: > 0 } changes)
         {
             parse.InvocationConfiguration.Output.WriteLine("Nothing would change.");
             return ExitCodes.Ok;

@@ -50,7 +50,7 @@ internal static class RollbackCommand
                 return ExitCodes.Failed;
             }
 
-            present = await client.GetRulesAsync(cancel);
+            session.RulesRead = present = await client.GetRulesAsync(cancel);
             earlier = to is { } number ? await client.GetRuleVersionAsync(number, cancel) : await client.GetEarlierRulesAsync(cancel);
         }
 

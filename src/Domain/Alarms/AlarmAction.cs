@@ -37,30 +37,6 @@ public enum AlarmDeed : byte
 /// <param name="Value">The value that an alarm must have.</param>
 public readonly record struct ExceptionField(string Field, string Value);
 
-/// <summary>What an entry of the history says about the state of an alarm.</summary>
-/// <param name="Alarm">Id of the alarm.</param>
-/// <param name="IsClosed">Whether it was closed. Otherwise somebody works on it, or has to.</param>
-/// <param name="Until">Until when it stays closed although the attack goes on, in whole minutes; null if it does not.</param>
-public readonly partial record struct AlarmStateChange(string Alarm, bool IsClosed, DateTimeOffset? Until)
-{
-    /// <summary>Reads a line of <see cref="AlarmAction.Changes"/>; null if it says nothing about the state of an alarm.</summary>
-    public static AlarmStateChange? Read(string line)
-    {
-        var found = Form().Match(line);
-        if (!found.Success) return null;
-        var time = found.Groups["until"].Value;
-        var isTime = DateTimeOffset.TryParseExact(
-            time, AlarmAction.ShownForm, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var until);
-        return new(found.Groups["id"].Value, found.Groups["closed"].Success, isTime ? until : null);
-    }
-
-    // A comment follows after a colon.
-    [GeneratedRegex(
-        "^alarm (?<id>[0-9a-f]{32}) " +
-        "((?<closed>closed)( until (?<until>[^:]+:[0-9]+Z) whatever comes)?(:|$)|acknowledged|reopened|snoozed)")]
-    private static partial Regex Form();
-}
-
 /// <summary>What a person does with alarms: a small text that the person signs, and all cores put into their one order.</summary>
 /// <param name="Deed">What it is.</param>
 public sealed partial record AlarmAction(AlarmDeed Deed)
@@ -93,8 +69,6 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
     public static readonly TimeSpan ClosedDefault = TimeSpan.FromDays(30);
 
     private const int WorkBytes = 400; // On one alarm, without a comment.
-
-    internal const string ShownForm = "yyyy-MM-dd HH:mm'Z'";
 
     private const string TimeForm = "yyyy-MM-dd'T'HH:mm:ss'Z'";
 
@@ -160,19 +134,32 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
     }
 
     /// <summary>Describes the action, in lines for people.</summary>
-    public IReadOnlyList<string> Changes()
+    public IReadOnlyList<string> Changes() => ChangeWording.Lines(Describe());
+
+    /// <summary>Describes the action as codes.</summary>
+    public IReadOnlyList<Change> Describe()
     {
-        var why = Text is null ? "" : $": {Text}";
-        return Deed switch
+        if (Deed == AlarmDeed.Unexcept) return [Change.Of("exception.ended", ("exception", Exception), ("reason", Text))];
+        if (Deed == AlarmDeed.Except)
         {
-            AlarmDeed.Except =>
+            var key = KeyText(Key, isExact: true);
+            return
             [
-                $"exception until {Shown(Until)} for {Rule} {KeyText(Key, IsExact)}{why}",
-                .. Alarms.Select(id => $"alarm {id} closed"),
-            ],
-            AlarmDeed.Unexcept => [string.Create(CultureInfo.InvariantCulture, $"exception {Exception} ended{why}")],
-            _ => [.. Alarms.Select(id => $"alarm {id} {Did}{why}")],
+                Change.Of("exception.added", ("until", Until), ("rule", Rule), ("key", key), ("exact", IsExact), ("reason", Text)),
+                .. Alarms.Select(id => Change.Of("alarm.closed", ("alarm", id))),
+            ];
+        }
+
+        var code = Deed switch
+        {
+            AlarmDeed.Acknowledge => "alarm.acknowledged",
+            AlarmDeed.Close => "alarm.closed",
+            AlarmDeed.Reopen => "alarm.reopened",
+            AlarmDeed.Assign => "alarm.assigned",
+            AlarmDeed.Snooze => "alarm.snoozed",
+            _ => "alarm.commented",
         };
+        return [.. Alarms.Select(id => Change.Of(code, ("alarm", id), ("until", Until), ("to", To), ("reason", Text)))];
     }
 
     /// <summary>Gets what was done, as in "snoozed until 2027-01-31 12:00Z".</summary>
@@ -213,7 +200,7 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
     }
 
     private static string Shown(DateTimeOffset? time) =>
-        time?.UtcDateTime.ToString(ShownForm, CultureInfo.InvariantCulture) ?? "";
+        time?.UtcDateTime.ToString(ReleasedWording.TimeFormat, CultureInfo.InvariantCulture) ?? "";
 
     private static List<string> ReadAlarms(YamlMap root, int most)
     {

@@ -30,7 +30,8 @@ public sealed record SignedText(
 
     private const string Mark = "# signed: ";
     private const string EndMark = "# ended: ";
-    private const string TimeForm = "yyyy-MM-dd'T'HH:mm:ss'Z'";
+    private const string TimeForm = "yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'"; // Whole seconds have no fraction.
+    private const int KindMax = 32;
 
     /// <summary>
     /// Gets the signatures of cores which say that their epoch has ended with this description; empty if there are none (T13). They are no
@@ -47,22 +48,30 @@ public sealed record SignedText(
     /// <summary>Gets the digest of the decision, without <see cref="Ends"/>.</summary>
     public Digest Digest => Digest.Of(ToBytes());
 
-    /// <summary>Signs a text.</summary>
+    /// <summary>
+    /// Gets whether its time has a fraction of a second, which requires feature level 2. Such a decision differs from an equal one of the
+    /// same second, and its signature covers the hash of the text, so that it can be verified without the text.
+    /// </summary>
+    public bool IsPrecise => Time.UtcTicks % TimeSpan.TicksPerSecond != 0;
+
+    /// <summary>Gets what a history entry keeps of the signature.</summary>
+    public DecisionProof Proof => new(Digest.ToString(), TextSha256, Convert.ToBase64String(Signature.Span));
+
+    private string TextSha256 => Digest.Of(Encoding.UTF8.GetBytes(Text)).ToString();
+
+    /// <summary>Signs a text with a time in whole seconds, which is valid at every feature level.</summary>
     /// <param name="domain">The domain in its present epoch.</param>
     /// <param name="kind">What the text decides.</param>
     /// <param name="id">Id of the operator, or <c>CONSOLE/PERSON</c>.</param>
     /// <param name="key">The operator's Ed25519 key.</param>
     /// <param name="time">The time.</param>
     /// <param name="text">The text; a missing end of the last line is added.</param>
-    public static SignedText Sign(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text)
-    {
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(text);
-        if (!text.EndsWith('\n')) text += "\n";
-        time = DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds());
-        var signed = new SignedText(kind, domain.Epoch, id, time, text, default);
-        return signed with { Signature = SignatureAlgorithm.Ed25519.Sign(key, signed.MessageFor(domain)) };
-    }
+    public static SignedText Sign(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text) =>
+        SignAt(domain, kind, id, key, DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds()), text);
+
+    /// <summary>Like <see cref="Sign"/>, for a decision that <see cref="IsPrecise"/>.</summary>
+    public static SignedText SignPrecise(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text) =>
+        SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text);
 
     /// <summary>Reads what <see cref="ToString"/> wrote. False if there is no line with a signature, or another form.</summary>
     public static bool TryParse(string file, [NotNullWhen(true)] out SignedText? found)
@@ -73,7 +82,7 @@ public sealed record SignedText(
         var start = file.LastIndexOf('\n', file.Length - 2) + 1;
         if (start == 0 || !file.AsSpan(start).StartsWith(Mark, StringComparison.Ordinal)) return false;
         if (file[(start + Mark.Length)..^1].Split(' ') is not [var kind, var epoch, var id, var time, var signature]) return false;
-        if (!DecisionKind.Released.Contains(kind)) return false;
+        if (kind.Length is 0 or > KindMax || !kind.All(c => char.IsAsciiLetterLower(c) || c == '_')) return false;
         var bytes = new byte[SignatureAlgorithm.Ed25519.SignatureSize];
         if (!uint.TryParse(epoch, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || !DateTimeOffset.TryParseExact(
@@ -99,28 +108,37 @@ public sealed record SignedText(
         }
     }
 
+    /// <summary>Returns the message of <see cref="Verify"/>.</summary>
+    public string? Refusal(DomainDescription domain) => Verify(domain)?.Message;
+
     /// <summary>
-    /// Returns why it does not count in a domain: another epoch, an unknown operator, a role that may not decide this, a wrong
-    /// signature. Null if it counts.
+    /// Checks what depends only on the domain description: the epoch, the signer and the signature. Replicas order only decisions that
+    /// pass. Returns null if it does.
     /// </summary>
-    public string? Refusal(DomainDescription domain)
+    public Rejection? Verify(DomainDescription domain)
     {
         ArgumentNullException.ThrowIfNull(domain);
         if (Epoch != domain.Epoch)
         {
-            return string.Create(
-                CultureInfo.InvariantCulture, $"it was signed for epoch {Epoch}, and the domain is in epoch {domain.Epoch}");
+            return new(RejectionCodes.WrongEpoch, string.Create(
+                CultureInfo.InvariantCulture, $"it was signed for epoch {Epoch}, and the domain is in epoch {domain.Epoch}"));
         }
 
         if (domain.Operators.FirstOrDefault(known => known.Id == Signer) is not { } signer)
-            return $"\"{Signer}\" is not an operator of this domain";
+            return new(RejectionCodes.Unauthenticated, $"\"{Signer}\" is not an operator of this domain");
         if (signer.Role == OperatorRole.Console && PersonName is null)
-            return $"\"{Signer}\" is a console, which decides nothing without a person";
-        if (signer.Role != OperatorRole.Console && PersonName is not null) return $"\"{Signer}\" is not a console";
-        if (!MayDecide(signer.Role)) return $"\"{Operator}\" has the role {YamlMap.Word(signer.Role)}, which may not decide this";
+            return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a console, which decides nothing without a person");
+        if (signer.Role != OperatorRole.Console && PersonName is not null)
+            return new(RejectionCodes.Forbidden, $"\"{Signer}\" is not a console");
+        var isLevel1 = domain.FeatureLevel == FeatureLevels.Level1;
+        if (isLevel1 && !Level1Signatures.Supports(Kind, IsPrecise))
+            return new(RejectionCodes.Unsupported, "it requires feature level 2; run: massif domain upgrade");
+        // An epoch ends before any application sees the decision, so this one role is checked here.
+        if (Kind == DecisionKind.Domain ? signer.Role != OperatorRole.Admin : isLevel1 && !Level1Signatures.Allows(signer.Role, Kind))
+            return new(RejectionCodes.Forbidden, $"\"{Operator}\" has the role {YamlMap.Word(signer.Role)}, which may not decide this");
         return SignatureAlgorithm.Ed25519.Verify(signer.Key, MessageFor(domain), Signature.Span)
             ? null
-            : $"the signature is not that of \"{Operator}\"";
+            : new(RejectionCodes.Unauthenticated, $"the signature is not that of \"{Operator}\"");
     }
 
     /// <summary>
@@ -169,16 +187,20 @@ public sealed record SignedText(
 
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    // The replicas also check the role of the person for whom a console signed, at the place of the decision in their order.
-    private bool MayDecide(OperatorRole role) => Kind switch
+    private static SignedText SignAt(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text)
     {
-        DecisionKind.Domain => role == OperatorRole.Admin,
-        DecisionKind.Outputs or DecisionKind.People => role is OperatorRole.Admin or OperatorRole.Console,
-        DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands => true, // The cores know which commands need more.
-        _ => false,
-    };
+        ArgumentNullException.ThrowIfNull(domain);
+        ArgumentNullException.ThrowIfNull(text);
+        var signed = new SignedText(kind, domain.Epoch, id, time, text.EndsWith('\n') ? text : text + "\n", default);
+        return signed with { Signature = SignatureAlgorithm.Ed25519.Sign(key, signed.MessageFor(domain)) };
+    }
 
-    private byte[] MessageFor(DomainDescription domain) => CryptoContext.Of(
-        "massif decision 1", domain, [], Encoding.UTF8.GetBytes(string.Create(
-            CultureInfo.InvariantCulture, $"{Kind}\n{Operator}\n{Time.ToUnixTimeSeconds()}\n{Text}")));
+    private byte[] MessageFor(DomainDescription domain)
+    {
+        var (use, time, content) = IsPrecise
+            ? ("massif decision 2", (Time - DateTimeOffset.UnixEpoch).Ticks, TextSha256)
+            : ("massif decision 1", Time.ToUnixTimeSeconds(), Text);
+        var message = string.Create(CultureInfo.InvariantCulture, $"{Kind}\n{Operator}\n{time}\n{content}");
+        return CryptoContext.Of(use, domain, [], Encoding.UTF8.GetBytes(message));
+    }
 }

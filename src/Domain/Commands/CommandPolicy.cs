@@ -54,12 +54,13 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
         CommandRequest.ReadRanges(root, "never", 0));
 
     /// <summary>Describes the policy, in lines for people.</summary>
-    public IEnumerable<string> ToLines() =>
+    public IEnumerable<string> ToLines() => ChangeWording.Lines(Describe());
+
+    /// <summary>Describes the policy as codes.</summary>
+    public IReadOnlyList<Change> Describe() =>
     [
-        SecondPerson.Count == 0
-            ? "no command needs a second person"
-            : $"these commands need a second person: {string.Join(", ", SecondPerson.Select(YamlMap.Word))}",
-        Never.Count == 0 ? "the policy exempts no address" : $"never blocked: {string.Join(", ", Never)}",
+        Change.Of("policy.approval", ("classes", SecondPerson.Select(YamlMap.Word))),
+        Change.Of("policy.never_block", ("addresses", Never.Select(one => one.ToString()))),
     ];
 
     /// <inheritdoc />

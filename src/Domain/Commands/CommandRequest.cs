@@ -112,34 +112,26 @@ public sealed partial record CommandRequest(CommandDeed Deed)
     public static bool IsId(string text) => Id().IsMatch(text);
 
     /// <summary>Describes the request, in lines for people.</summary>
-    public IReadOnlyList<string> Changes()
+    public IReadOnlyList<string> Changes() => ChangeWording.Lines(Describe());
+
+    /// <summary>Describes the request as codes.</summary>
+    public IReadOnlyList<Change> Describe()
     {
-        var where = Edges.Count == 0 ? "all edges" : string.Join(", ", Edges);
-        var why = Reason is null ? "" : $": {Reason}";
+        Change Timed(Change change) => change.With(("edges", Edges), ("seconds", Length), ("reason", Reason));
         return Deed switch
         {
-            CommandDeed.Deny => [.. Addresses.Select(one => $"{one} denied at {where} for {Shown(Length)}{why}")],
-            CommandDeed.Allow => [.. Addresses.Select(one => $"{one} allowed at {where} for {Shown(Length)}{why}")],
-            CommandDeed.Undo => [.. Commands.Select(one => $"command {one} undone{why}")],
-            CommandDeed.Approve => [.. Commands.Select(one => $"command {one} approved{why}")],
-            CommandDeed.Set => [$"{Setting} set to \"{Value}\" at {where} for {Shown(Length)}{why}"],
-            CommandDeed.Query => [$"{Setting} asked of {where}{why}"],
-            _ => [.. Policy!.ToLines()],
+            CommandDeed.Deny => [.. Addresses.Select(one => Timed(Change.Of("address.denied", ("address", one))))],
+            CommandDeed.Allow => [.. Addresses.Select(one => Timed(Change.Of("address.allowed", ("address", one))))],
+            CommandDeed.Undo => [.. Commands.Select(one => Change.Of("command.undone", ("command", one), ("reason", Reason)))],
+            CommandDeed.Approve => [.. Commands.Select(one => Change.Of("command.approved", ("command", one), ("reason", Reason)))],
+            CommandDeed.Set => [Timed(Change.Of("edge.setting_changed", ("setting", Setting), ("value", Value)))],
+            CommandDeed.Query => [Change.Of("edge.queried", ("query", Setting), ("edges", Edges), ("reason", Reason))],
+            _ => Policy!.Describe(),
         };
     }
 
     /// <summary>Returns a length of time as people write it, such as <c>90 min</c>.</summary>
-    public static string Shown(TimeSpan length)
-    {
-        var (number, unit) = length switch
-        {
-            { TotalDays: >= 2 } when length.Ticks % TimeSpan.TicksPerDay == 0 => (length.TotalDays, "days"),
-            { TotalHours: >= 1 } when length.Ticks % TimeSpan.TicksPerHour == 0 => (length.TotalHours, "h"),
-            { TotalMinutes: >= 1 } when length.Ticks % TimeSpan.TicksPerMinute == 0 => (length.TotalMinutes, "min"),
-            _ => (Math.Floor(length.TotalSeconds), "s"),
-        };
-        return string.Create(CultureInfo.InvariantCulture, $"{number} {unit}");
-    }
+    public static string Shown(TimeSpan length) => ReleasedWording.Duration(length);
 
     /// <summary>Returns the text, which <see cref="Parse"/> reads.</summary>
     public override string ToString()

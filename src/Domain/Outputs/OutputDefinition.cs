@@ -167,8 +167,8 @@ public sealed class OutputList
         return Outputs.Count == next.Outputs.Count && Outputs.Zip(next.Outputs).All(pair => pair.Second.IsSteeredFrom(pair.First));
     }
 
-    /// <summary>Describes the change to the next list, in lines for people.</summary>
-    public IReadOnlyList<string> ChangesTo(OutputList next)
+    /// <summary>Describes the change to the next list.</summary>
+    public IReadOnlyList<Change> ChangesTo(OutputList next)
     {
         ArgumentNullException.ThrowIfNull(next);
         var before = Outputs.ToDictionary(output => output.Name);
@@ -176,26 +176,28 @@ public sealed class OutputList
         return
         [
             .. next.Outputs.SelectMany(output => before.TryGetValue(output.Name, out var known) ? Changes(known, output) : Added(output)),
-            .. Outputs.Where(output => !after.Contains(output.Name)).Select(output => $"output {output.Name} removed"),
+            .. Outputs.Where(output => !after.Contains(output.Name)).Select(output => Of("output.removed", output)),
         ];
     }
 
     internal static ulong HashOf(string text) =>
         BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private static IEnumerable<string> Added(OutputDefinition output) =>
-        [$"output {output.Name} added: {YamlMap.Word(output.Content)}{(output.Where is { } where ? $" where {Short(where)}" : "")}"];
+    private static Change Of(string code, OutputDefinition output) => Change.Of(code, ("output", output.Name));
 
-    private static IEnumerable<string> Changes(OutputDefinition before, OutputDefinition output) =>
+    private static IEnumerable<Change> Added(OutputDefinition output) =>
+        [Of("output.added", output).With(("send", YamlMap.Word(output.Content)), ("where", Short(output.Where)))];
+
+    private static IEnumerable<Change> Changes(OutputDefinition before, OutputDefinition output) =>
         output.KeysThatDiffer(before).Select(key => key switch
         {
-            OutputDefinition.PausedKey => $"output {output.Name} {(output.Paused ? "paused" : "goes on")}",
-            OutputDefinition.RetriesKey => $"output {output.Name} sends refused records again",
-            "where" => $"output {output.Name} sends {(output.Where is { } where ? $"only where {Short(where)}" : "everything")}",
-            _ => $"output {output.Name}: {key} changed",
+            OutputDefinition.PausedKey => Of(output.Paused ? "output.paused" : "output.resumed", output),
+            OutputDefinition.RetriesKey => Of("output.retried", output),
+            "where" => Of("output.filtered", output).With(("where", Short(output.Where))),
+            _ => Of("output.changed", output).With(("key", key)),
         });
 
-    private static string Short(string condition) => condition.Length <= ShownMax ? condition : $"{condition[..ShownMax]} ...";
+    private static string? Short(string? condition) => condition is { Length: > ShownMax } ? $"{condition[..ShownMax]} ..." : condition;
 
     private static OutputDefinition Read(YamlMap map)
     {

@@ -67,46 +67,24 @@ public sealed class PeopleList
     /// <summary>Returns the person with this name; null if there is none.</summary>
     public Person? Find(string name) => People.FirstOrDefault(person => person.Name == name);
 
-    /// <summary>
-    /// Returns why a decision does not count while this list holds: what the person may do, or another list that it would replace. Null if
-    /// it counts. Whether the signature does is another question (<see cref="SignedText.Refusal"/>).
-    /// </summary>
-    /// <remarks>
-    /// While there is no administrator, a console may make one: the person for whom it signs. So a console cannot sign the last one away,
-    /// because it could then choose the next.
-    /// </remarks>
-    public string? Refusal(SignedText decision)
+    /// <summary>Returns whether this list has no administrator, and the next one only makes the named user the first.</summary>
+    public bool GainsFirstAdministrator(string name, PeopleList next)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        PeopleList? next = null;
-        if (decision.Kind == DecisionKind.People)
-        {
-            var errors = new ConfigErrors();
-            next = Parse("people", decision.Text, errors);
-            if (next is null) return string.Join("; ", errors.Items);
-            if (next.Replaces is { } replaced && replaced != Hash)
-                return "the people were changed by somebody else in the meantime; look at them again: massif people ls";
-        }
-
-        if (decision.PersonName is not { } name) return null;
-        if (next is { Replaces: null }) return "a console must name the list that it replaces";
-        if (next is { HasAdministrator: false }) return "no administrator would be left";
-        if (next is not null && !HasAdministrator)
-            return IsFirstAdministrator(name, next) ? null : $"the first administrator can only be \"{name}\", and nothing else can change";
-        if (Find(name) is not { } person) return $"\"{name}\" has no role in this domain";
-        return person.MayDecide(decision.Kind) ? null : $"\"{name}\" is {person.Description}, who may not decide this";
+        ArgumentNullException.ThrowIfNull(next);
+        var expected = People.Where(person => person.Name != name).Append(new(name, PersonRole.Administrator));
+        return !HasAdministrator && next.People.ToHashSet().SetEquals(expected);
     }
 
-    /// <summary>Describes the change to the next list, in lines for people.</summary>
-    public IReadOnlyList<string> ChangesTo(PeopleList next)
+    /// <summary>Describes the change to the next list.</summary>
+    public IReadOnlyList<Change> ChangesTo(PeopleList next)
     {
         ArgumentNullException.ThrowIfNull(next);
         var (before, after) = (People.ToDictionary(person => person.Name), next.People.ToDictionary(person => person.Name));
         return
         [
-            .. next.People.Where(person => !person.Equals(before.GetValueOrDefault(person.Name)))
-                .Select(person => $"{person.Name} is {person.Description}"),
-            .. People.Where(person => !after.ContainsKey(person.Name)).Select(person => $"{person.Name} has no role any more"),
+            .. next.People.Where(person => !person.Equals(before.GetValueOrDefault(person.Name))).Select(person =>
+                Change.Of("user.set", ("user", person.Name), ("role", YamlMap.Word(person.Role)), ("channels", person.Channels))),
+            .. People.Where(person => !after.ContainsKey(person.Name)).Select(person => Change.Of("user.removed", ("user", person.Name))),
         ];
     }
 
@@ -129,9 +107,6 @@ public sealed class PeopleList
 
     /// <summary>Returns the text of the list that replaces this one, without a person.</summary>
     public string Without(string name) => Next(People.Where(person => person.Name != name));
-
-    private bool IsFirstAdministrator(string name, PeopleList next) =>
-        next.People.ToHashSet().SetEquals(People.Where(person => person.Name != name).Append(new(name, PersonRole.Administrator)));
 
     private string Next(IEnumerable<Person> people)
     {

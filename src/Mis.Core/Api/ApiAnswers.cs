@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Cep;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Commands;
 using Massif.Replicated.Alarms;
@@ -23,13 +24,14 @@ internal static class ApiAnswers
     public static JsonWriterOptions Readable { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Sends an error. It is only a few bytes long, so it does not count as an answer for the limits.</summary>
-    public static async Task ErrorAsync(HttpContext context, int status, string reason)
+    public static async Task ErrorAsync(HttpContext context, int status, string reason, string? code = null)
     {
         var body = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(body, Readable))
         {
             json.WriteStartObject();
             json.WriteString("error", reason);
+            json.WriteString("code", code ?? CodeOf(status));
             json.WriteEndObject();
         }
 
@@ -38,6 +40,18 @@ internal static class ApiAnswers
         context.Response.ContentLength = body.WrittenCount;
         await context.Response.Body.WriteAsync(body.WrittenMemory, context.RequestAborted);
     }
+
+    private static string CodeOf(int status) => status switch
+    {
+        StatusCodes.Status400BadRequest => "bad_request",
+        StatusCodes.Status403Forbidden => "forbidden",
+        StatusCodes.Status404NotFound => "not_found",
+        StatusCodes.Status409Conflict => "conflict",
+        StatusCodes.Status413PayloadTooLarge => "too_large",
+        StatusCodes.Status422UnprocessableEntity => "unprocessable",
+        StatusCodes.Status503ServiceUnavailable => "unavailable",
+        _ => "internal",
+    };
 
     public static void Write(Utf8JsonWriter json, AlarmPage page)
     {
@@ -168,6 +182,7 @@ internal static class ApiAnswers
 [JsonSerializable(typeof(CoreStatus))]
 [JsonSerializable(typeof(StreamsAnswer))]
 [JsonSerializable(typeof(HistoryAnswer))]
+[JsonSerializable(typeof(Receipt))]
 [JsonSerializable(typeof(RestartPoint))]
 [JsonSerializable(typeof(DescriptionAnswer))]
 [JsonSerializable(typeof(OutputsAnswer))]

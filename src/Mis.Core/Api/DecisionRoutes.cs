@@ -25,6 +25,7 @@ internal sealed class DecisionRoutes(ICoreReadModel model, CoreApiLimits limits,
     public void Map(IEndpointRouteBuilder web)
     {
         web.MapPost("/v1/decisions", DecideAsync);
+        web.MapGet("/v1/decisions/{digest}", ReceiptAsync);
         web.MapGet("/v1/history", HistoryAsync);
         web.MapGet("/v1/domain/{epoch}", DomainAsync);
         web.MapGet("/v1/outputs", OutputsAsync);
@@ -54,11 +55,21 @@ internal sealed class DecisionRoutes(ICoreReadModel model, CoreApiLimits limits,
         if (await model.DecideAsync(body.ToArray(), cancel.Token) is { } refusal)
         {
             refused("decision");
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, refusal);
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, refusal.Message, refusal.Code);
             return;
         }
 
         context.Response.StatusCode = StatusCodes.Status202Accepted;
+    }
+
+    private async Task ReceiptAsync(HttpContext context)
+    {
+        using var cancel = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
+        cancel.CancelAfter(limits.AnswerTimeout);
+        if (await model.FindReceiptAsync(context.Request.RouteValues["digest"] as string ?? "", cancel.Token) is { } receipt)
+            await _desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, receipt, ApiJsonContext.Default.Receipt), cancel.Token);
+        else
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "no such receipt; receipts require feature level 2");
     }
 
     private async Task HistoryAsync(HttpContext context)

@@ -42,7 +42,7 @@ internal sealed class FeedItems(OutputContent content, EventFilter? where)
             if (alarm is null or { Revision: 1 }) // The feed tells each alarm once, and the list of alarms how it grows.
             {
                 if (sink.Begin(alarm is null ? "change" : "alarm", new(entry.Position, 1)) is not { } json) return false;
-                if (alarm is null) json.WriteRawValue(entry.Data.Span);
+                if (alarm is null) json.WriteRawValue(PastDecision.FromJson(entry.Data.Span).ToJson());
                 else AlarmJson.Write(json, alarm);
                 sink.End();
             }

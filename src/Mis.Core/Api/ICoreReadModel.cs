@@ -57,7 +57,10 @@ public interface ICoreReadModel
     Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel);
 
     /// <summary>Passes on the signed decision of an operator. Returns why it does not count; null if it waits to be ordered.</summary>
-    Task<string?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel);
+    Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel);
+
+    /// <summary>Returns the receipt for the digest of a decision; null if there is none.</summary>
+    Task<Receipt?> FindReceiptAsync(string digest, CancellationToken cancel);
 
     /// <summary>Returns the decisions of operators that were ordered, oldest first.</summary>
     Task<IReadOnlyList<PastDecision>> GetHistoryAsync(CancellationToken cancel);

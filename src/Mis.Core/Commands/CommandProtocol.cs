@@ -35,8 +35,8 @@ public sealed class CommandProtocol : IProtocol
         (_kernel, _book, _path) = (kernel, book, kernel.Self.Index);
         _onQuestion = kernel.VerdictsOn("command_question");
         _sent = kernel.Parts.Counters.Of("massif_command_states_sent_total");
-        book.Changed = OnChanged;
-        book.Replaced = _edges.Clear;
+        book.Changed += OnChanged;
+        book.Replaced += _edges.Clear;
     }
 
     /// <summary>Gets whether this replica still lacks the state with which the epoch began.</summary>

@@ -27,7 +27,7 @@ public sealed class Feed : AgreedFeed
     internal FeedLog Log { get; }
 
     /// <inheritdoc />
-    internal override void Store(FeedRecord record) => Log.Append(record);
+    protected override void Store(FeedRecord record) => Log.Append(record);
 
     /// <inheritdoc />
     protected override void OnHeadMoved() => Growth.Set(Head);

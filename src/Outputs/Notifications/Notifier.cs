@@ -93,9 +93,9 @@ internal sealed class Notifier
     public void Add(PastDecision decision)
     {
         var time = TimeOf(decision.Time);
-        foreach (var line in decision.Changes)
+        foreach (var (alarm, isClosed, until) in AlarmStateChange.In(decision))
         {
-            if (AlarmStateChange.Read(line) is not var (alarm, isClosed, until) || !_alarms.TryGetValue(alarm, out var known)) continue;
+            if (!_alarms.TryGetValue(alarm, out var known)) continue;
             if (!isClosed && time >= known.ClosedAt) _alarms[alarm] = known with { ClosedUntil = null };
             if (isClosed && time > known.ClosedAt)
                 _alarms[alarm] = known with { ClosedAt = time, ClosedUntil = until is { } end ? TimeOf(end) : time };

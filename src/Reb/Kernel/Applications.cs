@@ -6,7 +6,6 @@ using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Storage;
-using Massif.Telemetry;
 
 namespace Massif.Reb.Kernel;
 
@@ -14,7 +13,7 @@ namespace Massif.Reb.Kernel;
 /// The applications of a replica, side by side: each gets every batch, as it is delivered or in the one order, and owns a section of the
 /// snapshot.
 /// </summary>
-public sealed class Applications(Counters counters)
+public sealed class Applications
 {
     private const int EntryLength = 11 + 8; // An incarnation, a seq.
 
@@ -90,15 +89,9 @@ public sealed class Applications(Counters counters)
         foreach (var application in _applications) application.Begin(incarnation, seq, chain);
     }
 
-    /// <summary>Hands on the decision of an operator, if all applications allow it.</summary>
+    /// <summary>Delivers the decision of an operator.</summary>
     internal void Decide(SignedText decision, long time)
     {
-        if (decision.Kind != DecisionKind.Domain && _ordered.Find(application => !application.Allows(decision, time)) is { } refusing)
-        {
-            counters.Of($"massif_decisions_refused_total{{by=\"{refusing.Name}\"}}").Add();
-            return;
-        }
-
         foreach (var application in _ordered) application.Decide(decision, time);
     }
 
@@ -198,6 +191,7 @@ public sealed class Applications(Counters counters)
         applied.End();
         foreach (var application in _states)
         {
+            if (!application.IsStoredWhenEmpty && IsEmpty(application)) continue;
             var title = new ArrayBufferWriter<byte>();
             WriteTitle(application, title);
             writer.Append((byte)KernelRecord.Application, title.WrittenMemory);
@@ -267,6 +261,13 @@ public sealed class Applications(Counters counters)
         }
 
         return table.IsEmpty && sum == checkpoint.Length;
+    }
+
+    private static bool IsEmpty(IApplicationState application)
+    {
+        var state = new ArrayBufferWriter<byte>();
+        application.Snapshot(state);
+        return state.WrittenCount == 0;
     }
 
     private static void WriteTitle(IApplicationState application, IBufferWriter<byte> destination)

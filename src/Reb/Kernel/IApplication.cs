@@ -14,6 +14,12 @@ public interface IApplicationState
     /// <summary>Gets the version of its state, including all parts. It never gets state of another version.</summary>
     byte Version { get; }
 
+    /// <summary>
+    /// Gets whether journal snapshots name it even while its state is empty. An application that is newer than release 0.1.0 must return
+    /// false, because that release rejects a journal with an unknown application.
+    /// </summary>
+    bool IsStoredWhenEmpty => true;
+
     /// <summary>Writes the whole state.</summary>
     void Snapshot(IBufferWriter<byte> destination);
 
@@ -55,14 +61,9 @@ public interface IOrderedApplication : IApplicationState
     void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload);
 
     /// <summary>
-    /// Returns whether a decision counts, given the state before it. If one application refuses it, none gets it. Its signature counts, and
-    /// correct replicas have checked its text; but a Byzantine leader may propose an earlier decision again.
+    /// Receives an operator's decision, which follows the batches of its cut. Only its signature has been verified, and a Byzantine leader
+    /// may propose it again. One application, the decision dispatcher, implements this.
     /// </summary>
-    /// <param name="decision">The decision. One that ends the epoch always counts.</param>
-    /// <param name="time">Agreed time of the cut, nanoseconds since 1970 UTC.</param>
-    bool Allows(SignedText decision, long time) => true;
-
-    /// <summary>Takes the decision of an operator, which comes after the batches of its cut. All applications allow it.</summary>
     /// <param name="decision">The decision.</param>
     /// <param name="time">Agreed time of the cut, nanoseconds since 1970 UTC.</param>
     void Decide(SignedText decision, long time)

@@ -42,7 +42,7 @@ public sealed class ReplicaKernel : IKernel
         _refusedFrames = parts.Counters.Of("massif_frames_refused_total{reason=\"malformed_or_not_entitled\"}");
         Journal = new(parts.Disk, parts.JournalLimitBytes, parts.StopAtFreePercent, parts.Counters, _domain.Epoch);
         Evidence = new(_domain, parts.Counters);
-        Applications = new(parts.Counters);
+        Applications = new();
     }
 
     /// <inheritdoc />

@@ -24,8 +24,7 @@ public sealed record AlarmCasesPage(
 public readonly record struct KeptException(AlarmException Exception, long Held, DateTimeOffset? LastHeld);
 
 /// <summary>The work of people on alarms, in the one order of all replicas: who did what with which alarm, and exceptions.</summary>
-/// <param name="counters">Counts what is dropped and held back.</param>
-public sealed class AlarmCases(Counters counters) : IOrderedApplication
+public sealed class AlarmCases : IOrderedApplication
 {
     /// <summary>Most alarms whose cases are kept: as many as there are alarms.</summary>
     public const int CasesMax = AlarmStore.CapacityDefault;
@@ -36,23 +35,30 @@ public sealed class AlarmCases(Counters counters) : IOrderedApplication
     /// <summary>Most exceptions, with those that have ended.</summary>
     public const int ExceptionsMax = 500;
 
-    // A Byzantine leader, or anybody who has the text, may propose an earlier action again. So those of one person need rising times, and
-    // those from long ago do not count.
-    private static readonly TimeSpan AgeMax = TimeSpan.FromDays(1);
-
-    private readonly Counters.Counter _dropped = counters.Of("massif_alarm_cases_dropped_total");
-    private readonly Counters.Counter _held = counters.Of("massif_alarms_excepted_total");
+    private readonly Counters.Counter _dropped, _held;
     private readonly Dictionary<string, KeptCase> _cases = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, KeptCase> _byChange = [];
-    private readonly SortedDictionary<string, long> _signed = new(StringComparer.Ordinal); // Per signer, in seconds since 1970 UTC.
     private readonly List<KeptException> _exceptions = [];
     private DateTimeOffset _now;
     private long _change;
     private long _exceptionNext = 1;
     private long _bytes;
 
-    /// <summary>Gets or sets who is told of each alarm whose case has changed.</summary>
-    public Action<AlarmId> Changed { get; set; } = static _ => { };
+    /// <summary>Creates one without alarms or cases.</summary>
+    /// <param name="counters">Counts what is dropped and held back.</param>
+    /// <param name="alarmsKept">The capacity of <see cref="Store"/>.</param>
+    public AlarmCases(Counters counters, int alarmsKept = AlarmStore.CapacityDefault)
+    {
+        ArgumentNullException.ThrowIfNull(counters);
+        (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
+        Store = new(alarmsKept) { IsInWork = IsInWork };
+    }
+
+    /// <summary>Gets the alarms. Their cases decide which are dropped first; they are stored with the state of correlation.</summary>
+    public AlarmStore Store { get; }
+
+    /// <summary>Gets each signer's last action at feature level 1, in seconds since 1970 UTC.</summary>
+    internal SortedDictionary<string, long> Level1Signed { get; } = new(StringComparer.Ordinal);
 
     /// <inheritdoc />
     public string Name => "alarm-cases";
@@ -116,19 +122,9 @@ public sealed class AlarmCases(Counters counters) : IOrderedApplication
         return true;
     }
 
-    /// <summary>Returns why an action would not count now; null if it would, or if the decision is about something else.</summary>
-    /// <param name="decision">The decision.</param>
-    /// <param name="time">The time, nanoseconds since 1970 UTC.</param>
-    public string? Refusal(SignedText decision, long time)
+    /// <summary>Returns why an action cannot be applied in the current state; null if it can.</summary>
+    internal string? Validate(AlarmAction action, SignedText decision)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind != DecisionKind.Alarms) return null;
-        var errors = new ConfigErrors();
-        if (AlarmAction.Parse(decision.Text, errors) is not { } action) return string.Join("; ", errors.Items);
-        if (decision.Time.ToUnixTimeSeconds() <= _signed.GetValueOrDefault(decision.Operator))
-            return $"\"{decision.Operator}\" did something with alarms at the same time or later; do it again";
-        if (decision.IsAhead(time) || decision.Time < TimeOf(time) - AgeMax)
-            return string.Create(CultureInfo.InvariantCulture, $"it was signed at {decision.Time:u}, and the cores have {TimeOf(time):u}");
         return action.Deed switch
         {
             AlarmDeed.Close when action.Until is { } until => SpanMistake(until - decision.Time, AlarmAction.ClosedMax),
@@ -143,18 +139,10 @@ public sealed class AlarmCases(Counters counters) : IOrderedApplication
         };
     }
 
-    /// <inheritdoc />
-    public bool Allows(SignedText decision, long time) => Refusal(decision, time) is null;
-
-    /// <inheritdoc />
-    public void Decide(SignedText decision, long time)
+    /// <summary>Applies a valid action at an agreed time, in nanoseconds since 1970 UTC.</summary>
+    internal void Apply(AlarmAction action, SignedText decision, long time)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind != DecisionKind.Alarms || AlarmAction.Parse(decision.Text, new()) is not { } action) return;
         _now = TimeOf(time);
-        var old = (_now - AgeMax).ToUnixTimeSeconds();
-        foreach (var (signer, _) in _signed.Where(one => one.Value < old).ToList()) _signed.Remove(signer);
-        _signed[decision.Operator] = decision.Time.ToUnixTimeSeconds();
         var who = decision.PersonName ?? decision.Operator;
         if (action.Deed == AlarmDeed.Unexcept) End(action.Exception, who);
         if (action.Deed == AlarmDeed.Except) Add(action, who);
@@ -174,7 +162,7 @@ public sealed class AlarmCases(Counters counters) : IOrderedApplication
         json.WriteNumber("change", _change);
         json.WriteNumber("exception_next", _exceptionNext);
         json.WriteStartObject("signed");
-        foreach (var (signer, seconds) in _signed) json.WriteNumber(signer, seconds);
+        foreach (var (signer, seconds) in Level1Signed) json.WriteNumber(signer, seconds);
         json.WriteEndObject();
         json.WriteStartArray("cases");
         foreach (var one in _byChange.Values) json.WriteRawValue(one.Json.Span, skipInputValidation: true);
@@ -283,7 +271,7 @@ public sealed class AlarmCases(Counters counters) : IOrderedApplication
 
     private void Tell(KeptCase one)
     {
-        if (AlarmId.TryParse(one.Case.Alarm, out var id)) Changed(id);
+        if (AlarmId.TryParse(one.Case.Alarm, out var id)) Store.Rank(id);
     }
 
     private void Remove(KeptCase old)
@@ -299,7 +287,7 @@ public sealed class AlarmCases(Counters counters) : IOrderedApplication
         _cases.Clear();
         _byChange.Clear();
         foreach (var one in before) Tell(one);
-        _signed.Clear();
+        Level1Signed.Clear();
         _exceptions.Clear();
         (_now, _change, _exceptionNext, _bytes) = (default, 0, 1, 0);
     }
@@ -309,7 +297,7 @@ public sealed class AlarmCases(Counters counters) : IOrderedApplication
         _now = state.GetProperty("time").GetDateTimeOffset();
         _change = state.GetProperty("change").GetInt64();
         _exceptionNext = state.GetProperty("exception_next").GetInt64();
-        foreach (var one in state.GetProperty("signed").EnumerateObject()) _signed.Add(one.Name, one.Value.GetInt64());
+        foreach (var one in state.GetProperty("signed").EnumerateObject()) Level1Signed.Add(one.Name, one.Value.GetInt64());
         foreach (var one in state.GetProperty("cases").EnumerateArray())
             Put(AlarmCase.FromJson(one.GetRawText()) ?? throw new JsonException("This is no case of an alarm."));
         foreach (var one in state.GetProperty("exceptions").EnumerateArray())

@@ -96,7 +96,7 @@ public sealed class AlarmStore
     public long Dropped => Last - Count;
 
     /// <summary>Gets or sets who knows whether people work on an alarm. Its answers must be equal at all correct replicas.</summary>
-    public Func<AlarmId, bool> IsInWork { get; set; } = static _ => false;
+    public Func<AlarmId, bool> IsInWork { get; init; } = static _ => false;
 
     /// <summary>Adds an alarm; false if it is already stored.</summary>
     public bool Add(Alarm alarm)

@@ -4,52 +4,22 @@ using Massif.Domain;
 
 namespace Massif.Replicated.Commands;
 
-/// <content>Who may order what.</content>
+/// <content>Which requests are valid.</content>
 public sealed partial class CommandBook
 {
     private const int ProposalsMax = 1_000; // Of one person.
 
-    /// <summary>Returns why a request would not count now; null if it would, or if the decision is about something else.</summary>
-    /// <param name="decision">The decision.</param>
-    /// <param name="time">The time, nanoseconds since 1970 UTC.</param>
-    public string? Refusal(SignedText decision, long time)
+    /// <summary>Returns why a request cannot be applied in the current state; null if it can.</summary>
+    internal string? Validate(CommandRequest request, SignedText decision) => request.Deed switch
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind != DecisionKind.Commands) return null;
-        var errors = new ConfigErrors();
-        if (CommandRequest.Parse(decision.Text, errors) is not { } request)
-            return string.Join("; ", errors.Items.Select(error => error.Message));
-        var now = TimeOf(time);
-        if (decision.IsAhead(time) || decision.Time < now - AgeMax)
-            return string.Create(CultureInfo.InvariantCulture, $"it was signed at {decision.Time:u}, and the cores have {now:u}");
-        if (_seen.ContainsKey(DigestOf(decision))) return "it was ordered already";
-        return RightRefusal(decision, request) ?? request.Deed switch
-        {
-            CommandDeed.Undo or CommandDeed.Approve => request.Commands.Select(id => RefusalOn(id, request.Deed, decision))
-                .FirstOrDefault(refusal => refusal is not null),
-            CommandDeed.Policy => null,
-            _ => ProposalRefusal(decision, request) ?? PlaceRefusal(request),
-        };
-    }
+        CommandDeed.Undo or CommandDeed.Approve => request.Commands.Select(id => RefusalOn(id, request.Deed, decision))
+            .FirstOrDefault(refusal => refusal is not null),
+        CommandDeed.Policy => null,
+        _ => ProposalRefusal(decision, request) ?? PlaceRefusal(request),
+    };
 
     /// <summary>Returns whether somebody may order without a second person: not an analyst, who may only propose.</summary>
-    internal bool IsTrusted(SignedText decision) => decision.PersonName is { } name
-        ? people().Find(name) is { Role: >= PersonRole.Operator }
-        : domain.Operators.Any(known => known.Id == decision.Operator && known.Role == OperatorRole.Admin);
-
-    private string? RightRefusal(SignedText decision, CommandRequest request)
-    {
-        var name = decision.PersonName ?? decision.Operator;
-        if (request.Deed == CommandDeed.Policy)
-        {
-            var mayDecide = decision.PersonName is null ? IsTrusted(decision) : people().Find(name) is { Role: PersonRole.Administrator };
-            return mayDecide ? null : $"\"{name}\" may not decide the policy for commands: an administrator may";
-        }
-
-        return IsTrusted(decision) || request.Deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query
-            ? null
-            : $"\"{name}\" is an analyst, who can propose that addresses are denied or allowed, and nothing else";
-    }
+    private bool IsTrusted(SignedText decision) => authorizer.RoleOf(decision) >= PersonRole.Operator;
 
     private string? RefusalOn(string id, CommandDeed deed, SignedText decision)
     {

@@ -27,7 +27,7 @@ public sealed partial class CommandBook
         json.WriteNumber("number", _number);
         json.WriteString("policy", _policy.ToString());
         json.WriteStartObject("seen");
-        foreach (var (digest, seconds) in _seen) json.WriteNumber(digest, seconds);
+        foreach (var (digest, seconds) in Level1Seen) json.WriteNumber(digest, seconds);
         json.WriteEndObject();
         json.WriteNumber("index", _edges.Index);
         json.WriteStartArray("edges");
@@ -86,7 +86,7 @@ public sealed partial class CommandBook
         _byChange.Clear();
         _ends.Clear();
         _ordered.Clear();
-        _seen.Clear();
+        Level1Seen.Clear();
         _edges.Restore(0, []);
         _addresses.Clear();
         (_policy, _epoch, _time, _now, _change, _number) = (CommandPolicy.Default, 0, 0, default, 0, 0);
@@ -102,7 +102,7 @@ public sealed partial class CommandBook
         _number = state.GetProperty("number").GetInt64();
         var policy = $"do: policy\n{state.GetProperty("policy").GetString()}";
         _policy = CommandRequest.Parse(policy, new())?.Policy ?? throw new JsonException("This is no policy.");
-        foreach (var one in state.GetProperty("seen").EnumerateObject()) _seen.Add(one.Name, one.Value.GetInt64());
+        foreach (var one in state.GetProperty("seen").EnumerateObject()) Level1Seen.Add(one.Name, one.Value.GetInt64());
         foreach (var one in state.GetProperty("commands").EnumerateArray())
             Keep(CommandRecord.FromJson(one.GetRawText()) ?? throw new JsonException("This is no command."));
         var indexes = state.GetProperty("edges").EnumerateArray().Select(one => (Edge: one[0].GetUInt16(), Index: one[1].GetInt64()));

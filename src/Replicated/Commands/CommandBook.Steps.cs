@@ -223,7 +223,8 @@ public sealed partial class CommandBook
         if (AddressRange.Parse(earlier.Target, out _) is not { } range || DenyRefusal(range) is not null) return;
         var request = new CommandRequest(CommandDeed.Deny) { Edges = [edge.Id], Length = earlier.Until - _now, Reason = earlier.Reason };
         Add(request, earlier.Target, null, earlier.By, CommandStage.Sent, earlier.Alarm);
-        Noted?.Invoke(edge.Id, _time, [$"{range} denied at {edge.Id} again: it refused the block that replaced {earlier.Id}"]);
+        var change = Change.Of("address.denied_again", ("address", range), ("edges", edge.Id), ("command", earlier.Id));
+        history.RecordAutomatic(edge.Id, _time, [change]);
     }
 
     /// <summary>An edge names its addresses: blocks of them end everywhere.</summary>

@@ -4,6 +4,7 @@ using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Decisions;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Commands;
@@ -23,9 +24,11 @@ public sealed record CommandPage(long Change, ImmutableArray<ReadOnlyMemory<byte
 /// (docs/internals/protocols/commands.md, MASSIF D5.1.1 section 3.3).
 /// </summary>
 /// <param name="domain">The domain.</param>
-/// <param name="people">Returns the people of the domain.</param>
+/// <param name="authorizer">Knows who may only propose commands.</param>
+/// <param name="history">Records the commands of rules.</param>
 /// <param name="counters">Counts what is refused and dropped.</param>
-public sealed partial class CommandBook(DomainDescription domain, Func<PeopleList> people, Counters counters) : IOrderedApplication
+public sealed partial class CommandBook(DomainDescription domain, Authorizer authorizer, DecisionHistory history, Counters counters)
+    : IOrderedApplication
 {
     /// <summary>Most commands that have not ended.</summary>
     public const int OpenMax = CommandState.CommandsMax;
@@ -36,7 +39,6 @@ public sealed partial class CommandBook(DomainDescription domain, Func<PeopleLis
     /// <summary>Most commands that have ended and are still shown.</summary>
     public const int EndedMax = 2_000;
 
-    private static readonly TimeSpan AgeMax = TimeSpan.FromMinutes(10); // Of a signature: a later one may be an old decision again.
     private static readonly TimeSpan ApprovalMax = TimeSpan.FromDays(1);
 
     private readonly Counters.Counter _made = counters.Of("massif_commands_total");
@@ -45,7 +47,6 @@ public sealed partial class CommandBook(DomainDescription domain, Func<PeopleLis
     private readonly Dictionary<string, Kept> _commands = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, Kept> _byChange = [];
     private readonly SortedSet<(long Until, string Id)> _ends = []; // Of open commands.
-    private readonly SortedDictionary<string, long> _seen = new(StringComparer.Ordinal); // Digests of requests, and when they were signed.
     private readonly EdgeCommands _edges = new();
     private readonly EdgeAddresses _addresses = new();
     private readonly BatchUnpacker _unpacker = new();
@@ -60,14 +61,14 @@ public sealed partial class CommandBook(DomainDescription domain, Func<PeopleLis
     private int _withoutEffect; // Those of rules that were refused or simulated.
     private bool _isInCut;
 
-    /// <summary>Gets or sets who is told of each newer state of an edge.</summary>
-    public Action<NewEdgeState>? Changed { get; set; }
+    /// <summary>Tells local observers about each newer state of an edge.</summary>
+    public event Action<NewEdgeState>? Changed;
 
-    /// <summary>Gets or sets who is told that the state was replaced as a whole.</summary>
-    public Action? Replaced { get; set; }
+    /// <summary>Tells local observers that the state was replaced as a whole.</summary>
+    public event Action? Replaced;
 
-    /// <summary>Gets or sets who notes what a rule ordered: who, when, and what in words.</summary>
-    public Action<string, long, IReadOnlyList<string>>? Noted { get; set; }
+    /// <summary>Gets the digests of recent requests at feature level 1, with their signing times in seconds since 1970 UTC.</summary>
+    internal SortedDictionary<string, long> Level1Seen { get; } = new(StringComparer.Ordinal);
 
     /// <inheritdoc />
     public string Name => "commands";
@@ -118,18 +119,10 @@ public sealed partial class CommandBook(DomainDescription domain, Func<PeopleLis
             if (CommandReport.TryRead(one, out var report)) Take(header.Instance.Stream.Source, report.Value);
     }
 
-    /// <inheritdoc />
-    public bool Allows(SignedText decision, long time) => Refusal(decision, time) is null;
-
-    /// <inheritdoc />
-    public void Decide(SignedText decision, long time)
+    /// <summary>Applies a valid request at an agreed time, in nanoseconds since 1970 UTC.</summary>
+    internal void Apply(CommandRequest request, SignedText decision, long time)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind != DecisionKind.Commands || CommandRequest.Parse(decision.Text, new()) is not { } request) return;
         (_time, _now) = (time, TimeOf(time));
-        var old = (_now - AgeMax - AgeMax).ToUnixTimeSeconds();
-        foreach (var (digest, _) in _seen.Where(one => one.Value < old).ToList()) _seen.Remove(digest);
-        _seen[DigestOf(decision)] = decision.Time.ToUnixTimeSeconds();
         var who = decision.PersonName ?? decision.Operator;
         switch (request.Deed)
         {
@@ -189,17 +182,16 @@ public sealed partial class CommandBook(DomainDescription domain, Func<PeopleLis
             : waits ? CommandStage.Proposed
             : CommandStage.Sent;
         Add(request, target, null, by, state, order.Alarm, refusal);
-        Noted?.Invoke(by, _time, refusal is not null
-            ? [$"{range} not denied: {refusal} (alarm {order.Alarm})"]
-            : [.. request.Changes().Select(line =>
-                $"{(order.IsSimulated ? "simulated: " : waits ? "proposed: " : "")}{line} (alarm {order.Alarm})")]);
+        var mode = order.IsSimulated ? "simulated" : waits ? "proposed" : null;
+        var change = refusal is null
+            ? request.Describe()[0].With(("mode", mode))
+            : Change.Of("address.not_denied", ("address", range), ("cause", refusal));
+        history.RecordAutomatic(by, _time, [change.With(("alarm", order.Alarm))]);
     }
 
     private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
 
     private static long NanosecondsOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
-
-    private static string DigestOf(SignedText decision) => Digest.Of(decision.ToBytes()).ToString()[..32];
 
     private CommandRecord? Find(string id) => _commands.GetValueOrDefault(id)?.Command;
 

@@ -2,19 +2,17 @@ using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Massif.Cep;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
-using Massif.Replicated.Rules;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Replicated.Decisions;
 
 /// <summary>What operators decided, in the one order of all replicas: who changed what, and when.</summary>
 /// <param name="domain">The domain.</param>
-/// <param name="people">Returns the people of the domain, before a decision changes them.</param>
-/// <param name="before">Returns the outputs, before a decision changes them.</param>
-public sealed class DecisionHistory(DomainDescription domain, Func<PeopleList> people, Func<OutputList> before) : IOrderedApplication
+/// <param name="feed">Receives each new entry.</param>
+public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) : IOrderedApplication
 {
     /// <summary>Most decisions that are kept.</summary>
     public const int Most = 1_000;
@@ -22,15 +20,8 @@ public sealed class DecisionHistory(DomainDescription domain, Func<PeopleList> p
     private const int LinesMax = AlarmAction.AlarmsMax; // Of one decision.
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
     private const string RulePrefix = "rule "; // No operator has a name with a space.
-    private const string Restarted = "the domain was restarted, because its cores could not agree any more";
 
     private ImmutableList<PastDecision> _decisions = [];
-
-    /// <summary>Gets what returns the rules before a decision changed them.</summary>
-    public Func<RuleSet> RulesBefore { get; init; } = () => RuleSet.Empty;
-
-    /// <summary>Gets or sets who is told of each new decision.</summary>
-    public Action<PastDecision>? Noted { get; set; }
 
     /// <summary>Gets the decisions that are kept, oldest first.</summary>
     public IReadOnlyList<PastDecision> Decisions => _decisions;
@@ -48,21 +39,11 @@ public sealed class DecisionHistory(DomainDescription domain, Func<PeopleList> p
     public void BeginCut(long time)
     {
         if (domain.RestartedBy is not { } who) return;
-        if (_decisions.Exists(known => known.Epoch == domain.Epoch && known.Changes is [Restarted, ..])) return;
-        Add(
-            who,
-            DecisionKind.Domain,
-            domain.Epoch,
-            TimeOf(time),
-            time,
-            [
-                Restarted,
-                .. domain.RestartNotes,
-                .. domain.Nodes.Where(node => node.Since == domain.Epoch && node.Role != NodeRole.Retired).Select(NewKeys),
-            ]);
+        var restart = DomainDifference.DescribeRestart(domain);
+        var line = ReleasedWording.Of(restart[0]);
+        if (_decisions.Exists(known => known.Epoch == domain.Epoch && known.Changes.FirstOrDefault() == line)) return;
+        Add(new(0, TimeOf(time), TimeOf(time), who, DecisionKind.Domain, domain.Epoch, default), restart);
     }
-
-    private static string NewKeys(DomainNode node) => $"{YamlMap.Word(node.Role)} {node.Id} replaced: new keys";
 
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
@@ -74,46 +55,26 @@ public sealed class DecisionHistory(DomainDescription domain, Func<PeopleList> p
     {
     }
 
-    /// <inheritdoc />
-    public void Decide(SignedText decision, long time)
+    /// <summary>Records an operator's decision at an agreed time, in nanoseconds since 1970 UTC, and returns the entry.</summary>
+    internal PastDecision Record(SignedText decision, long time, IReadOnlyList<Change> changes)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        var changes = decision.Kind switch
-        {
-            DecisionKind.Domain when DomainDescription.Parse(decision.Text).Domain is { } next => DomainDifference.Between(domain, next),
-            DecisionKind.Rules when RuleFile.Parse("rules", decision.Text, new()) is { } rules =>
-                RuleChanges.Between(RulesBefore(), rules).ToLines(),
-            DecisionKind.Outputs when OutputList.Parse("outputs", decision.Text, new()) is { } outputs => before().ChangesTo(outputs),
-            DecisionKind.People when PeopleList.Parse("people", decision.Text, new()) is { } next => people().ChangesTo(next),
-            DecisionKind.Alarms when AlarmAction.Parse(decision.Text, new()) is { } action => action.Changes(),
-            DecisionKind.Commands when CommandRequest.Parse(decision.Text, new()) is { } request => request.Changes(),
-            _ => [],
-        };
         var epoch = decision.Epoch + (decision.Kind == DecisionKind.Domain ? 1u : 0u);
-        Add(decision.Operator, decision.Kind, epoch, decision.Time, time, changes);
+        return Add(new(0, TimeOf(time), decision.Time, decision.Operator, decision.Kind, epoch, default) { Proof = decision.Proof }, changes);
     }
 
-    /// <summary>Notes what a rule ordered (docs/internals/protocols/commands.md).</summary>
-    /// <param name="rule">The rule.</param>
-    /// <param name="time">Agreed time, nanoseconds since 1970 UTC.</param>
-    /// <param name="changes">What it ordered, in lines for people.</param>
-    public void NoteRule(string rule, long time, IReadOnlyList<string> changes) =>
-        Add(rule, DecisionKind.Commands, domain.Epoch, TimeOf(time), time, changes);
+    /// <summary>Records a command that a rule or an edge caused (docs/internals/protocols/commands.md).</summary>
+    internal void RecordAutomatic(string who, long time, IReadOnlyList<Change> changes) =>
+        Add(new(0, TimeOf(time), TimeOf(time), who, DecisionKind.Commands, domain.Epoch, default), changes);
 
-    private void Add(
-        string who, string kind, uint epoch, DateTimeOffset signed, long time, IReadOnlyList<string> changes)
+    private PastDecision Add(PastDecision entry, IReadOnlyList<Change> changes)
     {
-        var number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1;
-        _decisions = _decisions.Add(new(
-            number,
-            TimeOf(time),
-            signed,
-            who,
-            kind,
-            epoch,
-            changes.Count <= LinesMax ? [.. changes] : [.. changes.Take(LinesMax), "..."]));
+        var details = changes.Count <= LinesMax ? changes : [.. changes.Take(LinesMax), Change.Of("truncated")];
+        entry = (entry with { Number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1, Details = details }).Rendered();
+        if (domain.FeatureLevel == FeatureLevels.Level1) entry = entry with { Details = null, Proof = null };
+        _decisions = _decisions.Add(entry);
         if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
-        Noted?.Invoke(_decisions[^1]);
+        feed.Add(entry);
+        return entry;
     }
 
     private int OldestToDrop()
@@ -133,7 +94,7 @@ public sealed class DecisionHistory(DomainDescription domain, Func<PeopleList> p
     public void Snapshot(IBufferWriter<byte> destination)
     {
         using var json = new Utf8JsonWriter(destination);
-        JsonSerializer.Serialize(json, _decisions, HistoryJsonContext.Default.ImmutableListPastDecision);
+        JsonSerializer.Serialize(json, _decisions.ConvertAll(one => one.Stored()), HistoryJsonContext.Default.ImmutableListPastDecision);
     }
 
     /// <inheritdoc />
@@ -141,7 +102,8 @@ public sealed class DecisionHistory(DomainDescription domain, Func<PeopleList> p
     {
         try
         {
-            _decisions = JsonSerializer.Deserialize(state, HistoryJsonContext.Default.ImmutableListPastDecision) ?? [];
+            var stored = JsonSerializer.Deserialize(state, HistoryJsonContext.Default.ImmutableListPastDecision) ?? [];
+            _decisions = stored.ConvertAll(one => one.Rendered());
         }
         catch (JsonException wrong)
         {

@@ -16,6 +16,8 @@ namespace Massif.Replicated.Detection;
 public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 {
     private readonly DomainDescription _domain;
+    private readonly AlarmCases _cases;
+    private readonly Action<Alarm, RuleSet>? _raised;
     private readonly ImmutableArray<string> _channels;
     private CorrelationEngine _engine;
     private string _rulesText = ""; // As an operator decided them; empty while those of the node's own file hold.
@@ -31,13 +33,19 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly Counters.Counter _late;
     private readonly Counters.Counter _forgotten;
 
-    /// <summary>Makes one without state.</summary>
-    public Correlation(DomainDescription domain, RuleSet rules, Counters counters)
+    /// <summary>Creates one without state.</summary>
+    /// <param name="domain">The domain.</param>
+    /// <param name="rules">The rules until an operator decides others.</param>
+    /// <param name="counters">The metrics.</param>
+    /// <param name="cases">Stores the alarms and applies exceptions; null for new ones.</param>
+    /// <param name="raised">Receives each stored revision of an alarm, with the current rules.</param>
+    public Correlation(
+        DomainDescription domain, RuleSet rules, Counters counters, AlarmCases? cases = null, Action<Alarm, RuleSet>? raised = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(counters);
-        _domain = domain;
+        (_domain, _cases, _raised) = (domain, cases ?? new(counters), raised);
         Clocks = new(domain);
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
         _engine = new(rules) { Channels = _channels };
@@ -59,26 +67,14 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// </summary>
     public (string Text, long Version) DecidedRules => (_rulesText, _rulesSigned);
 
-    /// <summary>Gets the rules that held before the last decision, for those who process the same decision after this.</summary>
-    public (string Text, RuleSet Rules) Before { get; private set; } = ("", RuleSet.Empty);
-
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
     public int ChangedAlarms => _engine.ChangedAlarms;
 
     /// <summary>Gets the alarms that are kept.</summary>
-    public AlarmStore Store { get; } = new();
+    public AlarmStore Store => _cases.Store;
 
     /// <summary>Gets what the edges say of their clocks.</summary>
     internal EdgeClocks Clocks { get; }
-
-    /// <summary>Gets or sets who is told of each new alarm, in the order of the cores.</summary>
-    public Action<Alarm>? Raised { get; set; }
-
-    /// <summary>Gets or sets what takes each revision of an alarm first. It counts only if the answer is true.</summary>
-    public Func<Alarm, bool> Takes { get; set; } = static _ => true;
-
-    /// <summary>Gets or sets what knows whether a decision may make these rules hold.</summary>
-    public Func<SignedText, RuleSet, bool> MayDecide { get; set; } = static (_, _) => true;
 
     /// <summary>Gets or sets what finds matches of batches that wait; null for nothing.</summary>
     public IMatchAhead? Ahead
@@ -136,23 +132,10 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _forgotten.Value = _forgottenBefore + _engine.ForgottenKeys;
     }
 
-    /// <inheritdoc />
-    public bool Allows(SignedText decision, long time)
+    /// <summary>Replaces the rules at this position of the total order. Unchanged rules keep their state.</summary>
+    internal void Replace(RuleSet rules, string text, long version)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        return decision.Kind != DecisionKind.Rules
-            || (decision.Time.ToUnixTimeSeconds() > _rulesSigned && !decision.IsAhead(time)
-                && RuleFile.Parse("rules", decision.Text, new()) is { } rules && MayDecide(decision, rules));
-    }
-
-    /// <inheritdoc />
-    /// <remarks>New rules hold from the same place of the order on at all replicas. Unchanged ones keep their state.</remarks>
-    public void Decide(SignedText decision, long time)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind != DecisionKind.Rules || RuleFile.Parse("rules", decision.Text, new()) is not { } rules) return;
-        Before = (_rulesText, Rules);
-        (_rulesText, _rulesSigned) = (decision.Text, decision.Time.ToUnixTimeSeconds());
+        (_rulesText, _rulesSigned) = (text, version);
         var state = new ArrayBufferWriter<byte>();
         _engine.Snapshot(state);
         Use(rules);
@@ -162,12 +145,12 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void OnAlarm(Alarm alarm)
     {
-        if (!Takes(alarm)) return;
+        if (!_cases.Takes(alarm)) return;
         var isFirst = !Store.Has(alarm.Id); // Also of a later revision: an exception can have held back the earlier ones.
         if (!Store.Add(alarm)) return;
         if (isFirst) _alarmsMade.Add();
         _alarmsDropped.Value = Store.Dropped;
-        Raised?.Invoke(isFirst ? alarm.AsFirst() : alarm);
+        _raised?.Invoke(isFirst ? alarm.AsFirst() : alarm, Rules);
     }
 
     /// <inheritdoc />

@@ -91,11 +91,8 @@ public abstract class AgreedFeed : IOrderedApplication
     public void Add(PastDecision decision)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        Add(OutputItemKind.Decision, decision.ToJson());
+        Add(OutputItemKind.Decision, decision.Stored().ToJson());
     }
-
-    /// <inheritdoc />
-    public bool Allows(SignedText decision, long time) => decision?.Kind != DecisionKind.Outputs || Accept(decision, time) is not null;
 
     /// <inheritdoc />
     public void Accuse(NodeFault fault)
@@ -104,11 +101,9 @@ public abstract class AgreedFeed : IOrderedApplication
         Add(OutputItemKind.Fault, fault.ToJson());
     }
 
-    /// <inheritdoc />
-    public void Decide(SignedText decision, long time)
+    /// <summary>Replaces the outputs. New ones that begin now start behind the entries of this cut.</summary>
+    internal void Replace(OutputList outputs, long version)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind != DecisionKind.Outputs || Accept(decision, time) is not { } outputs) return;
         var named = new List<NumberedOutput>();
         foreach (var output in outputs.Outputs)
         {
@@ -125,17 +120,7 @@ public abstract class AgreedFeed : IOrderedApplication
             }
         }
 
-        (_state.Signed, _state.Text, _state.Outputs, Outputs) = (decision.Time.ToUnixTimeSeconds(), outputs.Text, named, outputs);
-    }
-
-    /// <summary>Returns the outputs that a decision brings; null if it does not count any more.</summary>
-    private OutputList? Accept(SignedText decision, long time)
-    {
-        // A Byzantine leader may propose an earlier decision again.
-        if (decision.Time.ToUnixTimeSeconds() <= _state.Signed || decision.IsAhead(time)) return null;
-        if (OutputList.Parse("outputs", decision.Text, new()) is not { } outputs
-            || outputs.Outputs.Any(output => OutputCondition.MistakeIn(output) is not null)) return null;
-        return outputs.Replaces is null || outputs.Replaces == Outputs.Hash ? outputs : null;
+        (_state.Signed, _state.Text, _state.Outputs, Outputs) = (version, outputs.Text, named, outputs);
     }
 
     /// <inheritdoc />
@@ -185,7 +170,7 @@ public abstract class AgreedFeed : IOrderedApplication
     }
 
     /// <summary>Stores entries on this replica.</summary>
-    internal abstract void Store(FeedRecord record);
+    protected abstract void Store(FeedRecord record);
 
     /// <summary>Called when <see cref="Head"/> may have changed.</summary>
     protected abstract void OnHeadMoved();

@@ -8,7 +8,7 @@ namespace Massif.Replicated.Feeds;
 /// <param name="Head">The head of the whole entry as an item of an output.</param>
 /// <param name="Events">How many events the batch has; 0 for others.</param>
 /// <param name="Data">The bytes of what is no batch. Those of a batch stand in the journal.</param>
-internal readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadOnlyMemory<byte> Data)
+public readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadOnlyMemory<byte> Data)
 {
     /// <summary>Returns whether a reader of this content has to look at it.</summary>
     public bool IsFor(OutputContent content) => content == Head.Kind switch
@@ -24,7 +24,7 @@ internal readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadO
 /// <param name="First">The position of the first entry.</param>
 /// <param name="EventsBefore">How many events all entries before it have.</param>
 /// <param name="Entries">The entries, at least one.</param>
-internal sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<FeedEntry> Entries)
+public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<FeedEntry> Entries)
 {
     private const int HeadBytes = 8 + 8 + 4;
     private const int EntryBytes = OutputItemHead.Length + 2 + 4;

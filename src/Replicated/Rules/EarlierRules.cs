@@ -22,15 +22,15 @@ public sealed record RuleVersion(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? Time,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Operator,
     int Rules,
-    ImmutableArray<string> Changes);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] ImmutableArray<string> Changes)
+{
+    /// <summary>Gets the changes as codes; null for a version decided at feature level 1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Change>? Details { get; init; }
+}
 
-/// <summary>
-/// The present rules and those before them, to which an operator can go back. Equal at all correct replicas. It must come after the
-/// history, from which it takes who decided what.
-/// </summary>
-/// <param name="before">Returns the rules before the present decision. Their text is empty for those of the nodes' own files.</param>
-/// <param name="history">Returns the decisions, of which the last one is the present decision.</param>
-public sealed class EarlierRules(Func<(string Text, RuleSet Rules)> before, Func<IReadOnlyList<PastDecision>> history) : IOrderedApplication
+/// <summary>The current rules and earlier versions, to which an operator can roll back.</summary>
+public sealed class EarlierRules : IOrderedApplication
 {
     /// <summary>Most versions that are kept.</summary>
     public const int Most = 20;
@@ -41,8 +41,6 @@ public sealed class EarlierRules(Func<(string Text, RuleSet Rules)> before, Func
     // Before the JSON of several versions. Until there are any, the state is the text of the earlier rules, which cannot begin like this.
     private const byte IsList = 1;
 
-    private static readonly string Kind = DecisionKind.Rules;
-
     private ImmutableList<KeptRules> _versions = [];
     private string _text = ""; // The earlier rules, from a state without versions.
 
@@ -50,7 +48,11 @@ public sealed class EarlierRules(Func<(string Text, RuleSet Rules)> before, Func
     public string Text => _versions is [.., var earlier, _] ? earlier.Text : _text;
 
     /// <summary>Gets the versions that are kept, oldest first; the last one holds. Empty before the first decision.</summary>
-    public IReadOnlyList<RuleVersion> Versions => [.. _versions.Select(one => one.Version)];
+    public IReadOnlyList<RuleVersion> Versions =>
+    [
+        .. _versions.Select(one => one.Version)
+            .Select(one => one.Details is null ? one : one with { Changes = [.. one.Details.Select(ReleasedWording.Of)] }),
+    ];
 
     /// <inheritdoc />
     public string Name => "earlier-rules";
@@ -79,20 +81,19 @@ public sealed class EarlierRules(Func<(string Text, RuleSet Rules)> before, Func
     {
     }
 
-    /// <inheritdoc />
-    public void Decide(SignedText decision, long time)
+    /// <summary>Adds a version.</summary>
+    /// <param name="before">The rules until now. Their text is empty for those of the nodes' own files.</param>
+    /// <param name="next">The new rules.</param>
+    /// <param name="history">The history, whose last entry is this decision.</param>
+    internal void Add((string Text, RuleSet Rules) before, (string Text, RuleSet Rules) next, IReadOnlyList<PastDecision> history)
     {
-        ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind != DecisionKind.Rules || RuleFile.Parse("rules", decision.Text, new()) is not { } rules) return;
-        var decisions = history();
         if (_versions.IsEmpty)
         {
-            var (text, old) = before();
-            var known = text.Length > 0 ? decisions.SkipLast(1).LastOrDefault(one => one.Kind == Kind) : null;
-            _versions = [new(VersionOf(known, old), text)];
+            var known = before.Text.Length > 0 ? history.SkipLast(1).LastOrDefault(one => one.Kind == DecisionKind.Rules) : null;
+            _versions = [new(VersionOf(known, before.Rules), before.Text)];
         }
 
-        _versions = _versions.Add(new(VersionOf(decisions[^1], rules), decision.Text));
+        _versions = _versions.Add(new(VersionOf(history[^1], next.Rules), next.Text));
         while (_versions.Count > Most || (_versions.Count > 2 && _versions.Sum(one => (long)one.Text.Length) > LengthMax))
             _versions = _versions.RemoveAt(0);
     }
@@ -133,7 +134,10 @@ public sealed class EarlierRules(Func<(string Text, RuleSet Rules)> before, Func
     }
 
     private static RuleVersion VersionOf(PastDecision? decision, RuleSet rules) =>
-        new(decision?.Number ?? 0, decision?.Time, decision?.Operator, rules.Rules.Length, decision?.Changes ?? []);
+        new(decision?.Number ?? 0, decision?.Time, decision?.Operator, rules.Rules.Length, decision?.Stored().Changes ?? [])
+        {
+            Details = decision?.Details,
+        };
 }
 
 /// <summary>A version with its text.</summary>

@@ -40,23 +40,26 @@ public sealed record RuleChanges(
     public static IReadOnlyList<(string Property, string Before, string After)> Differences(RuleDefinition before, RuleDefinition after) =>
         [.. Properties(before).Zip(Properties(after), (x, y) => (x.Name, x.Value, y.Value)).Where(one => one.Item2 != one.Item3)];
 
-    /// <summary>Returns the changes in words, one line for each kind, for the history.</summary>
-    public IReadOnlyList<string> ToLines()
+    /// <summary>Returns the changes in words, one line for each kind.</summary>
+    public IReadOnlyList<string> ToLines() => ChangeWording.Lines(Describe());
+
+    /// <summary>Returns the changes as codes, one for each kind.</summary>
+    public IReadOnlyList<Change> Describe()
     {
-        if (None) return ["rules: no change"];
-        var lines = new List<string>();
+        if (None) return [Change.Of("rules.unchanged")];
+        var changes = new List<Change>();
         Add("added", Added.Select(rule => rule.Id));
         Add("removed", Removed.Select(rule => rule.Id));
         Add("changed", Changed.Select(
             rule => $"{rule.After.Id} ({string.Join(", ", Differences(rule.Before, rule.After).Select(one => one.Property))})"));
-        return lines;
+        return changes;
 
         void Add(string what, IEnumerable<string> names)
         {
             var all = names.ToList();
             if (all.Count == 0) return;
-            var others = all.Count > NamesShown ? $" and {all.Count - NamesShown} more" : "";
-            lines.Add($"{all.Count} rule{(all.Count == 1 ? "" : "s")} {what}: {string.Join(", ", all.Take(NamesShown))}{others}");
+            int? more = all.Count > NamesShown ? all.Count - NamesShown : null;
+            changes.Add(Change.Of($"rules.{what}", ("count", all.Count), ("rules", all.Take(NamesShown)), ("more", more)));
         }
     }
 

@@ -10,7 +10,6 @@ internal sealed class Decisions(VotingClient client, SigningKey? key)
     private const int LooksMax = 20;
     private const string Forbidden = "Your role does not allow this.";
     private const string Unknown = "f + 1 replicas do not agree on what there is now. Look at the map, and try again.";
-    private const string Overtaken = "Somebody else changed something at the same moment, and came first. Look at it, and try again.";
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Gets the domain; null if the console has no key, and so decides nothing.</summary>
@@ -90,7 +89,7 @@ internal sealed class Decisions(VotingClient client, SigningKey? key)
             await Task.Delay(Again); // f + 1 replicas may not be so far yet.
         }
 
-        return Overtaken;
+        return null; // It took effect, and a later change has replaced it.
     }
 
     private Task<string?> OutputsAsync() => client.GetOutputsAsync(default);

@@ -60,14 +60,14 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     }
 
     /// <summary>
-    /// Returns the JSON of the decisions of operators. Who is limited gets none about alarms, commands and outputs: they name values of
+    /// Returns the decisions of operators. Who is limited gets none about alarms, commands and outputs: they name values of
     /// events.
     /// </summary>
-    public async Task<IReadOnlyList<JsonElement>?> GetHistoryAsync(CancellationToken cancel)
+    public async Task<IReadOnlyList<PastDecision>?> GetHistoryAsync(CancellationToken cancel)
     {
-        if (await client.GetHistoryAsync(cancel) is not { } history) return null;
+        if (await client.GetDecisionsAsync(cancel) is not { } history) return null;
         string[] hidden = visitor.Channels is null ? [] : WithValues;
-        return [.. history.EnumerateArray().Where(one => !hidden.Contains(one.GetProperty("kind").GetString()))];
+        return [.. history.Where(one => !hidden.Contains(one.Kind))];
     }
 
     /// <summary>Returns whether all events of an alarm are in some channels.</summary>

@@ -23,7 +23,7 @@ public sealed class CommandRequestTests
             new(CommandDeed.Set) { Setting = "batch_ms", Value = "20", Edges = ["edge1"], Length = TimeSpan.FromMinutes(90) },
             "batch_ms set to \"20\" at edge1 for 90 min"
         },
-        { new(CommandDeed.Query) { Setting = "blocks" }, "blocks asked of all edges" },
+        { new(CommandDeed.Query) { Setting = "blocks" }, "blocks queried at all edges" },
         {
             new(CommandDeed.Policy) { Policy = new([CommandClass.Network, CommandClass.Lasting], [Range("198.51.100.0/24")]) },
             "these commands need a second person: network, lasting\nnever blocked: 198.51.100.0/24"

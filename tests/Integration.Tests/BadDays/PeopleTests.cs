@@ -39,7 +39,7 @@ public sealed class PeopleTests : IAsyncLifetime
 
         var refusals = await DecideAsync(client, "bob", DecisionKind.Outputs, "outputs: []");
         Assert.Equal(4, refusals.Count);
-        Assert.All(refusals, refusal => Assert.Contains("\"bob\" is a viewer, who may not decide this", refusal, StringComparison.Ordinal));
+        Assert.All(refusals, refusal => Assert.Contains("\"bob\" has viewer permissions", refusal, StringComparison.Ordinal));
 
         await RunAsync("domain", "remove", "console1", "--yes");
         Assert.False(Directory.Exists(Home));

@@ -82,8 +82,8 @@ public sealed class BookLimitTests
             var request = new CommandRequest(CommandDeed.Deny) { Addresses = some, Length = TimeSpan.FromSeconds(seconds) };
             var (now, time) = (DateTimeOffset.FromUnixTimeSeconds(_rig.Second), _rig.Second * 1_000_000_000);
             var signed = new SignedText(DecisionKind.Commands, 1, "ann", now, request.ToString(), default);
-            Assert.Null(book.Refusal(signed, time));
-            book.Decide(signed, time);
+            Assert.Null(book.Validate(request, signed));
+            book.Apply(request, signed, time);
         }
     });
 

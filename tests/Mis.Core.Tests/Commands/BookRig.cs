@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
+using Massif.Replicated;
 using Massif.Replicated.Commands;
 using Massif.Telemetry;
 
@@ -18,7 +19,8 @@ internal sealed class BookRig
     private readonly PeopleList _people;
     private readonly byte[] _tls;
     private readonly NodePublicKeys _keys;
-    private readonly CommandBook[] _books;
+    private readonly CommandBook[] _books = new CommandBook[2];
+    private readonly ReplicatedState[] _states = new ReplicatedState[2];
     private DomainDescription _domain;
     private ulong _batches;
 
@@ -31,7 +33,8 @@ internal sealed class BookRig
             "people: [{name: olga, role: operator}, {name: al, role: analyst}, {name: ada, role: administrator}]",
             new())!;
         _domain = Describe(1, [.. Enumerable.Repeat(NodeRole.Edge, edges)], hasUrgent);
-        _books = [Make(), Make()];
+        Make(0);
+        Make(1);
     }
 
     /// <summary>Gets the first replica's book.</summary>
@@ -41,7 +44,12 @@ internal sealed class BookRig
     public long Second { get; private set; } = 1_800_000_000;
 
     /// <summary>Gets what rules ordered or could not order, in words.</summary>
-    public List<string> Noted { get; } = [];
+    public List<string> Noted =>
+    [
+        .. _states[0].History.Decisions.Where(one => !one.Operator.Contains('/', StringComparison.Ordinal))
+            .Where(one => _domain.Operators.All(known => known.Id != one.Operator))
+            .SelectMany(one => one.Changes.Select(line => $"{one.Operator}: {line}")),
+    ];
 
     /// <summary>Gets all commands, in the order of their last change.</summary>
     public List<CommandRecord> Commands =>
@@ -80,8 +88,9 @@ internal sealed class BookRig
         string? refusal = null;
         Cut(1, book =>
         {
-            refusal = book.Refusal(signed, Second * 1_000_000_000);
-            if (refusal is null) book.Decide(signed, Second * 1_000_000_000);
+            var decisions = _states[Array.IndexOf(_books, book)].Decisions;
+            refusal = decisions.Admit(signed, Second * 1_000_000_000)?.Message;
+            decisions.Decide(signed, Second * 1_000_000_000);
         });
         return refusal;
     }
@@ -117,7 +126,7 @@ internal sealed class BookRig
         for (var i = 0; i < _books.Length; i++)
         {
             var state = Snapshot(_books[i]);
-            _books[i] = Make();
+            Make(i);
             _books[i].Restore(state);
         }
 
@@ -147,15 +156,17 @@ internal sealed class BookRig
     private void Restore()
     {
         var state = Snapshot(_books[1]);
-        _books[1] = Make();
+        Make(1);
         _books[1].Restore(state);
         Assert.Equal(state, Snapshot(_books[1]));
     }
 
-    private CommandBook Make() => new(_domain, () => _people, new Counters())
+    private void Make(int replica)
     {
-        Noted = (by, _, lines) => Noted.AddRange(lines.Select(line => $"{by}: {line}")),
-    };
+        _states[replica] = new TestState(_domain).State;
+        _states[replica].People.List = _people;
+        _books[replica] = _states[replica].Commands;
+    }
 
     private DomainDescription Describe(uint epoch, NodeRole[] edges, bool hasUrgent)
     {

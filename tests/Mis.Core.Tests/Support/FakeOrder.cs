@@ -1,64 +1,48 @@
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core;
-using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
-using Massif.Replicated.Decisions;
 using Massif.Replicated.Rules;
-using Massif.Replicated.Users;
 
 namespace Massif.Tests.Support;
 
-/// <summary>Orders decisions without the protocols. Signatures and roles are judged by the rules of real replicas.</summary>
-internal sealed class FakeOrder
+/// <summary>Orders decisions without the protocols, for the applications of a real replica.</summary>
+internal sealed class FakeOrder(DomainDescription domain)
 {
-    private readonly DomainDescription _domain;
-    private readonly AgreedPeople _people;
-    private readonly DecisionHistory _history;
-    private readonly CommandBook _commands;
+    private readonly TestState _test = new(domain, RuleSet.Empty);
     private readonly HashSet<Digest> _known = [];
     private readonly Lock _gate = new();
-    private (string Text, RuleSet Rules) _rulesBefore = ("", RuleSet.Empty);
-    private (string Text, long Version) _rules = ("", 0);
 
-    public FakeOrder(DomainDescription domain)
-    {
-        OutputList Before() => OutputList.Parse("outputs", Outputs, new())!;
-        (_domain, _people) = (domain, new(Before));
-        _history = new(domain, () => _people.List, Before) { RulesBefore = () => _rulesBefore.Rules };
-        EarlierRules = new(() => _rulesBefore, () => _history.Decisions);
-        _commands = new(domain, () => _people.List, new());
-    }
-
-    public string Outputs { get; private set; } = "outputs: []\n";
+    public string Outputs => _test.Feed.Outputs.Text;
 
     public string People => PeopleNow.Text;
 
-    public PeopleList PeopleNow => _people.List;
+    public PeopleList PeopleNow => State.People.List;
 
-    public AlarmCases Cases { get; } = new(new());
+    public AlarmCases Cases => State.Cases;
 
     /// <summary>Gets the rules as an operator decided them, and when; empty before the first decision.</summary>
     public (string Text, long Version) Rules
     {
         get
         {
-            lock (_gate) return _rules;
+            lock (_gate) return State.Correlation.DecidedRules;
         }
     }
 
-    public EarlierRules EarlierRules { get; }
+    public EarlierRules EarlierRules => State.EarlierRules;
 
-    public IReadOnlyList<PastDecision> History
-    {
-        get
-        {
-            lock (_gate) return [.. _history.Decisions];
-        }
-    }
+    public IReadOnlyList<PastDecision> History => State.History.Decisions;
+
+    /// <summary>Gets or sets what happens before a decision is processed, such as another client's decision.</summary>
+    public Action<SignedText>? Before { get; set; }
+
+    private ReplicatedState State => _test.State;
+
+    private static long Now => (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100;
 
     /// <summary>Returns what changed in the work on alarms, as a core does between two turns: never in the middle of a decision.</summary>
     public AlarmCasesPage CasesAfter(long change)
@@ -69,7 +53,12 @@ internal sealed class FakeOrder
     /// <summary>Returns what changed in the commands to edges.</summary>
     public CommandPage CommandsAfter(long change)
     {
-        lock (_gate) return _commands.After(change);
+        lock (_gate) return State.Commands.After(change);
+    }
+
+    public Receipt? FindReceipt(string digest)
+    {
+        lock (_gate) return State.Decisions.FindReceipt(digest);
     }
 
     /// <summary>Orders events of an edge: what it reports of commands.</summary>
@@ -77,37 +66,22 @@ internal sealed class FakeOrder
     {
         lock (_gate)
         {
-            _commands.BeginCut((DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100);
-            _commands.Apply(header, payload);
-            _commands.EndCut();
+            State.Commands.BeginCut(Now);
+            State.Commands.Apply(header, payload);
+            State.Commands.EndCut();
         }
     }
 
-    public string? Decide(ReadOnlySpan<byte> bytes)
+    public Rejection? Decide(ReadOnlySpan<byte> bytes)
     {
         lock (_gate)
         {
-            if (!SignedText.TryParse(bytes, out var decision)) return "it has no signature";
+            if (!SignedText.TryParse(bytes, out var decision)) return new(RejectionCodes.Malformed, "it has no signature");
             if (_known.Contains(decision.Digest)) return null; // All replicas of a test share this order.
-            var now = (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100;
-            if ((decision.Refusal(_domain) ?? _people.Refusal(decision) ?? Cases.Refusal(decision, now)
-                ?? _commands.Refusal(decision, now)) is { } refusal) return refusal;
+            Before?.Invoke(decision);
+            if ((decision.Verify(domain) ?? State.Decisions.Admit(decision, Now)) is { } rejection) return rejection;
             _known.Add(decision.Digest);
-            if (decision.Kind == DecisionKind.Rules)
-            {
-                _rulesBefore = (_rules.Text, RuleFile.Parse("rules", _rules.Text, new()) ?? RuleSet.Empty);
-                _rules = (decision.Text, decision.Time.ToUnixTimeSeconds());
-            }
-
-            _history.Decide(decision, now);
-            EarlierRules.Decide(decision, now);
-            _people.Decide(decision, now);
-            Cases.Decide(decision, now);
-            _commands.BeginCut(now);
-            _commands.Decide(decision, now);
-            _commands.EndCut();
-            if (decision.Kind == DecisionKind.Outputs) Outputs = decision.Text;
-            return null;
+            return _test.OrderAt(decision, Now);
         }
     }
 }

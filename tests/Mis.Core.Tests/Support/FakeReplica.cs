@@ -102,18 +102,22 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     public Func<Alarm, bool> Takes { get; set; } = static _ => true;
 
     /// <summary>Gets what people did with alarms, if there is no order.</summary>
-    public AlarmCases Cases { get; } = new(new());
+    public AlarmCases Cases { get; set; } = new(new());
 
     /// <summary>Gets or sets what judges and orders decisions; null to take all and order none.</summary>
     public FakeOrder? Order { get; set; }
 
     public (string Text, long Version) Rules { get; set; } = ("", 0);
 
-    public Task<string?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel)
+    public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel)
     {
-        Decisions.Add(decision.ToArray());
-        return Task.FromResult(Order is { } order ? order.Decide(decision.Span) : decision.Span.StartsWith("no"u8) ? "no" : null);
+        lock (Decisions) Decisions.Add(decision.ToArray());
+        var refusal = decision.Span.StartsWith("no"u8) ? "no" : null;
+        return Task.FromResult(Order is { } order ? order.Decide(decision.Span) : Rejection.Invalid(refusal));
     }
+
+    public Task<Receipt?> FindReceiptAsync(string digest, CancellationToken cancel) =>
+        Task.FromResult(Order is { } order ? order.FindReceipt(digest) : new(digest, 1, null));
 
     public Task<(string Text, long Version)> GetOutputsAsync(CancellationToken cancel) =>
         Task.FromResult(Outputs ?? (Order?.Outputs ?? "outputs: []\n", 0));

@@ -6,23 +6,11 @@ using Massif.Telemetry;
 
 namespace Massif.Reb.Tests.Kernel;
 
-/// <summary>What the ordered applications of a replica have in common: decisions, and the state by which replicas compare.</summary>
+/// <summary>What the ordered applications of a replica have in common: the state by which replicas compare.</summary>
 public sealed class ApplicationsTests
 {
-    private readonly Counters _counters = new();
     private readonly Noting _first = new("first");
     private readonly Noting _second = new("second");
-
-    [Fact]
-    public void A_decision_that_one_application_refuses_reaches_none()
-    {
-        var applications = Make(_first, _second);
-        _second.Refused = DecisionKind.Rules;
-        applications.Decide(Decision(DecisionKind.Rules), 1);
-        applications.Decide(Decision(DecisionKind.Outputs), 2);
-        foreach (var application in (Noting[])[_first, _second]) Assert.Equal([DecisionKind.Outputs], application.Decided);
-        Assert.Equal(1, _counters.Of("massif_decisions_refused_total{by=\"second\"}").Value);
-    }
 
     [Fact]
     public void A_new_application_without_state_does_not_part_replicas_of_two_versions()
@@ -47,8 +35,6 @@ public sealed class ApplicationsTests
         Assert.False(both.TryRestoreOrdered(Checkpoint(old)));
     }
 
-    private static SignedText Decision(string kind) => new(kind, 1, "operator", default, "", default);
-
     private static byte[] Checkpoint(Applications applications)
     {
         var checkpoint = new ArrayBufferWriter<byte>();
@@ -56,19 +42,15 @@ public sealed class ApplicationsTests
         return checkpoint.WrittenSpan.ToArray();
     }
 
-    private Applications Make(params Noting[] ordered)
+    private static Applications Make(params Noting[] ordered)
     {
-        var applications = new Applications(_counters);
+        var applications = new Applications();
         foreach (var application in ordered) applications.Add(application);
         return applications;
     }
 
     private sealed class Noting(string name) : IOrderedApplication
     {
-        public List<string> Decided { get; } = [];
-
-        public string? Refused { get; set; }
-
         public byte[] State { get; set; } = [];
 
         public bool LeavesOutEmptyState { get; set; }
@@ -88,10 +70,6 @@ public sealed class ApplicationsTests
         public void EndCut()
         {
         }
-
-        public bool Allows(SignedText decision, long time) => decision.Kind != Refused;
-
-        public void Decide(SignedText decision, long time) => Decided.Add(decision.Kind);
 
         public void Snapshot(IBufferWriter<byte> destination) => destination.Write(State);
 

@@ -9,9 +9,9 @@ public sealed class CommandMutants
 
     internal static readonly Mutant[] OfCores =
     [
-        new("A request counts again when a leader proposes it again (K1)", $"{Book}.Rights.cs",
-            Find: "if (_seen.ContainsKey(DigestOf(decision))) return \"it was ordered already\";",
-            Replace: "",
+        new("A request counts again when a leader proposes it again (K1)", "src/Replicated/Level1/Level1ReplayCheck.cs",
+            Find: "commands.Level1Seen.ContainsKey(KeyOf(decision))",
+            Replace: "commands.Level1Seen.ContainsKey(\"\")",
             Replicas: 4, KilledBy: "K1_a_request_counts_once_and_only_for_ten_minutes"),
         new("A snapshot in the middle of a cut lacks what has changed in it (K2)", $"{Book}.State.cs",
             Find: "                _edges.Touch(",
@@ -26,8 +26,8 @@ public sealed class CommandMutants
             Replace: "                foreach (var any in domain.Edges) Confirm(any, command);\n",
             Replicas: 4, KilledBy: "K6_a_report_from_the_edge_confirms_its_block_and_no_other"),
         new("The history lacks what a rule has ordered (K8)", $"{Book}.cs",
-            Find: "Noted?.Invoke(",
-            Replace: "if (refusal is not null) Noted?.Invoke(",
+            Find: "history.RecordAutomatic(",
+            Replace: "if (refusal is not null) history.RecordAutomatic(",
             Replicas: 4, KilledBy: "K8_what_a_rule_ordered_who_approved_it_and_what_became_of_it_is_kept"),
     ];
 

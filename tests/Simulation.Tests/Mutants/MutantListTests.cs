@@ -18,7 +18,7 @@ public sealed class MutantListTests
         Mutant[] all =
         [
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
-            .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. PeopleMutants.Mutants,
+            .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants,
         ];
         Assert.All(all, mutant =>
         {

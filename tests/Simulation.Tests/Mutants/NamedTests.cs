@@ -26,7 +26,9 @@ internal sealed class NamedTests(string testClass, string folder, string project
 
     /// <summary>Returns the project and its tests as one assembly.</summary>
     private static CSharpCompilation Sources(string project, string folder) =>
-        MutantCompiler.Of($"src/{project}", folder, "tests/Support");
+        project == "Replicated"
+            ? MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs")
+            : MutantCompiler.Of($"src/{project}", folder, "tests/Support");
 
     private static Assembly Load(CSharpCompilation sources, string name) =>
         new AssemblyLoadContext(name).LoadFromStream(new MemoryStream(MutantCompiler.Emit(sources, name)));

@@ -45,15 +45,15 @@ public sealed partial class OrderProtocol
     /// <summary>
     /// Takes the signed decision of an operator for one of the next cuts. Returns why it does not count; null if it does.
     /// </summary>
-    public string? Submit(ReadOnlySpan<byte> decision)
+    public Rejection? Submit(ReadOnlySpan<byte> decision)
     {
-        if (_requests.Read(decision, out var refusal) is not { } request) return refusal;
+        if (_requests.Read(decision, out var refusal) is not { } request) return Rejection.Invalid(refusal);
         if (SignedText.TryParse(decision, out var text) && OperatorRequests.RestartOf(text) is not null)
-            return "a restart comes with the state to begin with; massif domain recover sends both";
+            return Rejection.Invalid("a restart comes with the state to begin with; massif domain recover sends both");
         return Core.OnRequest(request) switch
         {
-            Verdict.Old => "the epoch has just ended; ask for the present description and sign again",
-            Verdict.Refused => "too many decisions wait to be ordered; try again later",
+            Verdict.Old => new(RejectionCodes.WrongEpoch, "the epoch has just ended; ask for the present description and sign again"),
+            Verdict.Refused => new(RejectionCodes.Busy, "too many decisions wait to be ordered; try again later"),
             _ => null,
         };
     }

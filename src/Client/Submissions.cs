@@ -1,0 +1,30 @@
+using Massif.Domain;
+
+namespace Massif.Client;
+
+/// <summary>What submitting a decision has in common at all feature levels.</summary>
+internal static class Submissions
+{
+    /// <summary>How long a client waits for the outcome.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>Waits between two polls, for a random time, so that concurrent clients spread out.</summary>
+    public static Task PauseAsync(CancellationToken cancel) => Task.Delay(Random.Shared.Next(50, 150), cancel);
+
+    /// <summary>Returns the reasons if more than f cores rejected the decision; otherwise nothing.</summary>
+    public static IReadOnlyList<string> Rejections(IEnumerable<PostAnswer> answers, DomainDescription domain) =>
+        answers.Where(answer => answer.Refused).ToList() is var refused && refused.Count > domain.Quorums.Faults ? Lines(refused) : [];
+
+    /// <summary>Returns the error for a decision whose outcome is unknown.</summary>
+    public static IReadOnlyList<string> Unconfirmed(IEnumerable<PostAnswer> answers) =>
+    [
+        .. Lines(answers.Where(answer => answer.Trouble is not null)),
+        "The cores did not confirm the decision in time. It may still take effect. See: massif history, massif status",
+    ];
+
+    private static List<string> Lines(IEnumerable<PostAnswer> answers) =>
+    [
+        .. answers.GroupBy(answer => answer.Trouble)
+            .Select(alike => $"{string.Join(", ", alike.Select(answer => answer.Replica))}: {alike.Key}"),
+    ];
+}

@@ -1,0 +1,38 @@
+using Massif.Domain;
+using Massif.Replicated.Users;
+
+namespace Massif.Replicated.Decisions;
+
+/// <summary>What a request needs.</summary>
+/// <param name="Role">The lowest role that may make it.</param>
+/// <param name="Reason">Why, for the error message.</param>
+public sealed record Permission(PersonRole Role, string Reason);
+
+/// <summary>Decides what the signer of a decision may do, at the decision's position in the total order.</summary>
+/// <param name="domain">The domain, which has the roles of operators.</param>
+/// <param name="users">The users for whom consoles sign.</param>
+public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
+{
+    /// <summary>Returns the role of the signer; null if it has none. A user who is limited to some channels is read-only.</summary>
+    public PersonRole? RoleOf(SignedText decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (decision.PersonName is { } name)
+            return users.List.Find(name) is { } user ? user.Channels.Count == 0 ? user.Role : PersonRole.Viewer : null;
+        return domain.Operators.FirstOrDefault(known => known.Id == decision.Operator)?.Role switch
+        {
+            OperatorRole.Admin => PersonRole.Administrator,
+            OperatorRole.Analyst => PersonRole.Analyst,
+            _ => null,
+        };
+    }
+
+    /// <summary>Returns a rejection unless the signer has the required role or a higher one.</summary>
+    public Rejection? Check(SignedText decision, Permission? required)
+    {
+        var role = RoleOf(decision);
+        if (required is null || role >= required.Role) return null;
+        var has = role is { } known ? $"has {YamlMap.Word(known)} permissions" : "has no role in this domain";
+        return new(RejectionCodes.Forbidden, $"\"{decision.PersonName ?? decision.Operator}\" {has}: {required.Reason}");
+    }
+}

@@ -1,0 +1,123 @@
+using System.Buffers;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Decisions;
+
+/// <summary>The one path of every decision: replay check, parse, authorize, validate, record, apply.</summary>
+/// <remarks>Admission is a dry run of the same checks. The dispatcher's own state is the receipts.</remarks>
+public sealed class DecisionDispatcher : IOrderedApplication
+{
+    private readonly Dictionary<string, DecisionHandler> _handlers;
+    private readonly Authorizer _authorizer;
+    private readonly DecisionHistory _history;
+    private readonly Counters _counters;
+    private readonly ReceiptLog _receipts = new();
+    private readonly IReplayCheck _replays;
+    private readonly bool _isLevel1;
+
+    /// <summary>Creates a dispatcher. <paramref name="level1"/> is null from feature level 2 on.</summary>
+    internal DecisionDispatcher(
+        IEnumerable<DecisionHandler> handlers, Authorizer authorizer, DecisionHistory history, IReplayCheck? level1, Counters counters)
+    {
+        _handlers = handlers.ToDictionary(handler => handler.Kind, StringComparer.Ordinal);
+        (_authorizer, _history, _counters) = (authorizer, history, counters);
+        (_replays, _isLevel1) = (level1 ?? _receipts, level1 is not null);
+    }
+
+    /// <inheritdoc />
+    public string Name => "receipts";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public bool IsStoredWhenEmpty => false;
+
+    /// <summary>Returns the receipt for the digest of a decision; null if it has not been ordered, or long ago.</summary>
+    public Receipt? FindReceipt(string digest) => _receipts.Find(digest);
+
+    /// <summary>Returns whether this very decision has been applied. A client's request can arrive after the others ordered it.</summary>
+    public bool WasApplied(SignedText decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        return _replays.WasApplied(decision, _handlers.GetValueOrDefault(decision.Kind));
+    }
+
+    /// <summary>Returns why a decision would be rejected in the current state; null if it would be applied. Changes nothing.</summary>
+    /// <param name="decision">The decision, whose signature has been verified.</param>
+    /// <param name="time">This machine's time, nanoseconds since 1970 UTC.</param>
+    public Rejection? Admit(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        var (context, handler) = (new DecisionContext(decision, time, IsStrict: true), _handlers.GetValueOrDefault(decision.Kind));
+        return CheckReplay(context, handler) ?? Prepare(context, handler, out _);
+    }
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        var (context, handler) = (new DecisionContext(decision, time, !_isLevel1), _handlers.GetValueOrDefault(decision.Kind));
+        if (CheckReplay(context, handler) is not null)
+        {
+            CountRejection(handler?.Application);
+            return;
+        }
+
+        if (Prepare(context, handler, out var parsed) is { } rejection)
+        {
+            Invariant.Holds(decision.Kind != DecisionKind.Domain); // The order has ended the epoch with it.
+            _replays.Record(context, null, rejection);
+            CountRejection(rejection.Code == RejectionCodes.Forbidden ? "people" : handler?.Application);
+            return;
+        }
+
+        var entry = _history.Record(decision, time, parsed!.Describe());
+        parsed.Apply(entry);
+        _replays.Record(context, entry, null);
+    }
+
+    /// <inheritdoc />
+    public void BeginCut(long time) => _receipts.Prune(time);
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination) => _receipts.Snapshot(destination);
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state) => _receipts.Restore(state);
+
+    // A domain decision ends the epoch for which it was signed, so it cannot be replayed.
+    private Rejection? CheckReplay(DecisionContext context, DecisionHandler? handler) =>
+        context.Decision.Kind == DecisionKind.Domain ? null : _replays.Check(context, handler);
+
+    private Rejection? Prepare(DecisionContext context, DecisionHandler? handler, out ParsedDecision? parsed)
+    {
+        parsed = null;
+        if (handler is null) return new(RejectionCodes.Unsupported, $"there are no decisions of the kind {context.Decision.Kind}");
+        var minimum = handler.MinimumRole is { } role ? new Permission(role, $"this requires the role {YamlMap.Word(role)}") : null;
+        if (_authorizer.Check(context.Decision, minimum) is { } forbidden) return forbidden;
+        var errors = new ConfigErrors();
+        parsed = handler.Prepare(context, errors);
+        if (parsed is null) return Rejection.Invalid(string.Join("; ", errors.Items));
+        return _authorizer.Check(context.Decision, parsed.Requires) ?? parsed.Validate();
+    }
+
+    private void CountRejection(string? by) => _counters.Of($"massif_decisions_refused_total{{by=\"{by ?? Name}\"}}").Add();
+}

@@ -1,0 +1,117 @@
+using System.Buffers;
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Domain;
+
+namespace Massif.Replicated.Decisions;
+
+/// <summary>The outcomes of recent decisions by digest. From feature level 2 on, this is also the replay check.</summary>
+/// <remarks>A decision is valid for <see cref="Receipt.Validity"/>, and its receipt is kept longer, so no replay goes unnoticed.</remarks>
+internal sealed class ReceiptLog : IReplayCheck
+{
+    /// <summary>The most receipts of one key. Further decisions are rejected until some expire.</summary>
+    public const int MaxPerSigner = 4_000;
+
+    /// <summary>An upper bound for the memory of one receipt, in bytes.</summary>
+    public const int MaxBytes = 512 + (2 * MaxMessage);
+
+    private const int MaxMessage = 500;
+    private static readonly TimeSpan Retention = Receipt.Validity + TimeSpan.FromMinutes(5);
+
+    private readonly Dictionary<string, StoredReceipt> _byDigest = new(StringComparer.Ordinal);
+    private readonly SortedSet<(long SignedAt, string Digest)> _byAge = new(Comparer<(long SignedAt, string Digest)>.Create(
+        static (x, y) => x.SignedAt != y.SignedAt ? x.SignedAt.CompareTo(y.SignedAt) : string.CompareOrdinal(x.Digest, y.Digest)));
+
+    private readonly Dictionary<string, int> _perSigner = new(StringComparer.Ordinal);
+
+    public Receipt? Find(string digest) => _byDigest.GetValueOrDefault(digest)?.Receipt;
+
+    public bool WasApplied(SignedText decision, DecisionHandler? handler) => Find(decision.Digest.ToString()) is { Applied: true };
+
+    public Rejection? Check(DecisionContext context, DecisionHandler? handler)
+    {
+        var decision = context.Decision;
+        if (_byDigest.TryGetValue(decision.Digest.ToString(), out var known))
+            return new(known.Receipt.Code ?? RejectionCodes.Duplicate, known.Message ?? "it has been processed already");
+        return CheckAge(context, Receipt.Validity) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSigner
+            ? null
+            : new(RejectionCodes.Busy, $"\"{decision.Signer}\" has made too many decisions in the last minutes; try again later"));
+    }
+
+    public void Record(DecisionContext context, PastDecision? entry, Rejection? rejection)
+    {
+        var (decision, message) = (context.Decision, rejection?.Message);
+        // A domain decision has no time limit, so its signing time says nothing about when its receipt is needed.
+        var since = decision.Kind == DecisionKind.Domain ? context.Time / 1_000_000_000 : decision.Time.ToUnixTimeSeconds();
+        Add(new(new(decision.Digest.ToString(), entry?.Number, rejection?.Code), decision.Signer, since)
+        {
+            Message = message is { Length: > MaxMessage } ? message[..MaxMessage] : message,
+        });
+    }
+
+    /// <summary>Rejects a decision that is older than <paramref name="maxAge"/>, or from the future.</summary>
+    public static Rejection? CheckAge(DecisionContext context, TimeSpan? maxAge)
+    {
+        var (decision, now) = (context.Decision, DateTimeOffset.UnixEpoch.AddTicks(context.Time / 100));
+        return decision.IsAhead(context.Time) || decision.Time < now - maxAge
+            ? new(RejectionCodes.Expired, string.Create(
+                CultureInfo.InvariantCulture, $"it was signed at {decision.Time:u}, and the cores have {now:u}; check the clocks"))
+            : null;
+    }
+
+    /// <summary>Removes the receipts of decisions that have expired by the agreed time, in nanoseconds since 1970 UTC.</summary>
+    public void Prune(long time)
+    {
+        while (_byAge.Count > 0 && _byAge.Min.SignedAt + (long)Retention.TotalSeconds < time / 1_000_000_000)
+        {
+            _byDigest.Remove(_byAge.Min.Digest, out var old);
+            _byAge.Remove(_byAge.Min);
+            if (--_perSigner[old!.Signer] == 0) _perSigner.Remove(old.Signer);
+        }
+    }
+
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        if (_byAge.Count == 0) return;
+        using var json = new Utf8JsonWriter(destination);
+        JsonSerializer.Serialize(json, [.. _byAge.Select(one => _byDigest[one.Digest])], ReceiptJson.Default.StoredReceiptArray);
+    }
+
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        StoredReceipt[] receipts;
+        try
+        {
+            receipts = state.IsEmpty ? [] : JsonSerializer.Deserialize(state, ReceiptJson.Default.StoredReceiptArray) ?? [];
+        }
+        catch (JsonException wrong)
+        {
+            throw new FormatException("The decision receipts cannot be read.", wrong);
+        }
+
+        _byDigest.Clear();
+        _byAge.Clear();
+        _perSigner.Clear();
+        foreach (var receipt in receipts) Add(receipt);
+    }
+
+    private void Add(StoredReceipt stored)
+    {
+        if (!_byDigest.TryAdd(stored.Receipt.Digest, stored)) return;
+        _byAge.Add((stored.SignedAt, stored.Receipt.Digest));
+        _perSigner[stored.Signer] = _perSigner.GetValueOrDefault(stored.Signer) + 1;
+    }
+}
+
+/// <summary>A receipt with the operator whose key signed, and the signing time in seconds since 1970 UTC.</summary>
+internal sealed record StoredReceipt(Receipt Receipt, string Signer, long SignedAt)
+{
+    /// <summary>Gets the message of a rejection. It is local to this process, because wording differs between versions.</summary>
+    [JsonIgnore]
+    public string? Message { get; init; }
+}
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(StoredReceipt[]))]
+internal sealed partial class ReceiptJson : JsonSerializerContext;

@@ -1,0 +1,19 @@
+using Massif.Domain;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Decisions;
+
+namespace Massif.Replicated.Handlers;
+
+/// <summary>Actions on alarms, such as acknowledging and closing them.</summary>
+internal sealed class AlarmsHandler(AlarmCases cases) : DecisionHandler<AlarmAction>(DecisionKind.Alarms, cases.Name, PersonRole.Analyst)
+{
+    protected override AlarmAction? Parse(string text, ConfigErrors errors) => AlarmAction.Parse(text, errors);
+
+    protected override Rejection? Validate(AlarmAction request, DecisionContext context) =>
+        Rejection.Invalid(cases.Validate(request, context.Decision));
+
+    protected override IReadOnlyList<Change> Describe(AlarmAction request) => request.Describe();
+
+    protected override void Apply(AlarmAction request, DecisionContext context, PastDecision entry) =>
+        cases.Apply(request, context.Decision, context.Time);
+}

@@ -1,0 +1,22 @@
+using Massif.Domain;
+using Massif.Replicated.Decisions;
+
+namespace Massif.Replicated.Handlers;
+
+/// <summary>Records a new domain description. The total order validates and applies it, because it ends the epoch (T13).</summary>
+internal sealed class DomainHandler(DomainDescription domain)
+    : DecisionHandler<DomainDescription>(DecisionKind.Domain, "history", PersonRole.Administrator)
+{
+    protected override DomainDescription? Parse(string text, ConfigErrors errors)
+    {
+        var (next, found) = DomainDescription.Parse(text);
+        foreach (var error in found) errors.Add(error);
+        return next;
+    }
+
+    protected override IReadOnlyList<Change> Describe(DomainDescription request) => DomainDifference.Describe(domain, request);
+
+    protected override void Apply(DomainDescription request, DecisionContext context, PastDecision entry)
+    {
+    }
+}

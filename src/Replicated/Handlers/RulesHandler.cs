@@ -1,0 +1,43 @@
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Rules;
+
+namespace Massif.Replicated.Handlers;
+
+/// <summary>Replaces the detection rules.</summary>
+internal sealed class RulesHandler(DomainDescription domain, Correlation correlation, EarlierRules earlier, DecisionHistory history)
+    : DecisionHandler<RulesHandler.Request>(DecisionKind.Rules, correlation.Name, PersonRole.Analyst)
+{
+    public override (string Text, long Version)? Current => correlation.DecidedRules;
+
+    protected override Request? Parse(string text, ConfigErrors errors)
+    {
+        var (file, replaces) = domain.FeatureLevel == FeatureLevels.Level1 ? new(text, null) : RulesDecision.Parse(text);
+        return RuleFile.Parse("rules", file, errors) is { } rules ? new(file, rules, replaces) : null;
+    }
+
+    /// <summary>An analyst may only propose blocks, and must not order them through a rule.</summary>
+    protected override Permission? Requires(Request request, SignedText decision) =>
+        Reactions.WhyNotByAnalyst(correlation.Rules, request.Rules) is { } why ? new(PersonRole.Operator, why) : null;
+
+    protected override Rejection? Validate(Request request, DecisionContext context)
+    {
+        var (text, version) = correlation.DecidedRules;
+        return context.CheckBase(request.Replaces, RulesDecision.HashOf(text), version)
+            ?? (context.IsStrict ? Rejection.Invalid(Reactions.MistakeIn(request.Rules, domain)) : null);
+    }
+
+    protected override IReadOnlyList<Change> Describe(Request request) => RuleChanges.Between(correlation.Rules, request.Rules).Describe();
+
+    protected override void Apply(Request request, DecisionContext context, PastDecision entry)
+    {
+        var (text, version) = correlation.DecidedRules;
+        earlier.Add((text, correlation.Rules), (request.Text, request.Rules), history.Decisions);
+        correlation.Replace(request.Rules, request.Text, context.VersionAfter(version));
+    }
+
+    internal sealed record Request(string Text, RuleSet Rules, string? Replaces);
+}

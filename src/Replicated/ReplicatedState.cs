@@ -1,0 +1,88 @@
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Feeds;
+using Massif.Replicated.Handlers;
+using Massif.Replicated.Level1;
+using Massif.Replicated.Rules;
+using Massif.Replicated.Users;
+using Massif.Telemetry;
+
+namespace Massif.Replicated;
+
+/// <summary>The ordered applications of a replica. Their state is a function of the total order, and equal on all correct replicas.</summary>
+public sealed class ReplicatedState
+{
+    private readonly DomainDescription _domain;
+    private readonly AgreedFeed _feed;
+    private Reactions _reactions = new(RuleSet.Empty);
+
+    /// <summary>Creates the applications without state.</summary>
+    /// <param name="domain">The domain in its current epoch.</param>
+    /// <param name="rules">The rules until an operator decides others.</param>
+    /// <param name="feed">The feed, which stores its entries on this replica.</param>
+    /// <param name="counters">The metrics.</param>
+    public ReplicatedState(DomainDescription domain, RuleSet rules, AgreedFeed feed, Counters counters)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        (_domain, _feed) = (domain, feed);
+        var authorizer = new Authorizer(domain, People);
+        History = new(domain, feed);
+        Cases = new(counters);
+        Commands = new(domain, authorizer, History, counters);
+        Correlation = new(domain, rules, counters, Cases, Raise);
+        EdgeTroubles = new(domain);
+        DecisionHandler[] handlers =
+        [
+            new DomainHandler(domain),
+            new RulesHandler(domain, Correlation, EarlierRules, History),
+            new OutputsHandler(domain, feed),
+            new UsersHandler(domain, People),
+            new AlarmsHandler(Cases),
+            new CommandsHandler(Commands),
+        ];
+        var level1 = domain.FeatureLevel == FeatureLevels.Level1 ? new Level1ReplayCheck(Cases, Commands) : null;
+        Decisions = new(handlers, authorizer, History, level1, counters);
+        // This order is part of the checkpoint format. The feed is last, because it collects what the others produce in a cut.
+        Applications = [Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, feed];
+    }
+
+    /// <summary>Gets all applications, in the order in which the kernel calls them.</summary>
+    public IReadOnlyList<IOrderedApplication> Applications { get; }
+
+    /// <summary>Gets the dispatcher for decisions, with their receipts.</summary>
+    public DecisionDispatcher Decisions { get; }
+
+    /// <summary>Gets correlation and its alarms.</summary>
+    public Correlation Correlation { get; }
+
+    /// <summary>Gets what users did with alarms.</summary>
+    public AlarmCases Cases { get; }
+
+    /// <summary>Gets the commands to edges.</summary>
+    public CommandBook Commands { get; }
+
+    /// <summary>Gets the edges that report failing blocks.</summary>
+    public EdgeTroubles EdgeTroubles { get; }
+
+    /// <summary>Gets the history of decisions.</summary>
+    public DecisionHistory History { get; }
+
+    /// <summary>Gets the current and earlier versions of the rules.</summary>
+    public EarlierRules EarlierRules { get; } = new();
+
+    /// <summary>Gets the console users and their roles.</summary>
+    public AgreedPeople People { get; } = new();
+
+    /// <summary>Publishes a revision of an alarm and runs its rule's reaction, unless the alarm stays closed.</summary>
+    private void Raise(Alarm alarm, RuleSet rules)
+    {
+        _feed.Add(alarm);
+        if (_reactions.Rules != rules) _reactions = new(rules, _domain.Demo);
+        if (_reactions.OrderOf(alarm) is { } order && Cases.Find(order.Alarm) is not { State: AlarmState.Closed }) Commands.React(order);
+    }
+}

@@ -1,0 +1,50 @@
+using Massif.Domain;
+using Massif.Reb.Protocol;
+using Massif.Replicated;
+
+namespace Massif.Mis.Core.Tests.Decisions;
+
+/// <summary>A replica's applications at a feature level, with an administrator, an analyst and a console.</summary>
+internal sealed class DecisionRig
+{
+    public const string Console = "console1/";
+    public const string Alarm = "0123456789abcdef0123456789abcdef";
+    public const string Rules = "rules: [{id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}]\n";
+
+    public DecisionRig(int level)
+    {
+        DomainNode Node(int index, string id, NodeRole role) => new(new((ushort)index), id, role, [], null, default, NodePublicKeys.None);
+        DomainNode[] nodes = [Node(0, "core1", NodeRole.Core), Node(1, "edge1", NodeRole.Edge), Node(2, "gateway1", NodeRole.Gateway)];
+        Test = new(new("test", 0, 0, 0, 1, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
+        {
+            Operators =
+            [
+                new("operator", OperatorRole.Admin, null!), new("guest", OperatorRole.Analyst, null!),
+                new("console1", OperatorRole.Console, null!),
+            ],
+        });
+    }
+
+    public TestState Test { get; }
+
+    public ReplicatedState State => Test.State;
+
+    public PeopleList Users => State.People.List;
+
+    /// <summary>Gets or sets the agreed time.</summary>
+    public long Second { get; set; } = 1_000_000;
+
+    public static string Comment(string text) => $"do: comment\nalarms: [{Alarm}]\ntext: {text}\n";
+
+    /// <summary>Returns a decision that is signed a second after the last one, or at a time.</summary>
+    public SignedText Sign(string kind, string who, string text, long? second = null) =>
+        new(kind, 1, who, DateTimeOffset.FromUnixTimeSeconds(second ?? ++Second), text, default);
+
+    /// <summary>Orders a decision. Returns the code of its rejection; null if it was applied.</summary>
+    public string? Order(SignedText decision) => Test.Order(decision, Second)?.Code;
+
+    public string? Order(string kind, string who, string text, long? second = null) => Order(Sign(kind, who, text, second));
+
+    public void SetUsers(params Person[] users) =>
+        Assert.Null(Order(DecisionKind.People, "operator", $"people:\n{string.Concat(users.Select(user => $"  - {user}\n"))}"));
+}

@@ -1,0 +1,59 @@
+using System.Buffers;
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Replicated;
+using Massif.Replicated.Feeds;
+using Massif.Telemetry;
+
+namespace Massif.Tests.Support;
+
+/// <summary>The replicated applications without protocols or disk. Signatures are not verified. Times are seconds of agreed time.</summary>
+internal sealed class TestState
+{
+    public TestState(DomainDescription domain, RuleSet? rules = null) => State = new(domain, rules ?? RuleSet.Empty, Feed, Counters);
+
+    public ReplicatedState State { get; }
+
+    public MemoryFeed Feed { get; } = new();
+
+    public Counters Counters { get; } = new();
+
+    /// <summary>Orders a decision in a cut of its own. Returns why admission rejects it, and checks that ordering agrees.</summary>
+    public Rejection? Order(SignedText decision, long second) => OrderAt(decision, second * 1_000_000_000);
+
+    public Rejection? OrderAt(SignedText decision, long time)
+    {
+        foreach (var application in State.Applications) application.BeginCut(time);
+        var (rejection, last) = (State.Decisions.Admit(decision, time), Last);
+        State.Decisions.Decide(decision, time);
+        Assert.Equal(rejection is null, Last != last);
+        foreach (var application in State.Applications) application.EndCut();
+        return rejection;
+    }
+
+    public List<byte[]> Snapshot() => [.. State.Applications.Select(application =>
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        application.Snapshot(bytes);
+        return bytes.WrittenSpan.ToArray();
+    })];
+
+    public void Restore(List<byte[]> snapshot)
+    {
+        foreach (var (application, bytes) in State.Applications.Zip(snapshot)) application.Restore(bytes);
+    }
+
+    private long Last => State.History.Decisions is [.., var last] ? last.Number : 0;
+}
+
+/// <summary>A feed that keeps the data of its entries in memory.</summary>
+internal sealed class MemoryFeed() : AgreedFeed(0)
+{
+    public List<ReadOnlyMemory<byte>> Data { get; } = [];
+
+    protected override void Store(FeedRecord record) => Data.AddRange(record.Entries.Select(entry => entry.Data));
+
+    protected override void OnHeadMoved()
+    {
+    }
+}

@@ -1,0 +1,57 @@
+namespace Massif.Simulation.Tests.Mutants;
+
+/// <summary>Defects in the decision pipeline, each killed by a named test of Mis.Core.Tests.</summary>
+[Trait(Tier.Name, Tier.Deep)]
+public sealed class DecisionMutants
+{
+    private const string Folder = "src/Replicated/Decisions/";
+    private const string Once = "ReplayTests.A_decision_is_applied_once_also_after_a_restore_and_when_its_receipt_is_gone";
+
+    internal static readonly Mutant[] Mutants =
+    [
+        new("A console decides for anybody", Folder + "DecisionDispatcher.cs",
+            Find: "_authorizer.Check(context.Decision, minimum)",
+            Replace: "_authorizer.Check(context.Decision, null)",
+            Replicas: 4, KilledBy: "AuthorizationTests.A_role_ends_at_the_position_where_it_is_taken_away"),
+        new("A request needs only the minimum role of its kind", Folder + "DecisionDispatcher.cs",
+            Find: "_authorizer.Check(context.Decision, parsed.Requires) ?? ",
+            Replace: "",
+            Replicas: 4, KilledBy: "AuthorizationTests.A_console_creates_the_first_administrator_and_no_second_one 2"),
+        new("A user who is limited to channels decides", Folder + "Authorizer.cs",
+            Find: "user.Channels.Count == 0 ? user.Role : PersonRole.Viewer",
+            Replace: "user.Role",
+            Replicas: 4, KilledBy: "AuthorizationTests.Each_role_decides_what_those_before_it_decide_and_more 2"),
+        new("An earlier list of users comes back", Folder + "DecisionHandler.cs",
+            Find: "if (replaces is null) return CheckNewer(version);",
+            Replace: "if (replaces is null) return null;",
+            Replicas: 4, KilledBy: "ReplayTests.An_earlier_list_does_not_come_back 2"),
+        new("A change overwrites one that its signer did not see", Folder + "DecisionHandler.cs",
+            Find: "return replaces == hash",
+            Replace: "return hash.Length > 0",
+            Replicas: 4, KilledBy: "ReplayTests.Of_two_changes_of_the_same_list_the_first_one_counts 2"),
+        new("An applied decision leaves no receipt", Folder + "DecisionDispatcher.cs",
+            Find: "_replays.Record(context, entry, null);",
+            Replace: "",
+            Replicas: 4, KilledBy: Once),
+        new("A receipt is dropped while its decision is valid", Folder + "ReceiptLog.cs",
+            Find: "Receipt.Validity + TimeSpan.FromMinutes(5)",
+            Replace: "Receipt.Validity - TimeSpan.FromMinutes(5)",
+            Replicas: 4, KilledBy: Once),
+        new("A rejected decision can be applied later", Folder + "DecisionDispatcher.cs",
+            Find: "_replays.Record(context, null, rejection);",
+            Replace: "",
+            Replicas: 4, KilledBy: "ReplayTests.A_rejected_decision_stays_rejected"),
+    ];
+
+    public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void The_test_that_a_mutant_names_fails(string name)
+    {
+        var mutant = Mutants.Single(listed => listed.Name == name);
+        var test = mutant.KilledBy.Split('.');
+        new NamedTests($"Decisions.{test[0]}", "tests/Mis.Core.Tests/Decisions", "Replicated", testProject: "Mis.Core")
+            .Check(mutant with { KilledBy = test[1] });
+    }
+}
