@@ -329,9 +329,31 @@ paths:
         content:
           application/octet-stream: {}
       responses:
-        "202": { description: The decision is waiting to be ordered. }
+        "202": { description: "The decision is waiting to be ordered, or has been applied." }
         "409": { $ref: "#/components/responses/Refused" }
         "413": { $ref: "#/components/responses/Refused" }
+        "503": { $ref: "#/components/responses/Busy" }
+  /v1/decisions/{digest}:
+    get:
+      operationId: getReceipt
+      summary: Get the outcome of a decision
+      description: Requires feature level 2. A receipt is kept until 15 minutes after the decision was signed.
+      parameters:
+        - { name: digest, in: path, required: true, schema: { type: string }, description: SHA-256 of the signed decision in hex. }
+      responses:
+        "200":
+          description: The receipt.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [digest, applied]
+                properties:
+                  digest: { type: string }
+                  applied: { type: boolean }
+                  number: { type: integer, description: "Its number in the history, if it was applied." }
+                  code: { type: string, description: "The error code, if it was rejected." }
+        "404": { $ref: "#/components/responses/Refused" }
         "503": { $ref: "#/components/responses/Busy" }
   /v1/outputs:
     get:
@@ -636,7 +658,17 @@ components:
       type: object
       required: [error]
       properties:
-        error: { type: string }
+        error: { type: string, description: For people; the wording can change. }
+        code: { type: string, description: A stable error code. Cores of version 0.1.0 send none. }
+    ChangeDetails:
+      type: array
+      description: The lines of `changes` as codes with arguments. Absent for decisions made at feature level 1.
+      items:
+        type: object
+        required: [code, args]
+        properties:
+          code: { type: string, examples: [alarm.closed] }
+          args: { type: object, additionalProperties: { type: string } }
     Cursor:
       type: string
       description: |
@@ -734,6 +766,7 @@ components:
         operator: { type: string, description: Who signed it. Absent for the nodes' local rule files. }
         rules: { type: integer, description: Number of rules. }
         changes: { type: array, items: { type: string }, description: What changed. }
+        details: { $ref: "#/components/schemas/ChangeDetails" }
     AlarmException:
       type: object
       description: Suppresses a rule's alarms for a key until a given time.
@@ -943,9 +976,18 @@ components:
         time: { type: string, format: date-time, description: The time that the replicas agreed on. }
         decided_at: { type: string, format: date-time, description: "When it was signed, by the operator's clock." }
         operator: { type: string, description: Who signed it; `CONSOLE/PERSON` for a console user. }
-        kind: { type: string, enum: [domain, rules, outputs, people] }
+        kind: { type: string, examples: [domain, rules, outputs, people, alarms, commands] }
         epoch: { type: integer, description: The epoch in which it applies. }
         changes: { type: array, items: { type: string } }
+        details: { $ref: "#/components/schemas/ChangeDetails" }
+        proof:
+          type: object
+          description: The operator's signature. Absent at feature level 1, and for commands of rules.
+          required: [digest, text_sha256, signature]
+          properties:
+            digest: { type: string, description: SHA-256 of the signed decision. }
+            text_sha256: { type: string }
+            signature: { type: string, description: Ed25519 in base64. }
     Stream:
       type: object
       required: [edge, class, incarnation, delivered, durable, waiting, chain]
