@@ -76,6 +76,14 @@ precompile() {
   for file in "$precompiled"/*.dll; do [[ ! -f $published/${file##*/} ]] || cp "$published/${file##*/}" "$file"; done
 }
 
+# Building the packages is CPU-bound, so it happens before the timed phase. Without rpmbuild the package tests are skipped.
+build_packages() {
+  [[ -z ${MASSIF_TEST_PACKAGES:-} ]] && command -v rpmbuild >/dev/null || return 0
+  export MASSIF_TEST_PACKAGES="$root/.build/the packages"
+  rm -rf "$MASSIF_TEST_PACKAGES"
+  packaging/build "$MASSIF_TEST_PACKAGES" >"$results/packages.log" 2>&1 || { cat "$results/packages.log"; return 1; }
+}
+
 check_leftovers() { # projects
   local process
   for _ in {1..100}; do # A process that was told to stop may need a moment.
@@ -114,9 +122,10 @@ run_tier() { # tier, filter
   rm -rf "$results"
   mkdir -p "$results"
   if [[ $tier != Fast && " ${timed[*]:-} " == *" Integration.Tests "* ]] && ! precompile; then failed=$((failed + 1)); return; fi
+  if [[ $tier == System && -z $filter ]] && ! build_packages; then failed=$((failed + 1)); return; fi
   run_phase cpu "$lanes" "$expression" ${cpu[@]+"${cpu[@]}"}
   [[ $tier == System ]] || expression+='&Load!=Cpu'
-  [[ $tier != Fast ]] || lanes=3 # These tests wait for about a third of their time.
+  case $tier in Fast) lanes=3 ;; System) lanes=2 ;; esac # These tests wait for much of their time.
   run_phase timed "$lanes" "$expression" ${timed[@]+"${timed[@]}"}
 }
 
