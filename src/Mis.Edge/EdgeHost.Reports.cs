@@ -106,7 +106,7 @@ public sealed partial class EdgeHost
             EventActions.Loss,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"the domain was restarted with an earlier state, which lacks {lost.Last + 1 - lost.First} batches of this edge: " +
+                $"the domain was recovered from an earlier state, which is missing {lost.Last + 1 - lost.First} batches of this edge: " +
                 $"{lost.First} to {lost.Last}"),
             now);
     }
@@ -115,8 +115,8 @@ public sealed partial class EdgeHost
     {
         var news = string.Create(
             CultureInfo.InvariantCulture,
-            $"another machine ran with a copy of this spool: {source.Repeated} batches that the cores do not have from here are sent " +
-            $"again. What had already been deleted can be lost");
+            $"another machine ran with a copy of this spool: resending {source.Repeated} batches that the cores have not received " +
+            $"from this machine. Batches already deleted from the spool may be lost");
         source.Repeated = 0;
         Report(EventActions.Loss, news, now);
     }
@@ -139,7 +139,7 @@ public sealed partial class EdgeHost
         _waiting?.PassAll(); // They arrived before the step.
         var seconds = Math.Abs(nanoseconds / 1e9).ToString("0.000", CultureInfo.InvariantCulture);
         var where = nanoseconds < 0 ? "back" : "forward";
-        _internal.Fill(_draft, EventActions.ClockStepped, $"the wall clock was set {seconds} s {where}", _trusted);
+        _internal.Fill(_draft, EventActions.ClockStepped, $"the system clock was stepped {where} by {seconds} s", _trusted);
         _draft.AddAttribute("step_ms"u8, nanoseconds / 1_000_000);
         _internalEvents.Add();
         Add(now);

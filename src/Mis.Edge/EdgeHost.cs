@@ -91,9 +91,9 @@ public sealed partial class EdgeHost : IInputHost
         _trusted = Read(now);
         Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
-            Report(EventActions.Loss, $"the spool was damaged ({damage}): events that the cores did not have yet are lost", now);
+            Report(EventActions.Loss, $"the spool is corrupt ({damage}): events not yet delivered to the cores were lost", now);
         if (_commands.Damage is { } damaged)
-            Report(EventActions.Loss, $"the stored commands are damaged ({damaged}): the cores send them again", now);
+            Report(EventActions.Loss, $"the stored commands are corrupt ({damaged}): the cores will resend them", now);
         EndTurn(now);
     }
 
@@ -142,13 +142,13 @@ public sealed partial class EdgeHost : IInputHost
         var partial = _options.PartialFrameBytesMax + (4L * (largest + TcpConnection.ChunkBytes));
         bound.Add("incomplete messages (partial_frames_mib)", partial);
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
-        if (_waiting is not null) bound.Add("messages at the access points", WaitingMessages.MemoryBytes);
+        if (_waiting is not null) bound.Add("messages queued for parser workers", WaitingMessages.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
-        bound.Add("records of audit systems", AuditRecords.MemoryBytes);
+        bound.Add("audit records", AuditRecords.MemoryBytes);
         var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
-        if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("expressions of plug-ins of OSSIM", bytes);
-        if (_pipeline is not null) bound.Add("windows of the pipeline", _pipeline.MemoryBytes);
-        if (_probes is not null) bound.Add("states of the probes", _probes.MemoryBytes);
+        if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
+        if (_pipeline is not null) bound.Add("pipeline windows", _pipeline.MemoryBytes);
+        if (_probes is not null) bound.Add("probe state", _probes.MemoryBytes);
         foreach (var stream in _streams.All) stream.AddTo(bound);
     }
 

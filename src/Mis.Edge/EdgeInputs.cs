@@ -184,6 +184,6 @@ internal sealed partial class EdgeInputs : IDisposable
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "listener {Listener} refused {Who}: {Senders}")]
+        Message = "listener {Listener} rejected {Who}: {Senders}")]
     private static partial void LogRefused(ILogger logger, string listener, string who, string senders);
 }

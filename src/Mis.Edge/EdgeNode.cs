@@ -46,7 +46,7 @@ public sealed partial class EdgeNode : INode
                     inbox.TryPost(new(EdgeInputKind.Partner, InputNumber: (int)kind, Bytes: body, Count: (long)number)),
                 files,
                 logger);
-            _runtime.Memory.Add("batches of the other machine that wait", PairLink.MessagesMax, 2L * config.Domain.Protocol.BatchBytesMax);
+            _runtime.Memory.Add("queued batches from the partner", PairLink.MessagesMax, 2L * config.Domain.Protocol.BatchBytesMax);
         }
 
         var parts = _pair is null ? null : new PairParts(machine, Nonces.Next(), pair!.IsAwaited, _pair);
@@ -119,7 +119,7 @@ public sealed partial class EdgeNode : INode
         var pair = PairOptions.Load(file, errors);
         // Two machines with the same file would publish different batches under the same numbers (P4).
         if (pair is not null && OwnMachine.Has(pair.Listen.Host) == false)
-            errors.Add(file, 0, "", $"this {PairOptions.FileName} was made for the machine {pair.Listen.Host}");
+            errors.Add(file, 0, "", $"this {PairOptions.FileName} was generated for the machine {pair.Listen.Host}");
         var certificate = pair is null || !errors.None ? null : PairOptions.LoadCertificate(file, errors);
         return errors.None ? (pair, certificate) : throw new IOException(string.Join(Environment.NewLine, errors.Items));
     }
@@ -171,7 +171,7 @@ public sealed partial class EdgeNode : INode
     [LoggerMessage(
         Level = LogLevel.Warning,
         EventName = "unknown_channel",
-        Message = "the domain has no channel {Channel} any more; its events keep the name, but this edge cannot start again with it")]
+        Message = "channel {Channel} was removed from the domain; events keep the name, but remove it from node.yaml before restarting")]
     private static partial void LogUnknownChannel(ILogger logger, string channel);
 
     private string? Warning()
@@ -183,7 +183,7 @@ public sealed partial class EdgeNode : INode
     private string? Trouble() => (_host.Accepts, _host.PairTrouble ?? _host.Source.Trouble ?? _host.UrgentSource?.Trouble) switch
     {
         (true, var standstill) => standstill,
-        (false, null) => "the spool is full: TCP senders wait",
-        (false, var standstill) => $"the spool is full: TCP senders wait. {standstill}",
+        (false, null) => "the spool is full: TCP senders are blocked",
+        (false, var standstill) => $"the spool is full: TCP senders are blocked. {standstill}",
     };
 }

@@ -106,7 +106,7 @@ public sealed record EdgeOptions(
             {
                 var input = ReadInput(entry, [.. one]);
                 if (input.Name.Length > 0 && inputs.Any(other => other.Name == input.Name))
-                    section.Error(one.Key, $"\"{input.Name}\" is the name of two inputs");
+                    section.Error(one.Key, $"duplicate input name \"{input.Name}\"");
                 inputs.Add(input);
             }
         }

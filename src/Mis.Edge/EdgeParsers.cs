@@ -47,7 +47,7 @@ internal sealed partial class EdgeParsers(
     private async Task WatchAsync(string directory, CancellationToken cancel)
     {
         if (!_isStarted && parsers.Refused.Count > 0)
-            await RefuseAsync("files of parsers were left out at the start", parsers.Refused, cancel);
+            await RefuseAsync("invalid parser files were skipped at startup", parsers.Refused, cancel);
         _isStarted = true;
         CheckProbes();
         using var timer = new PeriodicTimer(Pause);
@@ -61,7 +61,7 @@ internal sealed partial class EdgeParsers(
             if (!isStill || now.IsAs(_seen)) continue;
             var read = errors.None ? ParserSet.Load(directory, errors, _state.Parsers) : null;
             if (errors.None && !now.IsAs(ParserDirectory.Look(directory, errors))) continue; // The files changed while they were read.
-            if (read is null) await RefuseAsync("the changed parsers were refused, those before go on", errors.Items, cancel);
+            if (read is null) await RefuseAsync("parser reload failed, keeping the previous parsers", errors.Items, cancel);
             else await ChangeAsync(read, cancel);
             _seen = now;
         }
@@ -89,7 +89,7 @@ internal sealed partial class EdgeParsers(
         var reasons = TextsOf(mistakes);
         _state = _state with { Refused = reasons };
         foreach (var reason in reasons) LogRefused(logger, what, reason);
-        var more = reasons.Length > 1 ? $" (and {reasons.Length - 1} more mistakes)" : "";
+        var more = reasons.Length > 1 ? $" (and {reasons.Length - 1} more errors)" : "";
         var text = $"{what}: {reasons[0]}{more}";
         await TellAsync(host => host.RefuseParsers(text, runtime.Clock.Read()), cancel);
     }

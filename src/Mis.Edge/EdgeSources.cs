@@ -101,12 +101,12 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "cannot read {File}: {Reason}. The edge learns again how often its sources speak")]
+        Message = "cannot read {File}: {Reason}. The edge will relearn how often its sources send")]
     private static partial void LogUnreadable(ILogger logger, string file, string reason);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "cannot write {File}: {Reason}. After a restart the edge must learn again how often its sources speak")]
+        Message = "cannot write {File}: {Reason}. After a restart, the edge will have to relearn how often its sources send")]
     private static partial void LogUnwritable(ILogger logger, string file, string reason);
 
     private sealed class Question<T>(Func<EdgeHost, T> question) : IHostRequest

@@ -58,10 +58,10 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <summary>Adds the memory of what waits for the host.</summary>
     public static void AddTo(MemoryBound bound)
     {
-        bound.Add("bytes of senders with connections that wait for the host", StreamBytesMax);
+        bound.Add("queued data from connections", StreamBytesMax);
         bound.Add("reusable receive buffers", StreamBytesMax);
-        bound.Add("datagrams that wait for the host", DatagramBytesMax);
-        bound.Add("whole messages that wait for the host", MessageBytesMax);
+        bound.Add("queued datagrams", DatagramBytesMax);
+        bound.Add("queued complete messages", MessageBytesMax);
     }
 
     /// <summary>Opens or closes the gate; called by the host after each turn.</summary>

@@ -57,7 +57,7 @@ internal sealed partial class InputLosses(int number, string name, ILossSink sin
 
         _lost += _noted.Lost;
         if (_noted.Datagrams > 0)
-            Gaps.Add(new($"up to {_noted.Datagrams} messages may be lost: the disk had not taken them at the last stop"));
+            Gaps.Add(new($"up to {_noted.Datagrams} messages may be lost: they were not written to disk before the last shutdown"));
     }
 
     /// <summary>Reports what is new.</summary>
@@ -132,15 +132,15 @@ internal sealed partial class InputLosses(int number, string name, ILossSink sin
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "listener {Listener} lost {Count} messages, and the disk did not take the event that says so before the stop")]
+        Message = "listener {Listener} lost {Count} messages; the loss report could not be written before shutdown")]
     private static partial void LogLost(ILogger logger, string listener, long count);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "listener {Listener}: up to {Count} messages may be lost, because the disk did not take them before the stop")]
+        Message = "listener {Listener}: up to {Count} messages may be lost because they were not written to disk before shutdown")]
     private static partial void LogUnwritten(ILogger logger, string listener, long count);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "listener {Listener} cannot keep its losses over a restart: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "listener {Listener} cannot save its loss counters: {Reason}")]
     private static partial void LogFailure(ILogger logger, string listener, string reason);
 
     /// <summary>Lost messages and accepted datagrams, both with those that the last stop has noted.</summary>

@@ -42,6 +42,6 @@ internal sealed partial class RoomLog(ILogger logger, Func<string> reason)
     [LoggerMessage(
         Level = LogLevel.Information,
         EventName = "room",
-        Message = "there has been room for a minute: senders do not wait any more")]
+        Message = "the spool has had free space for a minute: senders are no longer blocked")]
     private static partial void LogRoom(ILogger logger);
 }

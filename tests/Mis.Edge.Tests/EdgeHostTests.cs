@@ -178,7 +178,7 @@ public sealed class EdgeHostTests : IDisposable
         _disk.Medium.Flip(file, (int)_disk.LengthOf(file) / 2);
         Settled(keepSent: true);
         Assert.Equal(["started", "loss"], Events().Select(e => e.Action));
-        Assert.Contains("not what was written", Events()[1].Raw, StringComparison.Ordinal);
+        Assert.Contains("Corrupt record", Events()[1].Raw, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -198,7 +198,7 @@ public sealed class EdgeHostTests : IDisposable
         Assert.Equal(
             ["", "clock_stepped", "", "", ""],
             events.Select(e => e.Action));
-        Assert.Contains("the wall clock was set 3600.001 s back", events[1].Raw, StringComparison.Ordinal);
+        Assert.Contains("the system clock was stepped back by 3600.001 s", events[1].Raw, StringComparison.Ordinal);
         var right = last - 3_600_000_000_000;
         Assert.Equal([last, right, right, right + 1_000_000, right + 2_000_000], events.Select(e => e.TimeObserved));
         Assert.Equal([false, true, true, false, false], events.Select(e => e.Flags.HasFlag(EventFlags.ClockStep)));

@@ -46,8 +46,8 @@ public sealed class EdgeOptionsTests
         "edge.syslog[2].address: is \"127.1:5515\" (allowed: ADDRESS:PORT, as in 127.0.0.1:5514 or [::]:5514)")]
     [InlineData("127.0.0.1:5515", "0.0.0.0:5514", "edge: edge.syslog replay and edge.syslog syslog-tcp both listen on TCP port 5514")]
     [InlineData("protocol: udp", "protocol: sctp", "edge.syslog[0].protocol: is \"sctp\" (allowed: tcp, udp, tls)")]
-    [InlineData("protocol: udp", "protocol: udp\n      max_connections: 5", "edge.syslog[0].max_connections: UDP has no connections")]
-    [InlineData("protocol: tcp", "protocol: tcp\n      key: a.pem", "edge.syslog[1].key: is only for protocol: tls")]
+    [InlineData("protocol: udp", "protocol: udp\n      max_connections: 5", "edge.syslog[0].max_connections: does not apply to UDP")]
+    [InlineData("protocol: tcp", "protocol: tcp\n      key: a.pem", "edge.syslog[1].key: requires protocol: tls")]
     [InlineData("protocol: tcp", "protocol: tcp\n      year: 2020", "edge.syslog[1].year: has no effect without mode: replay")]
     [InlineData("protocol: tcp", "protocol: tls", "edge.syslog[1].certificate: is missing")]
     [InlineData("protocol: tcp", "protocol: tls\n      certificate: cert.pem\n      key: none.pem", "edge.syslog[1].key: /")]
@@ -58,7 +58,7 @@ public sealed class EdgeOptionsTests
     [InlineData(
         "protocol: tcp", "protocol: tcp\n      allowed_proxies: [192.0.2.1]",
         "edge.syslog[1].allowed_proxies: has no effect without proxy_protocol: true")]
-    [InlineData("name: replay", "name: syslog-tcp", "edge.syslog: \"syslog-tcp\" is the name of two inputs")]
+    [InlineData("name: replay", "name: syslog-tcp", "edge.syslog: duplicate input name \"syslog-tcp\"")]
     [InlineData("  syslog:", "  syslogs:", "edge: has no input (allowed: syslog, relp, files, journal, containers, stdin, http, gelf)")]
     [InlineData("  syslog:", "  http:\n    - {name: h, address: \"0.0.0.0:1\", token_file: no}\n  syslog:", "edge.http[0].token_file: ")]
     [InlineData("mode: live", "mood: live", "edge.syslog[0].mood: unknown key (allowed: ")]

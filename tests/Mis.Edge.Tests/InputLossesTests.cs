@@ -15,13 +15,14 @@ public sealed class InputLossesTests : IDisposable
         await RunAsync(new() { IsFull = true, Datagrams = 2 }, lost: 3);
         Assert.Equal(
             [
-                "Warning: listener udp lost 3 messages, and the disk did not take the event that says so before the stop",
-                "Warning: listener udp: up to 2 messages may be lost, because the disk did not take them before the stop",
+                "Warning: listener udp lost 3 messages; the loss report could not be written before shutdown",
+                "Warning: listener udp: up to 2 messages may be lost because they were not written to disk before shutdown",
             ],
             _log);
         await RunAsync(new() { IsFull = true }, lost: 0);
         await RunAsync(new() { IsFull = true }, lost: 1);
-        Assert.Equal(["4", "up to 2 messages may be lost: the disk had not taken them at the last stop"], await RunAsync(new(), lost: 0));
+        Assert.Equal(
+            ["4", "up to 2 messages may be lost: they were not written to disk before the last shutdown"], await RunAsync(new(), lost: 0));
         Assert.Empty(await RunAsync(new(), lost: 0));
     }
 
@@ -42,7 +43,7 @@ public sealed class InputLossesTests : IDisposable
         var texts = Inputs.GapTexts.Texts(gaps);
         Assert.Equal(InputGaps.WaitingMax + 1, texts.Count);
         Assert.Equal("an unknown number of lines of the file /a\\u000a0 may be lost: it is gone", texts[0]);
-        Assert.Contains("5 more places", texts[^1], StringComparison.Ordinal);
+        Assert.Contains("5 more sources", texts[^1], StringComparison.Ordinal);
         Assert.True(gaps.IsEmpty);
     }
 

@@ -26,7 +26,7 @@ public sealed class RoomLogTests
         Assert.Single(lines);
         log.Take(accepts: true, At(130_000));
         log.Take(accepts: true, At(300_000));
-        Assert.Equal("Information: there has been room for a minute: senders do not wait any more", lines[^1]);
+        Assert.Equal("Information: the spool has had free space for a minute: senders are no longer blocked", lines[^1]);
         Assert.Equal(2, lines.Count);
     }
 

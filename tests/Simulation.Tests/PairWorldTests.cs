@@ -46,14 +46,14 @@ public sealed class PairWorldTests : IDisposable
         _world.Pass(4_000);
         Assert.Equal([1], _world.Acknowledged[line]);
         Assert.False(_one.IsTogether);
-        Assert.Equal("machine 2 of this edge does not answer: what is acknowledged is on this machine only", _one.News);
+        Assert.Equal("machine 2 of this edge is not responding: acknowledged events are stored on this machine only", _one.News);
         _one.HearOtherVersion();
         _world.Pass(100);
-        Assert.StartsWith("machine 2 of this edge has another version of the program", _one.News, StringComparison.Ordinal);
+        Assert.StartsWith("machine 2 of this edge runs a different version", _one.News, StringComparison.Ordinal);
         _other.Start();
         _world.Pass(2_000);
         Assert.True(_one.IsTogether);
-        Assert.StartsWith("the two machines of this edge work together", _one.News, StringComparison.Ordinal);
+        Assert.StartsWith("both machines of this edge are in sync", _one.News, StringComparison.Ordinal);
     }
 
     [Fact]

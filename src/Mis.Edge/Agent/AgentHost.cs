@@ -144,7 +144,7 @@ internal sealed class AgentHost : IInputHost
         var before = _queue.Lost;
         var messages = _queue.Read();
         if (_queue.Lost - before is > 0 and var lost)
-            ReportLoss($"the queue of the agent was damaged: {lost} messages are lost", lost, now);
+            ReportLoss($"the agent's queue is corrupt: {lost} messages were lost", lost, now);
         if (messages is null) return;
         _reader = null;
         reader.TrySetResult(messages);

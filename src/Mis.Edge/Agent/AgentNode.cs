@@ -104,8 +104,8 @@ public sealed partial class AgentNode : INode
 
     private NodeHealth Health()
     {
-        if (!_host.Accepts) return new(false, $"the queue is full, or the disk cannot write: the inputs wait. {_disk.Trouble}".TrimEnd());
-        return _connection.IsOpen ? new(true, "ok") : new(false, $"no session with the edge {_options.SendTo}");
+        if (!_host.Accepts) return new(false, $"inputs paused: the queue is full or the disk is not writable. {_disk.Trouble}".TrimEnd());
+        return _connection.IsOpen ? new(true, "ok") : new(false, $"not connected to the edge {_options.SendTo}");
     }
 
     private async ValueTask AskAsync(Action<AgentHost> question)
@@ -133,18 +133,18 @@ public sealed partial class AgentNode : INode
     {
         InputGate.AddTo(bound);
         bound.Add("incomplete messages", EdgeOptions.PartialFrameBytesDefault);
-        bound.Add("messages that wait for the disk", 2 * MessageQueue.UnsyncedBytesMax);
-        if (_host.ProbeBytes > 0) bound.Add("states of the probes and their parsers", _host.ProbeBytes);
+        bound.Add("messages waiting to be written to disk", 2 * MessageQueue.UnsyncedBytesMax);
+        if (_host.ProbeBytes > 0) bound.Add("probe state and probe parsers", _host.ProbeBytes);
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "memory: at most {Size} in total, without the program itself")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "memory: upper bound is {Size}, excluding the runtime")]
     private static partial void LogMemory(ILogger logger, string size);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "disk: {Trouble}; the inputs wait until it can write again")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "disk: {Trouble}; inputs are paused until writes succeed")]
     private static partial void LogDiskTrouble(ILogger logger, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "disk: can write again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "disk: writable again")]
     private static partial void LogDiskWell(ILogger logger);
 
     private sealed class Question(Action<AgentHost> question) : IHostRequest

@@ -81,7 +81,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
         var inputs = EdgeOptions.ReadInputs(section, InputKinds.All);
         section.End();
         if (inputs.FirstOrDefault(input => input.Messages.Mode != InputMode.Live) is { } replay)
-            section.Error(section, $"{replay.Name} has mode: replay, which only an input of an edge can have");
+            section.Error(section, $"{replay.Name} has mode: replay, which is only supported on an edge");
         return inputs;
     }
 

@@ -17,7 +17,7 @@ public sealed record AgentTls(string? Ca, string Name, TlsFiles? Own)
     /// <param name="host">The host to which the agent connects.</param>
     internal static AgentTls Read(YamlMap section, string host)
     {
-        section.Refuse("client_ca", "belongs to a listener; the authority of the edge is ca");
+        section.Refuse("client_ca", "is only valid for a listener; use ca to verify the edge's certificate");
         var directory = Path.GetDirectoryName(Path.GetFullPath(section.File)) ?? "/";
         var tls = new AgentTls(
             section.Has("ca") ? Path.GetFullPath(section.Text("ca"), directory) : null,
@@ -66,6 +66,6 @@ public sealed record AgentTls(string? Ca, string Name, TlsFiles? Own)
             throw new IOException($"{Ca} cannot be read: {failure.Message}", failure);
         }
 
-        return authorities.Count > 0 ? authorities : throw new IOException($"{Ca} has no certificate in PEM form");
+        return authorities.Count > 0 ? authorities : throw new IOException($"{Ca} contains no PEM certificate");
     }
 }

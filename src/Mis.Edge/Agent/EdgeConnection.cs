@@ -54,7 +54,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
         catch (Exception failure) when (!cancel.IsCancellationRequested
             && failure is IOException or SocketException or AuthenticationException or TimeoutException)
         {
-            var reason = failure is TimeoutException ? "no answer. Its spool may be full" : failure.Message.TrimEnd('.');
+            var reason = failure is TimeoutException ? "timed out. The edge's spool may be full" : failure.Message.TrimEnd('.');
             throw new IOException($"{options.SendTo}: {reason}", failure);
         }
         catch (Exception) when (cancel.IsCancellationRequested)
@@ -110,7 +110,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
                 response = First(_in.AsSpan(0, length));
             }
 
-            if (response is not { IsGood: true, IsClosing: false }) throw new IOException($"refuses the session: {response.Value.Text}");
+            if (response is not { IsGood: true, IsClosing: false }) throw new IOException($"session rejected: {response.Value.Text}");
         }
 
         public async Task RunAsync(CancellationToken cancel)
@@ -176,28 +176,28 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
             (var before, answers) = (0L, 0);
             while (_responses.TryRead(ref bytes, out var response))
             {
-                if (response.IsClosing) throw new IOException("the edge has ended the session");
+                if (response.IsClosing) throw new IOException("the edge closed the session");
                 if (!response.IsGood && _sent.IsEmpty) continue; // The answer to the end of the session.
-                if (!response.IsGood) throw new IOException($"the edge refuses a message: {response.Text}");
+                if (!response.IsGood) throw new IOException($"the edge rejected a message: {response.Text}");
                 _answered = After(_answered);
                 if (response.Transaction != _answered || !_sent.TryDequeue(out var number))
-                    throw new IOException($"an answer to the message {response.Transaction} came instead of one to {_answered}");
+                    throw new IOException($"received a response to message {response.Transaction}, expected {_answered}");
                 (before, answers) = (number + 1, answers + 1);
             }
 
-            return _responses.IsBroken ? throw new IOException("the answer is not RELP") : before;
+            return _responses.IsBroken ? throw new IOException("invalid RELP response") : before;
         }
 
         private RelpResponse? First(ReadOnlySpan<byte> bytes)
         {
             if (_responses.TryRead(ref bytes, out var response)) return response;
-            return _responses.IsBroken ? throw new IOException("the answer is not RELP") : null;
+            return _responses.IsBroken ? throw new IOException("invalid RELP response") : null;
         }
 
         private async Task<int> ReadAsync(CancellationToken cancel)
         {
             var length = await stream.ReadAsync(_in, cancel);
-            return length > 0 ? length : throw new IOException("the edge has closed the connection");
+            return length > 0 ? length : throw new IOException("the edge closed the connection");
         }
 
         // Not cancelled, because half a message would end the session with an error.

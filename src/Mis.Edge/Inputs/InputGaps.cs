@@ -58,7 +58,7 @@ public sealed class InputGaps
         {
             while (_waiting.TryPeek(out var gap) && take(gap)) _waiting.Dequeue();
             if (_waiting.Count > 0 || _more == 0) return;
-            if (take(new($"an unknown number of lines may be lost in {_more} more places, which the log of the node names"))) _more = 0;
+            if (take(new($"an unknown number of lines may be lost from {_more} more sources, listed in the node's log"))) _more = 0;
         }
     }
 }

@@ -50,7 +50,7 @@ public sealed class RefusedSenders(string who = RefusedSenders.NotAllowed)
             if (_counts.Count == 0 || now - _toldAt < PauseMilliseconds) return null;
             var parts = _counts.Select(entry => string.Create(CultureInfo.InvariantCulture, $"{entry.Key} ({entry.Value})")).ToList();
             if (_others > 0) parts.Add(string.Create(CultureInfo.InvariantCulture, $"other addresses ({_others})"));
-            var line = string.Join(", ", parts) + (_detail is null ? "" : $"; the last one: {_detail}");
+            var line = string.Join(", ", parts) + (_detail is null ? "" : $"; last error: {_detail}");
             _counts.Clear();
             (_others, _detail, _toldAt) = (0, null, now);
             return line;

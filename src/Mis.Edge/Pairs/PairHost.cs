@@ -60,7 +60,7 @@ internal sealed class PairHost
         _refused = parts.Counters.Of("massif_pair_refused_total");
         AddStreams();
         foreach (var damage in _paired.SelectMany(stream => stream.Damages))
-            Report($"a copy of the spool of {Other} is damaged ({damage}): events that only it had are lost", isTrouble: true);
+            Report($"the local copy of the spool of {Other} is corrupt ({damage}): events stored only there were lost", isTrouble: true);
     }
 
     /// <summary>Gets whether this machine runs the inputs that must run once.</summary>
@@ -143,7 +143,7 @@ internal sealed class PairHost
     {
         if (state.Machine == _pair.Machine)
         {
-            Trouble = "both machines of this edge have the same pair.yaml: give one of them the directory that was made for it";
+            Trouble = "both machines of this edge have the same pair.yaml: install the directory generated for each machine";
             _refused.Add();
             return;
         }
@@ -180,26 +180,26 @@ internal sealed class PairHost
         {
             _hadTwin = true;
             Report(
-                "both machines of this edge began with the same data directory. Each uses numbers of its own now; what the " +
-                "copy had can come twice",
+                "both machines of this edge started from the same data directory. They now number their batches separately; " +
+                "events in the copied directory may be delivered twice",
                 isTrouble: true);
         }
 
         var isPublishing = _watch.IsGone && Publishers.Any();
         if (isPublishing && !_isPublishing)
             Report(string.Create(System.Globalization.CultureInfo.InvariantCulture,
-                $"{Other} is gone: {waiting} batches that it had acknowledged are sent from this one"), isTrouble: true);
+                $"{Other} is down: this machine is sending the {waiting} batches that it had acknowledged"), isTrouble: true);
         _isPublishing = isPublishing;
     }
 
     /// <summary>Returns how the machines work together; null until that is known.</summary>
     private string? Standing()
     {
-        const string Alone = "what is acknowledged is on this machine only";
-        if (_watch.IsTogether) return "the two machines of this edge work together: what is acknowledged is on both";
+        const string Alone = "acknowledged events are stored on this machine only";
+        if (_watch.IsTogether) return "both machines of this edge are in sync: acknowledged events are stored on both";
         if (!_watch.IsKnown) return _standing;
-        if (!_watch.IsHeard) return $"{Other} {(_hasOtherVersion ? "has another version of the program" : "does not answer")}: {Alone}";
-        return _wasTogether ? $"{Other} cannot store more: {Alone}" : _standing; // Otherwise it catches up.
+        if (!_watch.IsHeard) return $"{Other} {(_hasOtherVersion ? "runs a different version" : "is not responding")}: {Alone}";
+        return _wasTogether ? $"{Other} cannot store more events: {Alone}" : _standing; // Otherwise it catches up.
     }
 
     private void Report(string news, bool isTrouble)

@@ -70,7 +70,7 @@ internal sealed partial class PairLink(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Address} is not the other machine of this edge, or broke the connection; trying again")]
+        Message = "{Address} is not this edge's partner, or it closed the connection; retrying")]
     private static partial void LogEnded(ILogger logger, string address);
 
     [LoggerMessage(EventName = "pair_changed", Message = "{News}")]

@@ -82,6 +82,6 @@ internal sealed partial class PairedFiles(string directory, IReadOnlyCollection<
         return true;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "cannot keep {File} of the input {Input} of the other machine: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "cannot save {File} for the partner's input {Input}: {Reason}")]
     private static partial void LogFailure(ILogger logger, string file, string input, string reason);
 }

@@ -20,7 +20,7 @@ public sealed record ParserChange
         string[] texts =
         [
             Listed("added", added.Select(one => $"{one.Key} {one.Value.Parser.Version}")),
-            Listed("replaced", replaced.Select(one => $"{one.Key} {old[one.Key].Parser.Version} by {one.Value.Parser.Version}")),
+            Listed("replaced", replaced.Select(one => $"{one.Key} {old[one.Key].Parser.Version} with {one.Value.Parser.Version}")),
             Listed("withdrawn", withdrawn.Select(one => $"{one.Key} {one.Value.Parser.Version}")),
         ];
         Text = $"parsers changed: {string.Join("; ", texts.Where(text => text.Length > 0))}";

@@ -97,8 +97,8 @@ public static class ParserFile
         var names = BuiltinParsers.Names;
         var builtin = root.Value("builtin", text => names.Find(name => name == text), string.Join(", ", names), required: false);
         if (builtin is null) return null;
-        if (dataset is not null && dataset.Text != builtin) root.Error("dataset", "is not that of builtin", builtin);
-        foreach (var key in KeysOfCode.Where(root.Has)) root.Error(key, "cannot be used with builtin: the code decides it");
+        if (dataset is not null && dataset.Text != builtin) root.Error("dataset", "does not match the built-in parser", builtin);
+        foreach (var key in KeysOfCode.Where(root.Has)) root.Error(key, "cannot be used with builtin: the built-in parser defines it");
         return builtin;
     }
 
@@ -145,7 +145,7 @@ public static class ParserFile
         var hasPairs = map.Has("pairs");
         var form = hasPairs ? map.Value("pairs", PairForm.All.GetValueOrDefault, string.Join(", ", PairForm.All.Keys)) : null;
         var targets = new PairTargets();
-        if (!hasPairs) map.Refuse("fields", "only with pairs");
+        if (!hasPairs) map.Refuse("fields", "requires pairs");
         else if (map.Map("fields") is { } fields)
             foreach (var name in fields.Entries.Keys)
                 if (targets.Add(name, fields.Text(name), tables) is { } mistake) fields.Error(name, mistake);
@@ -157,7 +157,7 @@ public static class ParserFile
         map.End();
         foreach (var pattern in texts.SelectMany(text => PatternsOf(map, text, tables)))
         {
-            if (pattern.HasPairs != (hasPairs && !isInHeader)) map.Error("text", "<pairs> and the key 'pairs' belong together");
+            if (pattern.HasPairs != (hasPairs && !isInHeader)) map.Error("text", "<pairs> and the key 'pairs' must be used together");
             else yield return new(pattern, form, targets, values) { Conditions = conditions, BytesMin = bytesMin, Line = map.Line };
         }
     }
@@ -180,8 +180,8 @@ public static class ParserFile
     {
         if (!hasPairs)
         {
-            map.Refuse("if", "only with pairs");
-            map.Refuse("lacks", "only with pairs");
+            map.Refuse("if", "requires pairs");
+            map.Refuse("lacks", "requires pairs");
             return null;
         }
 
@@ -206,7 +206,7 @@ public static class ParserFile
         var (line, fields) = (map.Text("line"), new Dictionary<string, string>(StringComparer.Ordinal));
         if (map.Map("fields") is { } wanted)
         {
-            if (wanted.Entries.Count == 0) map.Error("fields", "is empty, so the example proves nothing", "at least one field");
+            if (wanted.Entries.Count == 0) map.Error("fields", "is empty, so the example checks nothing", "at least one field");
             foreach (var (name, value) in wanted.Entries)
             {
                 if (!FieldNames.TryParse(name, out _) && !name.StartsWith("labels.", StringComparison.Ordinal))
@@ -231,7 +231,7 @@ public static class ParserFile
         foreach (var item in map.List(key, min, max))
         {
             if (item is YamlScalar { Text.Length: > 0 } scalar) texts.Add(scalar.Text);
-            else map.Error(item, $"is {item.Kind}", "a text");
+            else map.Error(item, $"is {item.Kind}", "a string");
         }
 
         return texts;

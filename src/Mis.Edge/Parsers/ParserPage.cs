@@ -29,7 +29,7 @@ public sealed record ParserPage(IReadOnlyList<ParserEntry> Parsers, IReadOnlyLis
     /// <summary>Reads an answer.</summary>
     /// <exception cref="JsonException">It is none.</exception>
     public static ParserPage Parse(ReadOnlySpan<byte> json) =>
-        JsonSerializer.Deserialize<ParserPage>(json, Json) ?? throw new JsonException("The answer is empty.");
+        JsonSerializer.Deserialize<ParserPage>(json, Json) ?? throw new JsonException("The response is empty.");
 
     /// <summary>Returns the answer as JSON.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, Json);

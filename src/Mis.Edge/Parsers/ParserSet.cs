@@ -84,9 +84,9 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
         var all = files.Select(file => known.GetValueOrDefault(file) ?? Load(file.Path, file.Stamp, errors))
             .OfType<ParserOfFile>().ToList();
         foreach (var same in all.GroupBy(one => one.Parser.Name!.Text).Where(same => same.Count() > 1))
-            errors.Add(same.Last().File, 0, "parser", $"'{same.Key}' is also the parser of {same.First().File}");
+            errors.Add(same.Last().File, 0, "parser", $"'{same.Key}' is already defined in {same.First().File}");
         foreach (var one in all.Where(one => one.IsWithdrawal && Standard.Files.All(its => its.Parser.Name!.Text != one.Parser.Name!.Text)))
-            errors.Add(one.File, 0, "parser", $"the program has no parser file '{one.Parser.Name}' to withdraw");
+            errors.Add(one.File, 0, "parser", $"there is no built-in parser file '{one.Parser.Name}' to withdraw");
         if (errors.Count > before) return null;
         var names = all.Select(one => one.Parser.Name!.Text).ToHashSet(StringComparer.Ordinal);
         var (plugins, own) = (all.Where(one => one.Plugin is not null), all.Where(one => one.Plugin is null && !one.IsWithdrawal));
@@ -150,6 +150,6 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
             })
             .OfType<ParserOfFile>()
             .ToList();
-        return errors.None ? Of(files) : throw new InvalidDataException($"A parser of the program is wrong: {errors.Items[0]}");
+        return errors.None ? Of(files) : throw new InvalidDataException($"A built-in parser is invalid: {errors.Items[0]}");
     }
 }

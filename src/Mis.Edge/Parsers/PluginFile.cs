@@ -13,7 +13,7 @@ public static class PluginFile
         try
         {
             if (new FileInfo(path) is { Length: <= YamlDocument.FileBytesMax }) return Parse(path, File.ReadAllText(path), errors);
-            errors.Add(path, 0, "", "is too large for a plug-in", $"at most {YamlDocument.FileBytesMax} bytes");
+            errors.Add(path, 0, "", "is too large for a plugin", $"at most {YamlDocument.FileBytesMax} bytes");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

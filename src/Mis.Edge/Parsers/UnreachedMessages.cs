@@ -19,7 +19,7 @@ public static class UnreachedMessages
         var translator = ParserSet.Of([file with { Parser = file.Parser with { Parser = reader } }]).Translator;
         foreach (var (_, example) in file.Examples) example.Check(translator, parser.Name);
         return parser.Forms.Select(form => form.Line).Except(recorder.Lines)
-            .Select(line => new ConfigError(file.File, line, "messages", "warning: no example reaches this entry"));
+            .Select(line => new ConfigError(file.File, line, "messages", "warning: no example covers this entry"));
     }
 
     /// <summary>Notes which entries read a message.</summary>

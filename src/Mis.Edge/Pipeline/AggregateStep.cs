@@ -28,7 +28,7 @@ internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineSt
         if (entry.Map("aggregate") is not { } map) return () => new AggregateStep(1, []);
         var seconds = map.Integer("seconds", 1, 3_600);
         var key = EventKey.Read(map);
-        if (key.Length == 0 && !map.Has("key")) map.Error("key", "is missing: the fields that like events have in common");
+        if (key.Length == 0 && !map.Has("key")) map.Error("key", "is missing: list the fields to group events by");
         map.End();
         return () => new AggregateStep(seconds, key);
     }

@@ -24,7 +24,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
 
     private const int FieldsMax = 64;
     private const string LabelPrefix = "labels.";
-    private const string AllowedNames = "fields with texts from messages or addresses, labels.NAME";
+    private const string AllowedNames = "text or address fields taken from messages, labels.NAME";
 
     private readonly Replacements _replacements = new() { Named = named, Excepted = excepted };
 
@@ -36,7 +36,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         if (others.Intersect(names).Any()) map.Error("except", "has a field that is also in fields");
         var form = map.EnumOrNull<AnonymousForm>("how");
         var pseudonyms = form == AnonymousForm.Pseudonym ? ReadKey(map) : null;
-        if (form is AnonymousForm.Drop or AnonymousForm.Mask) map.Refuse("key_file", "is only for how: pseudonym");
+        if (form is AnonymousForm.Drop or AnonymousForm.Mask) map.Refuse("key_file", "requires how: pseudonym");
         map.Know(one => one.Text("key_file"));
         map.End();
         return () => new AnonymiseStep(SetOf(names), SetOf(others), form ?? AnonymousForm.Drop, pseudonyms);

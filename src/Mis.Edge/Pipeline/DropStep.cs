@@ -11,7 +11,7 @@ internal sealed class DropStep(string reason) : PipelineStep
     public static Func<PipelineStep> Read(YamlMap entry)
     {
         var reason = entry.Name("drop");
-        if (!entry.Has("if")) entry.Error("drop", "needs if: without a condition it drops every event");
+        if (!entry.Has("if")) entry.Error("drop", "requires an if condition; without one it would drop every event");
         return () => new DropStep(reason);
     }
 

@@ -16,7 +16,7 @@ internal sealed class EventKey(EventField[] fields, bool withKind = false)
     /// <summary>Reads the key <c>key</c> of a map: a list of fields; empty if it is missing.</summary>
     public static EventField[] Read(YamlMap map)
     {
-        var fields = map.Values("key", Parse, "fields that are texts, words, addresses or numbers", 0, RuleDefinition.KeyFieldsMax);
+        var fields = map.Values("key", Parse, "text, keyword, address or number fields", 0, RuleDefinition.KeyFieldsMax);
         return [.. fields.Distinct()];
     }
 

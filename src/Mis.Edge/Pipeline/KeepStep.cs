@@ -13,7 +13,7 @@ internal sealed class KeepStep(string reason) : PipelineStep
     public static Func<PipelineStep> Read(YamlMap entry)
     {
         var reason = entry.Name("keep");
-        if (!entry.Has("if")) entry.Error("keep", "needs if: without a condition it has no effect");
+        if (!entry.Has("if")) entry.Error("keep", "requires an if condition; without one it has no effect");
         return () => new KeepStep(reason);
     }
 

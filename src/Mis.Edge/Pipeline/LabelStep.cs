@@ -24,7 +24,7 @@ internal sealed partial class LabelStep(IReadOnlyList<(byte[] Name, byte[] Value
             foreach (var (name, value) in map.Entries)
             {
                 if (!Name().IsMatch(name))
-                    map.Error(name, "is not a name of a label", "1 to 64 characters of a-z, A-Z, 0-9, '_', '-' and '.'");
+                    map.Error(name, "is not a valid label name", "1 to 64 characters of a-z, A-Z, 0-9, '_', '-' and '.'");
                 else if (FieldNames.TryParse($"labels.{name}", out _))
                     map.Error(name, $"labels.{name} is set by parsers; choose another name");
                 else if (map.Text(name) is { Length: > ValueCharactersMax } text)

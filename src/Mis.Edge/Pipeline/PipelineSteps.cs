@@ -42,7 +42,7 @@ public static class PipelineSteps
 
         var bytes = LabelStep.BytesOf(steps.Where(step => step.Kind == LabelStep.Key).Select(step => (LabelStep)step.Create()));
         if (bytes > EventDraft.PipelineLabelBytesMax)
-            section.Error("pipeline", $"its labels need {bytes} bytes in an event", $"at most {EventDraft.PipelineLabelBytesMax}");
+            section.Error("pipeline", $"its labels take up {bytes} bytes per event", $"at most {EventDraft.PipelineLabelBytesMax}");
         if (tags.Count > EventTags.WordsMax) section.Error("pipeline", $"has {tags.Count} different tags", $"at most {EventTags.WordsMax}");
         return steps;
     }

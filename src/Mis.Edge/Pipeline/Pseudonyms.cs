@@ -61,7 +61,7 @@ public sealed class Pseudonyms
         {
             var text = File.ReadAllText(path).Trim();
             if (text.Length != 2 * KeyBytes || !text.All(char.IsAsciiHexDigit))
-                error = $"{path} is not a key: {2 * KeyBytes} hexadecimal digits, as massif edge new-key makes them";
+                error = $"{path} is not a valid key: expected {2 * KeyBytes} hexadecimal digits, as written by massif edge new-key";
             else if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(path) & ~OwnerMode) != 0)
                 error = $"{path} can be read by other users; run: chmod 600 {path}";
             else
@@ -69,7 +69,7 @@ public sealed class Pseudonyms
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            error = $"{path} does not exist; make it with: massif edge new-key {path}";
+            error = $"{path} does not exist; create it with: massif edge new-key {path}";
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

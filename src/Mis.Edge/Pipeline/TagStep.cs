@@ -30,9 +30,9 @@ internal sealed class TagStep(EventWord[] words) : PipelineStep
     private static EventWord? WordOf(YamlMap entry, YamlNode node)
     {
         if (node is not YamlScalar scalar || !EventWord.TryCreate(scalar.Text, out var word))
-            entry.Error(node, "is not a tag", EventTags.Allowed);
+            entry.Error(node, "is not a valid tag", EventTags.Allowed);
         else if (FlagNames.TryParse(word.Text, out _))
-            entry.Error(node, $"'{word.Text}' is a flag that Massif sets itself; choose another word");
+            entry.Error(node, $"'{word.Text}' is reserved for a flag that Massif sets; choose another tag");
         else
             return word;
         return null;

@@ -32,7 +32,7 @@ public sealed record ProbeExample(
             else map.Error(item, $"is {item.Kind}", "a line");
         }
 
-        if (!map.Has("alerts")) map.Error("alerts", "is missing: the fields of each alert, or [] if there must be none");
+        if (!map.Has("alerts")) map.Error("alerts", "is missing: list the fields of each expected alert, or [] if none is expected");
         var alerts = map.Maps("alerts", 0, AlertsMax).Select(ReadFields).ToList();
         map.End();
         return new(map.Line, lines, alerts);
@@ -82,7 +82,7 @@ public sealed record ProbeExample(
 
     private IEnumerable<string> Differences(List<EncodedEvent> found)
     {
-        if (found.Count != Alerts.Count) yield return $"there are {found.Count} alerts, and should be {Alerts.Count}";
+        if (found.Count != Alerts.Count) yield return $"expected {Alerts.Count} alerts, got {found.Count}";
         for (var i = 0; i < Math.Min(found.Count, Alerts.Count); i++)
             foreach (var difference in ParserExample.Differences(found[i].View, Alerts[i])) yield return $"alert {i + 1}: {difference}";
     }

@@ -49,7 +49,7 @@ public static class ProbeFile
         var alert = root.Value("alert", Word, WordForm);
         var level = root.Enum<Level>("level", Level.Warning);
         var key = EventKey.Read(root);
-        if (key.Length == 0 && !root.Has("key")) root.Error("key", "is missing: the fields that the events of one sequence have in common");
+        if (key.Length == 0 && !root.Has("key")) root.Error("key", "is missing: list the fields that identify a sequence of events");
         var suppress = root.Integer("suppress_seconds", 0, SecondsMax, 60);
         var (events, conditions) = ReadEvents(root);
         var states = ReadStates(root, events);
@@ -105,7 +105,7 @@ public static class ProbeFile
         if (states.Count < names.Count) return states; // Already reported.
         var reached = states.SelectMany(state => state.Steps.Select(step => step?.Next).Append(state.After?.Next)).ToHashSet();
         for (var i = 1; i < names.Count; i++)
-            if (!reached.Contains(i)) section.Error(names[i], "nothing leads to this state");
+            if (!reached.Contains(i)) section.Error(names[i], "this state is unreachable");
         return states;
     }
 
@@ -116,7 +116,7 @@ public static class ProbeFile
         foreach (var name in section.Entries.Keys)
         {
             var number = events.IndexOf(name);
-            if (number < 0) section.Error(name, "is no event of this probe", string.Join(", ", events));
+            if (number < 0) section.Error(name, "is not an event of this probe", string.Join(", ", events));
             else steps[number] = ReadStep(section, name, states);
         }
 
@@ -131,7 +131,7 @@ public static class ProbeFile
         var step = new ProbeStep(
             StateOf(map, "next", states),
             (int)map.Integer("times", 2, Probe.TimesMax),
-            map.Has("different") ? map.Value("different", FieldOf, "a field that is a text, word, address or number") : null);
+            map.Has("different") ? map.Value("different", FieldOf, "a text, keyword, address or number field") : null);
         map.Know(one => one.Text("different", ""));
         map.End();
         return step;
@@ -151,7 +151,7 @@ public static class ProbeFile
     {
         var name = map.Text(key);
         var number = states.IndexOf(name);
-        if (number < 0 && name.Length > 0) map.Error(key, $"there is no state \"{name}\"", string.Join(", ", states));
+        if (number < 0 && name.Length > 0) map.Error(key, $"unknown state \"{name}\"", string.Join(", ", states));
         return Math.Max(0, number);
     }
 

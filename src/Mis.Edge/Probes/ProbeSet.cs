@@ -34,12 +34,12 @@ public static class ProbeSet
                 : text == All ? Standard
                 : [.. Standard.Where(one => one.Probe.Name.Text == text)];
             if (found is [])
-                section.Error(item, $"there is no probe \"{text}\"", $"{All}, {Names()}, or a directory with a slash in its name");
+                section.Error(item, $"unknown probe \"{text}\"", $"{All}, {Names()}, or a directory path that contains a slash");
             probes.AddRange(found ?? []);
         }
 
         foreach (var same in probes.GroupBy(one => one.Probe.Name.Text).Where(same => same.Count() > 1))
-            section.Error("probes", $"\"{same.Key}\" is there twice: {string.Join(", ", same.Select(one => one.File))}");
+            section.Error("probes", $"\"{same.Key}\" is defined more than once: {string.Join(", ", same.Select(one => one.File))}");
         // Files of parsers can change while the edge runs, and must not prevent its next start. WarningOf reports what they break.
         foreach (var probe in parsers?.Refused.Count > 0 ? [] : probes)
             if (!Passes(probe, ParserSet.Standard)) Check(probe, (parsers ?? ParserSet.Standard).Translator, errors);
@@ -60,7 +60,7 @@ public static class ProbeSet
     public static string? WarningOf(IEnumerable<ProbeOfFile> probes, ParserSet parsers)
     {
         var names = string.Join(", ", probes.Where(probe => !Passes(probe, parsers)).Select(probe => probe.Probe.Name.Text));
-        return names.Length == 0 ? null : $"these probes fail their examples with the parsers in use, so alerts can be wrong: {names}";
+        return names.Length == 0 ? null : $"these probes fail their examples with the current parsers, so alerts may be wrong: {names}";
     }
 
     private static bool Passes(ProbeOfFile probe, ParserSet parsers) =>
@@ -80,7 +80,7 @@ public static class ProbeSet
         {
             var paths = Directory.GetFiles(directory, "*.yaml").Order(StringComparer.Ordinal);
             var probes = paths.Select(path => ProbeFile.Load(path, errors)).OfType<ProbeOfFile>().ToList();
-            if (probes.Count == 0 && errors.Count == before) errors.Add(directory, 0, "", "has no file *.yaml");
+            if (probes.Count == 0 && errors.Count == before) errors.Add(directory, 0, "", "contains no *.yaml files");
             return errors.Count > before ? null : probes;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -101,6 +101,6 @@ public static class ProbeSet
             if (ProbeFile.Parse(name, reader.ReadToEnd(), errors) is { } probe) probes.Add(probe);
         }
 
-        return errors.None ? probes : throw new InvalidDataException($"A probe of the program is wrong: {errors.Items[0]}");
+        return errors.None ? probes : throw new InvalidDataException($"A built-in probe is invalid: {errors.Items[0]}");
     }
 }

@@ -35,7 +35,7 @@ public sealed record SourcePage(IReadOnlyList<SourceEntry> Sources, IReadOnlyLis
     /// <summary>Reads an answer.</summary>
     /// <exception cref="JsonException">It is none.</exception>
     public static SourcePage Parse(ReadOnlySpan<byte> json) =>
-        JsonSerializer.Deserialize<SourcePage>(json, Json) ?? throw new JsonException("The answer is empty.");
+        JsonSerializer.Deserialize<SourcePage>(json, Json) ?? throw new JsonException("The response is empty.");
 
     /// <summary>Returns the answer as JSON.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, Json);

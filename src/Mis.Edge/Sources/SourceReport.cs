@@ -31,16 +31,16 @@ internal sealed record SourceReport(EventWord Action, string Message)
             ? $"{NameOf(source)} of listener {change.Input}{others}"
             : string.Create(CultureInfo.InvariantCulture, $"listener {change.Input} with all its {change.Others} sources");
         var message = change.IsBack
-            ? $"{who}: speaks again after {Text(change.Silence)}"
-            : $"{who}: silent for {Text(change.Silence)}; the longest pause before was {Text(change.Pause)}";
+            ? $"{who}: resumed sending after {Text(change.Silence)}"
+            : $"{who}: silent for {Text(change.Silence)}; the longest previous gap was {Text(change.Pause)}";
         return new(change.IsBack ? EventActions.SourceBack : EventActions.SourceSilent, message) { Change = change };
     }
 
     public static SourceReport Of(ParserReport parser)
     {
-        var leftOut = parser.WasLeftOut ? ". It was left out for up to a minute for a sender with too many of them" : "";
+        var leftOut = parser.WasLeftOut ? ". It was disabled for up to a minute for a sender that caused too many failures" : "";
         var lines = parser.Lines == 1 ? "1 line" : string.Create(CultureInfo.InvariantCulture, $"{parser.Lines} lines");
-        var message = $"parser {parser.Parser} failed at {lines} ({parser.Reason}){leftOut}";
+        var message = $"parser {parser.Parser} failed on {lines} ({parser.Reason}){leftOut}";
         return new(EventActions.ParserFailed, message) { Parser = parser };
     }
 

@@ -184,7 +184,7 @@ public sealed class AccessPointTests : IDisposable
             using var edge = new Edge(_test, "", ParserSet.Of([file]), helpers);
             var bound = new MemoryBound();
             edge.Host.AddTo(bound);
-            return bound.Items.Single(item => item.What == "expressions of plug-ins of OSSIM").Bytes / OssimPlugin.LineBytes;
+            return bound.Items.Single(item => item.What == "OSSIM plugin expressions").Bytes / OssimPlugin.LineBytes;
         }
     }
 

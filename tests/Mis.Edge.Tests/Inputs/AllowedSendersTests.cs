@@ -29,10 +29,10 @@ public sealed class AllowedSendersTests
 
     [Theory]
     [InlineData("ten", "'ten' is neither an address nor a network such as 10.1.0.0/16.")]
-    [InlineData("10.0.0.0/33", "'10.0.0.0/33': the length of the prefix must be a number from 0 to 32.")]
-    [InlineData("10.0.0.0/-1", "'10.0.0.0/-1': the length of the prefix must be a number from 0 to 32.")]
-    [InlineData("::/x", "'::/x': the length of the prefix must be a number from 0 to 128.")]
-    [InlineData("10.0.0.1/8", "'10.0.0.1/8': bits after the first 8 are not 0; is a longer prefix meant?")]
+    [InlineData("10.0.0.0/33", "'10.0.0.0/33': the prefix length must be a number from 0 to 32.")]
+    [InlineData("10.0.0.0/-1", "'10.0.0.0/-1': the prefix length must be a number from 0 to 32.")]
+    [InlineData("::/x", "'::/x': the prefix length must be a number from 0 to 128.")]
+    [InlineData("10.0.0.1/8", "'10.0.0.1/8' has host bits set after the first 8 bits. Did you mean a longer prefix?")]
     public void A_mistake_is_named(string text, string message) =>
         Assert.Equal(message, Assert.Throws<FormatException>(() => AllowedSenders.Parse(["10.0.0.0/8", text])).Message);
 }

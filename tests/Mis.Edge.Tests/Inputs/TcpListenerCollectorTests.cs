@@ -380,7 +380,7 @@ public sealed class TcpListenerCollectorTests : IAsyncDisposable
             TcpListenerCollector.Bind(new() { ListenerId = 1, EndPoint = _collector!.LocalEndPoint }, _sink, _time));
         Assert.Equal(
             $"Cannot listen on TCP {_collector!.LocalEndPoint}: Address already in use. "
-            + "Another program uses this port: stop it, or choose another port for this listener.",
+            + "Another program is using this port: stop it, or choose another port for this listener.",
             refusal.Message);
     }
 

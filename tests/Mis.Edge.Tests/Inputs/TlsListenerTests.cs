@@ -141,8 +141,8 @@ public sealed class TlsListenerTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData(null, "it has shown no certificate")]
-    [InlineData("stranger", "its certificate is not signed by an authority in client_ca")]
+    [InlineData(null, "the client presented no certificate")]
+    [InlineData("stranger", "the client certificate is not signed by a CA in client_ca")]
     public async Task A_sender_with_the_wrong_certificate_is_refused_with_the_reason(string? certificate, string reason)
     {
         var other = new TestCertificates(Path.Combine(_folder, "others"));

@@ -26,7 +26,7 @@ public sealed class PairStartTests : IDisposable
         using var _ = config;
         var refused = await Assert.ThrowsAsync<IOException>(() => NodeHost.StartAsync(
             "edge1", (actors, _) => EdgeNode.StartAsync(config!, actors, NullLogger.Instance), NullLogger.Instance));
-        Assert.EndsWith("this pair.yaml was made for the machine 192.0.2.1", refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith("this pair.yaml was generated for the machine 192.0.2.1", refused.Message, StringComparison.Ordinal);
         Assert.Null(refused.InnerException); // Another start would not help.
         Assert.Empty(Directory.GetFiles(config!.Options.DataDirectory, "spool_*"));
     }
@@ -36,7 +36,7 @@ public sealed class PairStartTests : IDisposable
     {
         Write("127.0.0.1", KeyOf(2));
         var error = Assert.Single(NodeConfig.Check(_made.Node("edge1"), EdgeOptions.Read));
-        Assert.Equal("is not a certificate that belongs to pair.key", error.Message);
+        Assert.Equal("is not a certificate that matches pair.key", error.Message);
     }
 
     public void Dispose() => _made.Dispose();

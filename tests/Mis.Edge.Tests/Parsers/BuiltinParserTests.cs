@@ -68,10 +68,10 @@ public sealed class BuiltinParserTests : IDisposable
 
     [Theory]
     [InlineData(Own + "builtin: ftpd", "8: builtin: is \"ftpd\" (allowed: sshd, pam)")]
-    [InlineData(Own + "builtin: pam", "3: dataset: is not that of builtin")]
+    [InlineData(Own + "builtin: pam", "3: dataset: does not match the built-in parser")]
     [InlineData(Own + "builtin: sshd\napplications: [x]", "9: applications: cannot be used with builtin")]
     [InlineData(Own + "  - {line: '" + Login + "', fields: {tags: same_attempt} }\nbuiltin: sshd", "8: examples: tags is missing")]
-    [InlineData("parser: ssh\nwithdrawn: true", "the program has no parser file 'ssh' to withdraw")]
+    [InlineData("parser: ssh\nwithdrawn: true", "there is no built-in parser file 'ssh' to withdraw")]
     [InlineData("parser: sshd\nwithdrawn: true\nversion: 1", "3: version: has no effect with withdrawn")]
     public void A_mistake_refuses_the_file(string text, string mistake)
     {

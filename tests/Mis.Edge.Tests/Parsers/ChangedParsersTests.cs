@@ -88,7 +88,7 @@ public sealed class ChangedParsersTests : IDisposable
     [Fact]
     public async Task The_health_names_the_probes_that_need_a_withdrawn_parser_until_it_is_back()
     {
-        const string Warning = "these probes fail their examples with the parsers in use, so alerts can be wrong: ";
+        const string Warning = "these probes fail their examples with the current parsers, so alerts may be wrong: ";
         var (pam, sshd) = (_made.At("parsers", "pam.yaml"), _made.At("parsers", "sshd.yaml"));
         await File.WriteAllTextAsync(pam, "parser: pam\nwithdrawn: true\n");
         await File.AppendAllTextAsync(_made.Node("edge1"), $"  parsers: {_made.At("parsers")}\n"); // A new edge has all probes.

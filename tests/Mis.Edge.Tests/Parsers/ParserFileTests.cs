@@ -81,7 +81,7 @@ public sealed class ParserFileTests
         var errors = new ConfigErrors();
         var parser = ParserFile.Parse("door.yaml", Good.Replace("user.name: alice", "user.name: bob", StringComparison.Ordinal), errors);
         ParserFile.Check(parser!, ParserSet.Of([parser!]).Translator, errors);
-        Assert.Equal("door.yaml:13: examples: user.name is \"alice\", and should be \"bob\"", Assert.Single(errors.Items).ToString());
+        Assert.Equal("door.yaml:13: examples: user.name is \"alice\", expected \"bob\"", Assert.Single(errors.Items).ToString());
     }
 
     [Fact]

@@ -239,10 +239,11 @@ public sealed class AnonymiseTests : IDisposable
             [
                 "2: pipeline[0].anonymise.fields[1]: is \"message\"",
                 "2: pipeline[0].anonymise.fields[2]: is \"source.port\"",
-                $"2: pipeline[0].anonymise.key_file: {KeyFile} is not a key: 64 hexadecimal digits, as massif edge new-key makes them",
-                $"3: pipeline[1].anonymise.key_file: {missing} does not exist; make it with: massif edge new-key {missing}",
+                $"2: pipeline[0].anonymise.key_file: {KeyFile} is not a valid key: expected 64 hexadecimal digits, "
+                + "as written by massif edge new-key",
+                $"3: pipeline[1].anonymise.key_file: {missing} does not exist; create it with: massif edge new-key {missing}",
                 "4: pipeline[2].anonymise.key_file: is missing",
-                "5: pipeline[3].anonymise.key_file: is only for how: pseudonym",
+                "5: pipeline[3].anonymise.key_file: requires how: pseudonym",
                 "6: pipeline[4].anonymise.fields: has 0 items",
                 "6: pipeline[4].anonymise.how: is \"hide\"",
                 "7: pipeline[5].anonymise.except: has a field that is also in fields",

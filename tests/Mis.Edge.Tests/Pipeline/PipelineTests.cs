@@ -119,16 +119,16 @@ public sealed class PipelineTests
             errors);
         Assert.Equal(
             [
-                "2: pipeline[0].drop: needs if: without a condition it drops every event",
+                "2: pipeline[0].drop: requires an if condition; without one it would drop every event",
                 "3: pipeline[1].if: column 18: 'failed' is not a value of 'event.outcome'; allowed are success, failure, unknown",
                 "4: pipeline[2]: has no step",
                 "5: pipeline[3]: has several steps: keep, sample",
                 "6: pipeline[4].label.method: labels.method is set by parsers; choose another name",
-                "6: pipeline[4].label.a b: is not a name of a label",
+                "6: pipeline[4].label.a b: is not a valid label name",
                 "7: pipeline[5].sample: is 1",
                 "8: pipeline[6].limit.seconds: is 0",
                 "8: pipeline[6].limit.key[1]: is \"nosuch\"",
-                "9: pipeline[7].aggregate.key: is missing: the fields that like events have in common",
+                "9: pipeline[7].aggregate.key: is missing: list the fields to group events by",
                 "10: pipeline[8].colour: unknown key",
             ],
             errors.Items.Select(error => $"{error.Line}: {error.Key}: {error.Message}"));

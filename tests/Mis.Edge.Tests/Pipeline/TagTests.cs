@@ -87,7 +87,8 @@ public sealed class TagTests
             errors);
         Assert.Equal(
             [
-                "4: 'replayed' is a flag that Massif sets itself; choose another word", "5: is not a tag", "6: is not a tag",
+                "4: 'replayed' is reserved for a flag that Massif sets; choose another tag",
+                "5: is not a valid tag", "6: is not a valid tag",
                 "7: has 0 items", "has 33 different tags",
             ],
             errors.Items.Select(error => error.Key == "pipeline" ? error.Message : $"{error.Line}: {error.Message}").Order());

@@ -43,8 +43,8 @@ public sealed class ProbeFileTests
     public void A_file_describes_a_probe() => Assert.Empty(MistakesIn(Good));
 
     [Theory]
-    [InlineData("name: gate}", "name: yard}", "door.yaml:16: examples: alert 1: host.name is \"gate\", and should be \"yard\"")]
-    [InlineData("alerts: []", "alerts: [{log.level: warning}]", "door.yaml:14: examples: there are 0 alerts, and should be 1")]
+    [InlineData("name: gate}", "name: yard}", "door.yaml:16: examples: alert 1: host.name is \"gate\", expected \"yard\"")]
+    [InlineData("alerts: []", "alerts: [{log.level: warning}]", "door.yaml:14: examples: expected 1 alerts, got 0")]
     public void An_example_that_fails_is_reported_with_its_line_and_the_difference(string right, string wrong, string mistake) =>
         Assert.Equal([mistake], MistakesIn(Good.Replace(right, wrong, StringComparison.Ordinal)));
 

@@ -40,10 +40,10 @@ public sealed class ProbeSetTests : IDisposable
     }
 
     [Theory]
-    [InlineData("[ssh-sesion]", "there is no probe \"ssh-sesion\" (allowed: all, ")]
-    [InlineData("[all, ssh-session]", "\"ssh-session\" is there twice")]
+    [InlineData("[ssh-sesion]", "unknown probe \"ssh-sesion\" (allowed: all, ")]
+    [InlineData("[all, ssh-session]", "\"ssh-session\" is defined more than once")]
     [InlineData("[./nowhere]", "cannot be read")]
-    [InlineData("[./empty]", "has no file *.yaml")]
+    [InlineData("[./empty]", "contains no *.yaml files")]
     [InlineData("[[a]]", "is a list")]
     public void A_probe_that_is_not_there_is_a_mistake(string list, string mistake)
     {

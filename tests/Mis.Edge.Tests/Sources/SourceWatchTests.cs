@@ -35,7 +35,7 @@ public sealed class SourceWatchTests
         _now += 400;
         var report = Assert.Single(Check());
         Assert.Equal(
-            "sshd on web1 (192.0.2.7) of listener udp: silent for 7 min; the longest pause before was 1 s", report.Message);
+            "sshd on web1 (192.0.2.7) of listener udp: silent for 7 min; the longest previous gap was 1 s", report.Message);
         _draft.Reset("x"u8);
         report.AddTo(_draft);
         Assert.Equal(("source_silent", "web1"), (report.Action.Text, Encoding.UTF8.GetString(_draft.Text(EventField.Host))));
@@ -96,7 +96,7 @@ public sealed class SourceWatchTests
         Line(Padded[..^"end".Length]); // It takes as long, but could never fit.
         Assert.Equal((null, null), (_draft.ParserName, OverLimit()));
         Assert.Equal(1001, _counters.Of("massif_parser_failures_total{parser=\"door\"}").Value);
-        Assert.Equal("parser door failed at 1001 lines (over its limit)", Assert.Single(Check()).Message);
+        Assert.Equal("parser door failed on 1001 lines (limit exceeded)", Assert.Single(Check()).Message);
     }
 
     [Fact]

@@ -121,7 +121,7 @@ internal sealed partial class ContainersInput : IInput
             await foreach (var one in _engine.EventsAsync(_events.Time / Second, cancel))
                 if (!repetition.Contains(one.Time)) await to.WriteAsync(one, cancel);
 
-            to.Complete(new IOException($"the engine at {_options.Socket} has ended"));
+            to.Complete(new IOException($"the container engine at {_options.Socket} has stopped"));
         }
         catch (Exception failure)
         {
@@ -319,7 +319,7 @@ internal sealed partial class ContainersInput : IInput
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Input}: more than {Limit} containers run, so {Container} and others wait. Use several inputs, or exclude some")]
+        Message = "{Input}: over {Limit} containers are running; {Container} and others are not read yet. Add inputs or exclude some")]
     private static partial void LogFull(ILogger logger, string input, int limit, string container);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: cannot read the log of the container {Container}: {Reason}")]

@@ -38,7 +38,7 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
     public static ContainersOptions Read(string name, YamlMap entry)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        entry.Refuse("default_timezone", "the times of an engine need none");
+        entry.Refuse("default_timezone", "is not needed: container log timestamps include a time zone");
         var options = new ContainersOptions(name)
         {
             Socket = Path.GetFullPath(entry.Text("socket", "/run/docker.sock"), Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/"),
@@ -49,8 +49,8 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
             From = entry.Enum<FirstRead>("from", FirstRead.Beginning),
             Messages = MessageOptions.Read(entry),
         };
-        if (Encoding.UTF8.GetByteCount(options.Socket) > 107) entry.Error("socket", "is too long for a socket", "at most 107 bytes");
-        if (options is { Logs: false, Events: false }) entry.Error("events", "is false like logs, so there is nothing to read");
+        if (Encoding.UTF8.GetByteCount(options.Socket) > 107) entry.Error("socket", "is too long for a socket path", "at most 107 bytes");
+        if (options is { Logs: false, Events: false }) entry.Error("events", "and logs are both false, so there is nothing to read");
         return options;
     }
 
@@ -68,7 +68,7 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
         foreach (var item in entry.List(key, 0, PatternsMax))
         {
             if (item is YamlScalar { Text.Length: > 0 } scalar) patterns.Add(scalar.Text);
-            else entry.Error(item, "is not a name", "the name of a container; * and ? stand for characters");
+            else entry.Error(item, "is not a name", "a container name; * and ? are wildcards");
         }
 
         return patterns;

@@ -51,8 +51,8 @@ internal sealed class Engine(string socket) : IDisposable
     /// <exception cref="IOException">The engine does not answer as it should.</exception>
     public async Task<IReadOnlyList<string>> ListAsync(CancellationToken cancel)
     {
-        using var list = await AskAsync("containers/json?all=1", cancel) ?? throw new IOException("the engine has no list of containers");
-        if (list.RootElement.ValueKind != JsonValueKind.Array) throw new IOException("the engine's list of containers is not a list");
+        using var list = await AskAsync("containers/json?all=1", cancel) ?? throw new IOException("the engine returned no container list");
+        if (list.RootElement.ValueKind != JsonValueKind.Array) throw new IOException("the engine returned an invalid container list");
         return [.. list.RootElement.EnumerateArray().Select(one => Text(one, "Id")).Where(id => id.Length > 0)];
     }
 
@@ -64,7 +64,7 @@ internal sealed class Engine(string socket) : IDisposable
         if (found is null) return null;
         var (root, state, config) = (found.RootElement, Part(found.RootElement, "State"), Part(found.RootElement, "Config"));
         var status = Text(state, "Status");
-        if (status.Length == 0) throw new IOException($"the engine does not say in which state the container {id} is");
+        if (status.Length == 0) throw new IOException($"the engine returned no state for container {id}");
         var (name, exitCode) = (Text(root, "Name").TrimStart('/'), (int)Integer(state, "ExitCode"));
         var container = new Container(id, name, Text(config, "Image"), status, Text(state, "StartedAt"), exitCode);
         return (container, Part(config, "Tty").ValueKind == JsonValueKind.True);
@@ -82,7 +82,7 @@ internal sealed class Engine(string socket) : IDisposable
     {
         var filter = Uri.EscapeDataString("""{"type":["container"]}""");
         await using var stream = await OpenAsync($"events?since={Number(since)}&filters={filter}", cancel)
-            ?? throw new IOException("the engine has no events");
+            ?? throw new IOException("the engine returned no event stream");
         using var reader = new StreamReader(stream);
         while (await reader.ReadLineAsync(cancel) is { } line)
         {
@@ -134,7 +134,7 @@ internal sealed class Engine(string socket) : IDisposable
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw new IOException("the engine does not answer");
+            throw new IOException("the container engine is not responding");
         }
     }
 
@@ -149,13 +149,13 @@ internal sealed class Engine(string socket) : IDisposable
                 if (answer.StatusCode == HttpStatusCode.NotFound) return null;
                 var reason = await answer.Content.ReadAsStringAsync(cancel);
                 if (Array.Exists(GoneCauses, cause => reason.StartsWith(cause, StringComparison.Ordinal))) return null;
-                throw new IOException($"the engine answers {(int)answer.StatusCode}: {reason.Trim()}");
+                throw new IOException($"the container engine returned status {(int)answer.StatusCode}: {reason.Trim()}");
             }
         }
         catch (HttpRequestException failure)
         {
-            var reason = File.Exists(socket) ? failure.GetBaseException().Message : "there is no such socket, so it does not run";
-            throw new IOException($"cannot ask the engine at {socket}: {reason}", failure);
+            var reason = File.Exists(socket) ? failure.GetBaseException().Message : "no such socket; check that the engine is running";
+            throw new IOException($"cannot connect to the container engine at {socket}: {reason}", failure);
         }
     }
 
@@ -167,7 +167,7 @@ internal sealed class Engine(string socket) : IDisposable
         }
         catch (JsonException failure)
         {
-            throw new IOException("the engine has not answered to the end", failure);
+            throw new IOException("the container engine sent an incomplete response", failure);
         }
     }
 

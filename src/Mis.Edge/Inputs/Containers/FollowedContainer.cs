@@ -74,7 +74,7 @@ internal sealed record SavedContainers(int Version, SourcePosition Events, IRead
             // The message below says what to do.
         }
 
-        throw new IOException($"{path} is damaged or of another version. Delete it to read the logs again from their beginning.");
+        throw new IOException($"{path} is corrupt or has an unsupported version. Delete it to reread the logs from the beginning.");
     }
 
     /// <summary>Returns the contents of the file.</summary>

@@ -77,7 +77,7 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<Op
     /// <exception cref="IOException">The log ends within a frame.</exception>
     public bool TryReadRest(out LogLine line, out OpenLine? rest)
     {
-        if (_left > 0 || _headerLength > 0) throw new IOException("the engine has not sent the log to its end");
+        if (_left > 0 || _headerLength > 0) throw new IOException("the container log stream ended unexpectedly");
         var part = Array.Find(_parts, one => one.HasBegun);
         rest = part?.AsOpen;
         line = part?.End() ?? default;
@@ -92,7 +92,7 @@ internal sealed class LogCutter(bool hasTerminal, int bytesMax, IReadOnlyList<Op
         _headerLength += taken;
         if (_headerLength < HeaderBytes) return;
         if (_header[0] > 2 || _header[1] != 0 || _header[2] != 0 || _header[3] != 0)
-            throw new IOException("the log of the container does not have the form of its engine");
+            throw new IOException("the container log stream has an invalid format");
         (_headerLength, _source, _left) = (0, _header[0] == 2 ? 1 : 0, BinaryPrimitives.ReadUInt32BigEndian(_header.AsSpan(4)));
         _parts[_source].BeginFrame();
     }

@@ -72,6 +72,6 @@ internal sealed partial class FileList
         if (_reportedFull.TryGetValue(pattern, out var at) && context.Time.GetElapsedTime(at) < RepeatsFull) return;
         _reportedFull[pattern] = context.Time.GetTimestamp();
         context.Gaps.Add(InputGap.OfFile(
-            path, $"the input follows at most {options.FilesMax} files, so it and maybe others of its pattern are not read"));
+            path, $"the input reached its limit of {options.FilesMax} files, so this file and possibly other matches are not read"));
     }
 }

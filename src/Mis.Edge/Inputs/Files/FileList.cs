@@ -91,7 +91,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     public void Restart(FollowedFile file)
     {
         var rest = FindCopy(file);
-        if (rest is null) CountLoss(file, "has other contents now");
+        if (rest is null) CountLoss(file, "was truncated or overwritten");
         if (rest?.Previous == file) rest = null;
         (file.Position, file.Exhausted, HasMoved) = (FilePosition.Start, null, true);
         AddBetween(rest, file.Modified, file);
@@ -274,7 +274,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         }
 
         (file.Missing, HasMoved) = (context.Time.GetUtcNow(), true);
-        CountLoss(file, "is gone");
+        CountLoss(file, "has disappeared");
     }
 
     /// <summary>A file of another user can get the number of a deleted log. It must not be read as that log.</summary>
@@ -300,7 +300,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     {
         // Everything in it was read. That is known only for a short time: while the input waits for the spool, it looks at no file.
         if (file.Exhausted?.Length <= file.Position.Offset && context.Time.GetElapsedTime(file.ExhaustedAt) < KnowsEnd) return;
-        context.Gaps.Add(InputGap.OfFile(file.Path, $"it {change}, and was read up to byte {file.Position.Offset}"));
+        context.Gaps.Add(InputGap.OfFile(file.Path, $"it {change} after being read up to byte {file.Position.Offset}"));
         LogLoss(context.Logger, options.Name, file.Path, change, file.Position.Offset);
     }
 
@@ -361,6 +361,6 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Input}: {File} {Change}. What was written to it after byte {Offset} may be lost")]
+        Message = "{Input}: {File} {Change}. Data written after byte {Offset} may be lost")]
     private static partial void LogLoss(ILogger logger, string input, string file, string change, long offset);
 }

@@ -85,7 +85,7 @@ internal static class FileOpener
         foreach (var owner in owners)
         {
             if (owner != 0 && owner != Native.User() && owner != status.Owner)
-                throw new RefusedLinkException($"a symbolic link of user {owner} leads to a file of user {status.Owner}");
+                throw new RefusedLinkException($"a symbolic link owned by user {owner} points to a file owned by user {status.Owner}");
         }
 
         var file = OpenAt(directory, name, NoWaiting | NoTerminal | flags);

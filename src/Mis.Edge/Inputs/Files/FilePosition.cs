@@ -87,7 +87,7 @@ internal sealed record SavedFiles(int Version, IReadOnlyList<SavedFile> Files)
             // The message below says what to do.
         }
 
-        throw new IOException($"{path} is damaged or of another version. Delete it to read the files again from their beginning.");
+        throw new IOException($"{path} is corrupt or has an unsupported version. Delete it to reread the files from the beginning.");
     }
 
     /// <summary>Returns the contents of the file.</summary>

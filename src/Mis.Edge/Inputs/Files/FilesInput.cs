@@ -51,7 +51,7 @@ internal sealed partial class FilesInput : IInput
 
     public void Open()
     {
-        if (!OperatingSystem.IsLinux()) throw new IOException("inputs from files need Linux, to recognise a file after its rotation");
+        if (!OperatingSystem.IsLinux()) throw new IOException("file inputs require Linux to track files across rotation");
         if (_isRestored) return; // After a failed run it goes on where it was.
         var saved = _saver.Read();
         if (saved is not null) _files.Restore(SavedFiles.Read(saved, _saver.Path));
@@ -122,7 +122,7 @@ internal sealed partial class FilesInput : IInput
 
     private bool HasNews(FollowedFile file, out FileEnd end)
     {
-        if (file.Handle is { } open) file.Measure(FileStatus.Of(open) ?? throw new IOException("it has no status"), _context.Time);
+        if (file.Handle is { } open) file.Measure(FileStatus.Of(open) ?? throw new IOException("cannot stat the file"), _context.Time);
         var quiet = _context.Time.GetElapsedTime(file.ChangedAt);
         end = !file.IsListed && quiet >= FinalAfter ? FileEnd.Final
             : _options.Lines is not null && quiet >= QuietAfter ? FileEnd.Quiet
@@ -162,6 +162,6 @@ internal sealed partial class FilesInput : IInput
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Input}: a rotated file of {File} takes long to read. Newer lines are read beside it, so they come out of order")]
+        Message = "{Input}: still reading a rotated copy of {File}. Newer lines are read in parallel and will arrive out of order")]
     private static partial void LogOvertakes(ILogger logger, string input, string file);
 }

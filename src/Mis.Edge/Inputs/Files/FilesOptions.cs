@@ -10,7 +10,7 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
 {
     private const int PatternsMax = 256;
     private static readonly FilePattern[] Compressed = [new("*.gz"), new("*.bz2"), new("*.xz"), new("*.zst")];
-    private const string PathForm = "a path; * and ? stand for characters of a name, ** for directories";
+    private const string PathForm = "a path; * and ? match characters in a name, ** matches directories";
 
     /// <summary>Gets where reading begins in files that are there at the first start.</summary>
     public FirstRead From { get; init; }
@@ -73,7 +73,7 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
         foreach (var item in entry.List(key, min, PatternsMax))
         {
             if (item is YamlScalar { Text.Length: > 0 } scalar && !scalar.Text.EndsWith('/')) patterns.Add(new(complete(scalar.Text)));
-            else entry.Error(item, "is not the name of a file", allowed);
+            else entry.Error(item, "is not a file name", allowed);
         }
 
         return patterns;
@@ -81,9 +81,9 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
 
     private static LineRule? ReadLines(YamlMap lines)
     {
-        var starts = lines.Value("starts", Pattern, "a regular expression for the start of a first line", required: false);
+        var starts = lines.Value("starts", Pattern, "a regular expression for the start of a multiline message", required: false);
         var indent = lines.Value("continued_by", text => text == "indent" ? new LineRule(Starts: null) : null, "indent", required: false);
-        if (lines.Has("starts") == lines.Has("continued_by")) lines.Error(lines, "needs either starts or continued_by");
+        if (lines.Has("starts") == lines.Has("continued_by")) lines.Error(lines, "requires exactly one of starts and continued_by");
         lines.End();
         return starts ?? indent;
     }

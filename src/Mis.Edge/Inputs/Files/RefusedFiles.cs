@@ -37,10 +37,10 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
 
     /// <summary>Notes a path that looks like a rotated log and belongs to another user.</summary>
     public void AddOwner(string path, uint owner) =>
-        Add(path, $"it has the name of a rotated file, but user {owner} does not own the log", ref _owners);
+        Add(path, $"it is named like a rotated file, but its owner, user {owner}, does not own the log", ref _owners);
 
     /// <summary>Notes a path for which the input has no place.</summary>
-    public void AddSurplus(string path) => Add(path, "the input has too many files. Use several inputs, or exclude some", ref _surplus);
+    public void AddSurplus(string path) => Add(path, "the input has too many files. Add inputs or exclude some files", ref _surplus);
 
     /// <summary>Notes a directory that this user may not list, or a path in one that it may not enter.</summary>
     public void AddDenied(string path)
@@ -91,12 +91,12 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: cannot read {Path}: Permission denied")]
     private static partial void LogDenied(ILogger logger, string input, string path);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: no file matches {Pattern}. Files that appear later are read")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: no file matches {Pattern}. Matching files will be read when they appear")]
     private static partial void LogNoMatch(ILogger logger, string input, string pattern);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: {File} is not read: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: skipping {File}: {Reason}")]
     private static partial void LogRefused(ILogger logger, string input, string file, string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: more than {Limit} files are refused. The others are not named or counted")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: over {Limit} files skipped; further ones are not logged or counted")]
     private static partial void LogFull(ILogger logger, string input, int limit);
 }

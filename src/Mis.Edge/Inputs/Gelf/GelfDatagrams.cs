@@ -54,7 +54,7 @@ internal sealed class GelfDatagrams(InputContext context, int messageBytesMax) :
 
     public ValueTask Closed(long connectionId, CloseReason reason) => throw Unexpected();
 
-    private static InvalidOperationException Unexpected() => new("A socket for UDP has only datagrams.");
+    private static InvalidOperationException Unexpected() => new("A UDP socket only receives datagrams.");
 
     private ReadOnlyMemory<byte>? Join(in Datagram datagram)
     {

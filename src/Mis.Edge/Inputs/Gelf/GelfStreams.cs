@@ -62,7 +62,7 @@ internal sealed class GelfStreams(InputContext context, int messageBytesMax) : I
 
     public Task MessagesDurable(int input) => throw Unexpected();
 
-    private static InvalidOperationException Unexpected() => new("A listener for TCP has only connections.");
+    private static InvalidOperationException Unexpected() => new("A TCP listener only accepts connections.");
 
     private ValueTask PassBegunAsync(Sender sender)
     {

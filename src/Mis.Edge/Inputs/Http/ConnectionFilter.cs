@@ -17,9 +17,9 @@ internal sealed class ConnectionFilter
     private static readonly (CloseReason Reason, string Word, string Who)[] Reasons =
     [
         (CloseReason.NotAllowed, "sender_not_allowed", RefusedSenders.NotAllowed),
-        (CloseReason.NotTls, "not_tls", "senders without TLS, which it needs"),
-        (CloseReason.UnexpectedTls, "unexpected_tls", "senders with TLS, for which it has no certificate"),
-        (CloseReason.HandshakeFailed, "tls_handshake", "senders with which the TLS handshake failed"),
+        (CloseReason.NotTls, "not_tls", "plaintext connections to a TLS port"),
+        (CloseReason.UnexpectedTls, "unexpected_tls", "TLS connections to a plaintext port"),
+        (CloseReason.HandshakeFailed, "tls_handshake", "connections that failed the TLS handshake"),
     ];
 
     private readonly HttpOptions _options;

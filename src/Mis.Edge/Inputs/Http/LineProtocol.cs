@@ -11,7 +11,7 @@ internal sealed class LineProtocol : IHttpProtocol
 
     public IEnumerable<SentRecord> Read(HttpRequest request, ReadOnlyMemory<byte> body) =>
         request.ContentType?.Contains("msgpack", StringComparison.OrdinalIgnoreCase) == true
-            ? throw new RefusedRequestException(Refusal.NotSupported("MessagePack is not understood. For Fluent Bit, set: format json"))
+            ? throw new RefusedRequestException(Refusal.NotSupported("MessagePack is not supported. For Fluent Bit, set: format json"))
             : SentLines.Read(body);
 
     public Task AcceptAsync(HttpContext context, int count)

@@ -19,7 +19,7 @@ internal sealed class OtlpProtocol : IHttpProtocol
     public IEnumerable<SentRecord> Read(HttpRequest request, ReadOnlyMemory<byte> body) =>
         Is(request, Json) ? OtlpJson.Read(body)
         : Is(request, Protobuf) ? OtlpProtobuf.Read(body)
-        : throw new RefusedRequestException(Refusal.NotSupported($"Content-Type {request.ContentType}: only {Protobuf} and {Json}"));
+        : throw new RefusedRequestException(Refusal.NotSupported($"Unsupported type {request.ContentType}: use {Protobuf} or {Json}"));
 
     public Task AcceptAsync(HttpContext context, int count)
     {

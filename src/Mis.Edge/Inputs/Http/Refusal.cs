@@ -24,25 +24,25 @@ internal sealed record Refusal(int Status, string Reason, string Text, int HecCo
     public static Refusal NoData { get; } = new(StatusCodes.Status400BadRequest, "malformed", "No data", 5);
 
     public static Refusal NoAcknowledgements { get; } =
-        new(StatusCodes.Status400BadRequest, "unknown_path", "ACK is disabled: an answer with status 200 is the acknowledgement", 14);
+        new(StatusCodes.Status400BadRequest, "unknown_path", "ACK is disabled: status 200 acknowledges the request", 14);
 
     public static Refusal TooLarge { get; } =
-        new(StatusCodes.Status413PayloadTooLarge, "too_large", $"The request has more than {BodyMemory.RequestMebibytesMax} MiB", 27);
+        new(StatusCodes.Status413PayloadTooLarge, "too_large", $"The request is larger than {BodyMemory.RequestMebibytesMax} MiB", 27);
 
     public static Refusal Slow { get; } = new(StatusCodes.Status408RequestTimeout, "too_slow", "The request arrived too slowly", Busy);
 
     /// <summary>Gets the refusal while the spool is full or the disk does not keep up.</summary>
     public static Refusal EdgeFull { get; } =
-        new(StatusCodes.Status503ServiceUnavailable, "edge_full", "Server is busy: the spool of the edge is full", Busy);
+        new(StatusCodes.Status503ServiceUnavailable, "edge_full", "Server is busy: the edge's spool is full", Busy);
 
     /// <summary>Gets the refusal while the requests of this sender, or of all, use all their memory.</summary>
     public static Refusal TooMany { get; } =
-        new(StatusCodes.Status503ServiceUnavailable, "too_many", "Server is busy: too many large requests at the same time", Busy);
+        new(StatusCodes.Status503ServiceUnavailable, "too_many", "Server is busy: too many concurrent large requests", Busy);
 
     public static Refusal UnknownPath { get; } = new(
-        StatusCodes.Status404NotFound, "unknown_path", $"There are {string.Join(", ", Protocols.Paths)}", InvalidData);
+        StatusCodes.Status404NotFound, "unknown_path", $"Not found. Valid paths: {string.Join(", ", Protocols.Paths)}", InvalidData);
 
-    public static Refusal WrongMethod { get; } = new(StatusCodes.Status405MethodNotAllowed, "unknown_path", "Only POST", InvalidData);
+    public static Refusal WrongMethod { get; } = new(StatusCodes.Status405MethodNotAllowed, "unknown_path", "Use POST", InvalidData);
 
     /// <summary>Gets all values of the label <c>reason</c>.</summary>
     public static IReadOnlyList<string> Reasons { get; } =

@@ -22,11 +22,11 @@ internal static class RequestBody
                 return UnpackSnappy((await ReadAsync(request.Body, memory, cancel)).Span, memory);
             await using var stream = Unpack(request, memory, out var packed);
             var body = await ReadAsync(stream, memory, cancel);
-            return packed is { IsWhole: false } ? throw new InvalidDataException("The packed data is cut off, or more follows it.") : body;
+            return packed is { IsWhole: false } ? throw new InvalidDataException("The data is truncated or has trailing bytes.") : body;
         }
         catch (Exception failure) when (failure is InvalidDataException or ZstdException or EndOfStreamException)
         {
-            throw new RefusedRequestException(Refusal.Malformed($"The body cannot be unpacked: {failure.Message}"));
+            throw new RefusedRequestException(Refusal.Malformed($"Cannot decompress the body: {failure.Message}"));
         }
         catch (BadHttpRequestException failure)
         {
@@ -83,7 +83,7 @@ internal static class RequestBody
                 return zstd;
             default:
                 throw new RefusedRequestException(
-                    Refusal.NotSupported($"Content-Encoding {encoding}: only gzip, deflate, zstd and snappy"));
+                    Refusal.NotSupported($"Unsupported Content-Encoding {encoding}: use gzip, deflate, zstd or snappy"));
         }
     }
 }

@@ -18,8 +18,8 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
 
     private readonly BodyMemory _memory = new();
     private readonly ConcurrentDictionary<string, long> _refused = new(Refusal.Reasons.ToDictionary(reason => reason, _ => 0L));
-    private readonly RefusedSenders _unauthorised = new("senders without the right token");
-    private readonly RefusedSenders _malformed = new("requests that it does not understand");
+    private readonly RefusedSenders _unauthorised = new("senders without a valid token");
+    private readonly RefusedSenders _malformed = new("malformed requests");
     private TaskCompletionSource _failure = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _gate = new();
     private Task _room = Task.CompletedTask;
@@ -75,7 +75,7 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
         }
         catch (InvalidOperationException) when (!Failure.IsFaulted)
         {
-            await RefuseAsync(http, protocol, Refusal.Malformed("The body has an escape for half a character"), null);
+            await RefuseAsync(http, protocol, Refusal.Malformed("The body contains an unpaired surrogate escape"), null);
         }
         catch (Exception end) when (end is OperationCanceledException or IOException || Failure.IsFaulted)
         {
@@ -103,7 +103,7 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
             {
                 bytes += record.Bytes;
                 if (bytes > SentRecord.RequestBytesMax)
-                    throw new MalformedRecordException("The fields are too long for so many messages", count);
+                    throw new MalformedRecordException("The fields are too large for this number of messages", count);
                 if (record.MayBeSeveral && record.Message.Length > messageBytesMax) cut ??= count;
                 var (message, sent) = record.CutTo(messageBytesMax);
                 var facts = known is null ? sent : sent is null ? known : sent with { PeerSubject = known.PeerSubject };
@@ -121,7 +121,7 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, I
         // Only now, so that one such line does not cost the lines after it.
         if (cut is not { } number) return count;
         throw new MalformedRecordException(
-            $"Message {number} cannot be split into records, and only its first {messageBytesMax} bytes were kept, with all others",
+            $"Message {number} cannot be split into records and was truncated to {messageBytesMax} bytes; all messages were stored",
             number);
     }
 

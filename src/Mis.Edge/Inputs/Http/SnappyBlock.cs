@@ -69,5 +69,5 @@ internal static class SnappyBlock
         return number;
     }
 
-    private static InvalidDataException Broken() => new("It is not a whole block of Snappy.");
+    private static InvalidDataException Broken() => new("The Snappy block is truncated or invalid.");
 }

@@ -15,7 +15,7 @@ public sealed record TokenSource(string? Token, string? File)
         ArgumentNullException.ThrowIfNull(entry);
         var token = entry.Value("token", text => text.Length == 0 ? null : text, "a text", required: false);
         var file = entry.Value("token_file", text => text.Length == 0 ? null : PathOf(entry, text), "a file", required: false);
-        if (token is not null && file is not null) entry.Error("token_file", "is not possible together with token");
+        if (token is not null && file is not null) entry.Error("token_file", "cannot be used together with token");
         if (token is null && file is null) return null;
         var source = new TokenSource(token, file);
         try
@@ -39,7 +39,7 @@ public sealed record TokenSource(string? Token, string? File)
         {
             var text = new FileInfo(File).Length > BytesMax ? "" : System.IO.File.ReadAllText(File);
             var tokens = text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-            return tokens.Length > 0 ? tokens : throw new IOException($"{File} is empty, or too large for tokens");
+            return tokens.Length > 0 ? tokens : throw new IOException($"{File} is empty or too large for a token file");
         }
         catch (UnauthorizedAccessException failure)
         {

@@ -119,7 +119,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
         if (lost == 0 || _isLossTold) return;
         // With a selection it is not known how many of them it had.
         if (lost is { } count && options.Units.Count + options.Identifiers.Count == 0) Interlocked.Add(ref _lost, count);
-        else context.Gaps.Add(new("an unknown number of entries of the journal may be lost: it has deleted the last one that was read"));
+        else context.Gaps.Add(new("an unknown number of journal entries may be lost: the last entry read is no longer in the journal"));
         _isLossTold = true;
         LogLoss(context.Logger, options.Name, cursor);
     }
@@ -150,7 +150,7 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
 
         var error = (await errors).Trim();
         if (cancel.IsCancellationRequested) return;
-        if (process.ExitCode != 0) throw new IOException($"{Program} ended with code {process.ExitCode}: {error}");
+        if (process.ExitCode != 0) throw new IOException($"{Program} exited with code {process.ExitCode}: {error}");
         if (error.Length > 0 && error != _hint) LogHint(context.Logger, options.Name, Program, _hint = error);
     }
 
@@ -185,13 +185,13 @@ internal sealed partial class JournalInput(JournalOptions options, InputContext 
         }
         catch (Win32Exception missing)
         {
-            throw new IOException($"cannot start {Program}, which belongs to systemd: {missing.Message}", missing);
+            throw new IOException($"cannot start {Program} (part of systemd): {missing.Message}", missing);
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Input}: the journal has deleted the last entry that was read, so entries after it may be lost: {Cursor}")]
+        Message = "{Input}: the last entry read is no longer in the journal, so later entries may be lost: {Cursor}")]
     private static partial void LogLoss(ILogger logger, string input, string cursor);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Input}: {Program} says: {Hint}")]

@@ -27,13 +27,13 @@ public sealed record JournalOptions(string Name) : InputOptions(Name)
     public static JournalOptions Read(string name, YamlMap entry)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        entry.Refuse("default_timezone", "the times of the journal need none");
+        entry.Refuse("default_timezone", "is not needed: journal timestamps are in UTC");
         entry.Know(known => known.Text("directory"));
         var file = Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/";
         return new(name)
         {
-            Units = Names(entry, "units", "the name of a unit, as in ssh.service"),
-            Identifiers = Names(entry, "identifiers", "the name of a program, as in sshd"),
+            Units = Names(entry, "units", "a unit name, such as ssh.service"),
+            Identifiers = Names(entry, "identifiers", "a program name, such as sshd"),
             JournalDirectory = entry.Has("directory") ? Path.GetFullPath(entry.Text("directory"), file) : null,
             From = entry.Enum<FirstRead>("from", FirstRead.Beginning),
             Messages = MessageOptions.Read(entry),

@@ -16,7 +16,7 @@ internal sealed record JournalPosition(string Cursor, string Filter)
     /// <exception cref="IOException">The file is damaged.</exception>
     public static JournalPosition Read(byte[] bytes, string path) =>
         Encoding.UTF8.GetString(bytes).Split('\n') is [var cursor, var filter, ""] ? new(cursor, filter)
-            : throw new IOException($"{path} is damaged. Delete it to read the journal again from its beginning.");
+            : throw new IOException($"{path} is corrupt. Delete it to reread the journal from the beginning.");
 
     /// <summary>Returns the contents of the file.</summary>
     public byte[] Write() => Encoding.UTF8.GetBytes($"{Cursor}\n{Filter}\n");

@@ -66,6 +66,6 @@ internal sealed partial class PositionSaver(InputContext context)
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "cannot write {File}: {Reason}. If the edge crashes now, events since the last position are read again")]
+        Message = "cannot write {File}: {Reason}. After a crash, events since the last saved position will be read twice")]
     private static partial void LogFailure(ILogger logger, string file, string reason);
 }

@@ -64,10 +64,10 @@ public sealed class AllowedSenders
         var longest = address.AddressFamily == AddressFamily.InterNetwork ? 32 : 128;
         var length = longest;
         if (slash >= 0 && (!int.TryParse(text.AsSpan(slash + 1), out length) || length < 0 || length > longest))
-            throw new FormatException($"'{text}': the length of the prefix must be a number from 0 to {longest}.");
+            throw new FormatException($"'{text}': the prefix length must be a number from 0 to {longest}.");
 
         // 10.0.0.1/8 is probably a mistake, not a request for all of 10.0.0.0/8. Some versions of .NET refuse it, others mask it.
         if (IPNetwork.TryParse($"{address}/{length}", out var network) && network.BaseAddress.Equals(address)) return network;
-        throw new FormatException($"'{text}': bits after the first {length} are not 0; is a longer prefix meant?");
+        throw new FormatException($"'{text}' has host bits set after the first {length} bits. Did you mean a longer prefix?");
     }
 }

@@ -53,7 +53,7 @@ internal static class ConnectionStart
         catch (OperationCanceledException) when (late.IsCancellationRequested)
         {
             var reason = options.Tls is null ? CloseReason.NoProxyHeader : CloseReason.HandshakeFailed;
-            throw new RefusedConnectionException(reason, $"not complete after {Longest.TotalSeconds:0} s");
+            throw new RefusedConnectionException(reason, $"timed out after {Longest.TotalSeconds:0} s");
         }
     }
 

@@ -28,9 +28,9 @@ public sealed class ListenerException : IOException
         var advice = cause.SocketErrorCode switch
         {
             SocketError.AddressAlreadyInUse =>
-                "Another program uses this port: stop it, or choose another port for this listener.",
+                "Another program is using this port: stop it, or choose another port for this listener.",
             SocketError.AccessDenied when endPoint.Port is > 0 and < 1024 =>
-                "Ports below 1024 need the capability CAP_NET_BIND_SERVICE; choose a higher port or give it to the service.",
+                "Ports below 1024 require CAP_NET_BIND_SERVICE: grant it to the service, or choose a higher port.",
             SocketError.AddressNotAvailable => "This machine does not have that address.",
             _ => "Check the listener's address and port.",
         };

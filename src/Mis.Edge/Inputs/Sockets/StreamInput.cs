@@ -9,11 +9,11 @@ internal class StreamInput(StreamOptions options, InputContext context) : IInput
     [
         (CloseReason.NotAllowed, "sender_not_allowed", RefusedSenders.NotAllowed),
         (CloseReason.ProxyNotAllowed, "proxy_not_allowed", "proxies that are not in its allowed_proxies"),
-        (CloseReason.NoProxyHeader, "no_proxy_header", "proxies that sent no valid header of the PROXY protocol"),
-        (CloseReason.NotTls, "not_tls", "senders without TLS, which it needs"),
-        (CloseReason.UnexpectedTls, "unexpected_tls", "senders with TLS, for which it has no certificate"),
-        (CloseReason.HandshakeFailed, "tls_handshake", "senders with which the TLS handshake failed"),
-        (CloseReason.ProtocolError, "protocol_error", "senders that broke the rules of its protocol"),
+        (CloseReason.NoProxyHeader, "no_proxy_header", "proxies that sent no valid PROXY protocol header"),
+        (CloseReason.NotTls, "not_tls", "plaintext connections to a TLS port"),
+        (CloseReason.UnexpectedTls, "unexpected_tls", "TLS connections to a plaintext port"),
+        (CloseReason.HandshakeFailed, "tls_handshake", "connections that failed the TLS handshake"),
+        (CloseReason.ProtocolError, "protocol_error", "senders that violated the protocol"),
         (CloseReason.MadeRoom, "made_room", null),
         (CloseReason.ByOwner, "partial_frame", null),
     ];

@@ -57,7 +57,7 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)
         {
-            throw new TlsFileException("key", $"{Key} has no key for the certificate {Certificate}: {failure.Message}");
+            throw new TlsFileException("key", $"{Key} contains no private key for the certificate {Certificate}: {failure.Message}");
         }
 
         return new(
@@ -87,10 +87,10 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
         }
         catch (CryptographicException failure)
         {
-            throw new TlsFileException(key, $"{path} has a certificate that cannot be read: {failure.Message}");
+            throw new TlsFileException(key, $"{path} contains an invalid certificate: {failure.Message}");
         }
 
-        return certificates.Count > 0 ? certificates : throw new TlsFileException(key, $"{path} has no certificate in PEM form");
+        return certificates.Count > 0 ? certificates : throw new TlsFileException(key, $"{path} contains no PEM certificate");
     }
 }
 

@@ -82,12 +82,12 @@ public sealed partial class TlsServer
     private static string? Refusal(X509Chain? chain, SslPolicyErrors errors)
     {
         if (errors == SslPolicyErrors.None) return null;
-        if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable)) return "it has shown no certificate";
+        if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable)) return "the client presented no certificate";
         var status = X509ChainStatusFlags.NoError;
         foreach (var one in chain?.ChainStatus ?? []) status |= one.Status;
         return status == X509ChainStatusFlags.NotTimeValid
-            ? "its certificate has expired or is not valid yet"
-            : $"its certificate is not signed by an authority in client_ca ({status})";
+            ? "the client certificate has expired or is not valid yet"
+            : $"the client certificate is not signed by a CA in client_ca ({status})";
     }
 
     private TlsIdentity Renewed()
@@ -123,6 +123,6 @@ public sealed partial class TlsServer
         Level = LogLevel.Information, Message = "listener {Listener} uses the certificate {Subject}, valid until {End}")]
     private static partial void LogCertificate(ILogger logger, string listener, string subject, string end);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "listener {Listener} keeps its old certificate: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "listener {Listener} keeps its previous certificate; reload failed: {Reason}")]
     private static partial void LogCertificateKept(ILogger logger, string listener, string reason);
 }

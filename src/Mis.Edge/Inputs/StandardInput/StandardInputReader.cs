@@ -71,6 +71,6 @@ internal sealed partial class StandardInputReader(StandardInputOptions options, 
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Input}: the standard input has ended")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Input}: reached the end of standard input")]
     private static partial void LogEnd(ILogger logger, string input);
 }

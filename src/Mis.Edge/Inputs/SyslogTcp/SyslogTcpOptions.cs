@@ -17,7 +17,7 @@ public sealed record SyslogTcpOptions(string Name, IPEndPoint Address) : StreamO
     public static SyslogTcpOptions Read(string name, YamlMap entry)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        foreach (var key in new[] { "certificate", "key", "client_ca" }) entry.Refuse(key, "is only for protocol: tls");
+        foreach (var key in new[] { "certificate", "key", "client_ca" }) entry.Refuse(key, "requires protocol: tls");
         return ReadBoth(name, entry);
     }
 

@@ -26,7 +26,7 @@ public sealed record SyslogUdpOptions(string Name, IPEndPoint Address) : InputOp
     public static SyslogUdpOptions Read(string name, YamlMap entry)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        entry.Refuse("max_connections", "UDP has no connections");
+        entry.Refuse("max_connections", "does not apply to UDP");
         return new(name, entry.Listen("address"))
         {
             Messages = MessageOptions.Read(entry),

@@ -82,7 +82,7 @@ public sealed class FilePlacesTests : IDisposable
         files.Look(isFirst: false);
         files.Look(isFirst: false);
         var gap = Assert.Single(_gaps.Texts());
-        Assert.Contains($"{At("new.log")} may be lost: the input follows at most {Places} files", gap, StringComparison.Ordinal);
+        Assert.Contains($"{At("new.log")} may be lost: the input reached its limit of {Places} files", gap, StringComparison.Ordinal);
         Assert.Equal(1, files.Refused.Counters.Single(one => one.Reason == "too_many_files").Value);
 
         _time.Forward(TimeSpan.FromMinutes(10));

@@ -28,9 +28,9 @@ public sealed class FilesOptionsTests : IDisposable
 
     [Theory]
     [InlineData("{name: logs}", "edge.files[0].paths: is missing")]
-    [InlineData("{name: logs, paths: [/var/log/]}", "edge.files[0].paths[0]: is not the name of a file (allowed: ")]
+    [InlineData("{name: logs, paths: [/var/log/]}", "edge.files[0].paths[0]: is not a file name (allowed: ")]
     [InlineData("{name: logs, paths: [a], from: start}", "edge.files[0].from: is \"start\" (allowed: beginning, end)")]
-    [InlineData("{name: logs, paths: [a], multiline: {}}", "edge.files[0].multiline: needs either starts or continued_by")]
+    [InlineData("{name: logs, paths: [a], multiline: {}}", "edge.files[0].multiline: requires exactly one of starts and continued_by")]
     [InlineData("{name: logs, paths: [a], multiline: {starts: (}}", "edge.files[0].multiline.starts: is \"(\" (allowed: ")]
     [InlineData("{name: logs, paths: [a], multiline: {continued_by: tab}}", "edge.files[0].multiline.continued_by: is \"tab\"")]
     public void A_mistake_is_told_with_its_line(string entry, string error)

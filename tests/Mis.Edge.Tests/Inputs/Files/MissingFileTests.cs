@@ -45,7 +45,8 @@ public sealed class MissingFileTests : IDisposable
         await using var input = Start();
         await _sink.WaitAsync(5);
         Assert.Equal(
-            [$"an unknown number of lines of the file {Log} may be lost: it is gone, and was read up to byte 2"], input.Gaps.Texts());
+            [$"an unknown number of lines of the file {Log} may be lost: it has disappeared after being read up to byte 2"],
+            input.Gaps.Texts());
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);

@@ -62,7 +62,7 @@ public sealed class UnreadablePathTests : IDisposable
         using var files = List(pattern);
         Look(files);
         Look(files);
-        Assert.Equal([$"Warning: logs: no file matches {_directory[pattern]}. Files that appear later are read"], _log);
+        Assert.Equal([$"Warning: logs: no file matches {_directory[pattern]}. Matching files will be read when they appear"], _log);
         Assert.Equal(0, files.Refused.Denied);
     }
 

@@ -79,7 +79,7 @@ public sealed class HttpInputTests : IAsyncDisposable
     [InlineData(Hec, """{"event":""}{"event":"a"}""", 200, """{"text":"Success","code":0}""")]
     [InlineData(Hec, " ", 400, """{"text":"No data","code":5}""")]
     [InlineData(Hec, """{"event":"a"}{""", 400, """{"text":"Invalid data format","code":6,"invalid-event-number":1}""")]
-    [InlineData(Hec + "/ack", "{}", 400, """{"text":"ACK is disabled: an answer with status 200 is the acknowledgement","code":14}""")]
+    [InlineData(Hec + "/ack", "{}", 400, """{"text":"ACK is disabled: status 200 acknowledges the request","code":14}""")]
     [InlineData("/v2/lines", "a", 404, "There are /v1/lines, /services/collector, /v1/logs\n")]
     public async Task An_answer_has_the_form_of_its_protocol(string path, string body, int status, string answer)
     {
@@ -190,10 +190,10 @@ public sealed class HttpInputTests : IAsyncDisposable
         Assert.Equal(200, (await PostAsync("/", Pack("hello"u8.ToArray(), encoding), encoding)).Status);
         Assert.Equal(["hello"], _sink.Texts);
         var (status, text) = await PostAsync("/", Pack(new byte[17 * 1024 * 1024], encoding), encoding);
-        Assert.Equal((413, "The request has more than 16 MiB\n"), (status, text));
+        Assert.Equal((413, "The request is larger than 16 MiB\n"), (status, text));
         Assert.Equal(1, Count("massif_listener_requests_refused_total", "too_large"));
         (status, text) = await PostAsync("/", "hello"u8.ToArray(), encoding);
-        Assert.Equal((400, "The body cannot be unpacked"), (status, text.Split(':')[0]));
+        Assert.Equal((400, "Cannot decompress the body"), (status, text.Split(':')[0]));
         Assert.Single(_sink.Messages);
     }
 
@@ -224,9 +224,10 @@ public sealed class HttpInputTests : IAsyncDisposable
     public async Task What_is_not_understood_is_told()
     {
         Start();
-        Assert.Equal((415, "Content-Encoding br: only gzip, deflate, zstd and snappy\n"), await PostAsync("/", "x"u8.ToArray(), "br"));
+        Assert.Equal(
+            (415, "Unsupported Content-Encoding br: use gzip, deflate, zstd or snappy\n"), await PostAsync("/", "x"u8.ToArray(), "br"));
         using var packed = new ByteArrayContent([0x91]) { Headers = { ContentType = new("application/msgpack") } };
-        Assert.Equal((415, "MessagePack is not understood. For Fluent Bit, set: format json\n"), await PostAsync("/", packed));
+        Assert.Equal((415, "MessagePack is not supported. For Fluent Bit, set: format json\n"), await PostAsync("/", packed));
         Assert.Equal(HttpStatusCode.MethodNotAllowed, (await _client.GetAsync(Url("/"))).StatusCode);
     }
 
@@ -244,7 +245,7 @@ public sealed class HttpInputTests : IAsyncDisposable
             await Task.Delay(10);
         }
 
-        Assert.Equal((503, """{"text":"Server is busy: the spool of the edge is full","code":9}"""), await waiting);
+        Assert.Equal((503, """{"text":"Server is busy: the edge's spool is full","code":9}"""), await waiting);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, (await health).StatusCode);
         room.SetResult();
         Assert.Equal(200, (await PostAsync(Hec, """{"event":"a"}""")).Status);
@@ -299,7 +300,7 @@ public sealed class HttpInputTests : IAsyncDisposable
         await Assert.ThrowsAsync<HttpRequestException>(() => stranger.GetAsync(Url("/", "https")));
         await Wait.UntilAsync(() => Count("massif_listener_connections_refused_total", "tls_handshake") > 0); // The client tries again.
         await Wait.UntilAsync(() => _input!.Refused.Any( // It counts first.
-            one => one.Take(0)?.EndsWith("it has shown no certificate", StringComparison.Ordinal) == true));
+            one => one.Take(0)?.EndsWith("the client presented no certificate", StringComparison.Ordinal) == true));
     }
 
     [Fact]

@@ -69,7 +69,7 @@ public sealed class JournalInputTests : IDisposable
         await using var input = Start();
         Assert.Equal(["one", "three"], await _sink.WaitAsync(2));
         Assert.Equal(0, input.Input.Lost); // The files have sequences of their own, so the number is not known.
-        Assert.StartsWith("an unknown number of entries", Assert.Single(input.Gaps.Texts()), StringComparison.Ordinal);
+        Assert.StartsWith("an unknown number of journal entries", Assert.Single(input.Gaps.Texts()), StringComparison.Ordinal);
     }
 
     [ToolFact(Writer)]
