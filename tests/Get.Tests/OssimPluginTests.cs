@@ -130,8 +130,8 @@ public sealed class OssimPluginTests
     }
 
     [Theory]
-    [InlineData(@"a**", "its regexp repeats nothing")]
-    [InlineData(@"first\n?second", @"its regexp has a count behind the line break \n, which must come exactly once")]
+    [InlineData(@"a**", "its regexp has a quantifier with nothing to repeat")]
+    [InlineData(@"first\n?second", @"its regexp has a quantifier after the line break \n, which must occur exactly once")]
     [InlineData(@"%(header)s up", "its regexp needs the option 'header', which is missing")]
     public void A_section_that_cannot_be_used_is_named_with_the_reason_and_the_others_are_used(string regexp, string reason)
     {
@@ -236,7 +236,7 @@ public sealed class OssimPluginTests
         var plugin = Plugin("[config]\n[one]\nregexp=say (x)\nuserdata1={rot13($1)}\nuserdata2={$2}\nuserdata3={$1}\nip=${1}\n");
         Assert.Equal(
             [
-                ("is used without userdata1", "there is no function 'rot13'"),
+                ("is used without userdata1", "unknown function 'rot13'"),
                 ("is used without userdata2", "its regexp has no group '2'"),
                 ("is used without ip", "its value has a misplaced bracket"),
             ],
@@ -245,7 +245,7 @@ public sealed class OssimPluginTests
     }
 
     [Theory]
-    [InlineData("[config]\ntype=monitor\n", "it is a monitor: OSSIM asks it, and it reads no log")]
+    [InlineData("[config]\ntype=monitor\n", "it is a monitor plugin, which OSSIM queries and which reads no log")]
     [InlineData("[config]\ntype=detector\nsource=database\n[1]\nregexp=x\n", "it reads no log (source=database)")]
     public void A_plug_in_that_reads_no_log_is_named_and_reads_nothing(string text, string reason)
     {

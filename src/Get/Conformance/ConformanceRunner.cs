@@ -57,6 +57,6 @@ public static class ConformanceRunner
         else if (vector.TryGetProperty("input", out _) || vector.TryGetProperty("input_b64", out _))
             SyslogVector.Run(vector, differences);
         else if (vector.TryGetProperty("message", out _)) PayloadVector.Run(vector, differences);
-        else throw new FormatException("it has neither input nor chunks nor message");
+        else throw new FormatException("it has no input, chunks or message");
     }
 }

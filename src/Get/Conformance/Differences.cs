@@ -35,7 +35,7 @@ internal sealed class Differences
         var wanted = expected.EnumerateArray().Select(flag => flag.GetString() ?? "").ToHashSet(StringComparer.Ordinal);
         var had = found.ToHashSet(StringComparer.Ordinal);
         if (wanted.SetEquals(had)) return;
-        _found.Add($"flags: missing [{Join(wanted.Except(had))}], too many [{Join(had.Except(wanted))}]");
+        _found.Add($"flags: missing [{Join(wanted.Except(had))}], unexpected [{Join(had.Except(wanted))}]");
     }
 
     /// <summary>Returns a JSON value as the text that is compared: null as null, strings without quotes.</summary>

@@ -41,7 +41,7 @@ public abstract class FieldTarget
         if (text.StartsWith("table ", StringComparison.Ordinal))
         {
             if (tables.TryGetValue(text["table ".Length..].Trim(), out var table)) return new TableTarget(table);
-            error = $"there is no table '{text["table ".Length..].Trim()}'";
+            error = $"unknown table '{text["table ".Length..].Trim()}'";
             return null;
         }
 
@@ -51,7 +51,7 @@ public abstract class FieldTarget
             var name = text["labels.".Length..];
             if (name.Length is > 0 and <= 64 && !name.Contains(' ', StringComparison.Ordinal))
                 return new LabelTarget(Encoding.UTF8.GetBytes(name));
-            error = "the name of a label has 1 to 64 characters and no space";
+            error = "a label name must have 1 to 64 characters and no spaces";
             return null;
         }
 

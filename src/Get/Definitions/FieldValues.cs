@@ -29,7 +29,7 @@ public sealed class FieldValues
         {
             if (!name.StartsWith("labels.", StringComparison.Ordinal)) return $"there is no field '{name}'";
             var (label, text) = (Encoding.UTF8.GetBytes(name["labels.".Length..]), Encoding.UTF8.GetBytes(value));
-            if (label.Length is 0 or > 64) return "the name of a label has 1 to 64 characters";
+            if (label.Length is 0 or > 64) return "a label name must have 1 to 64 characters";
             _values.Add(draft => draft.AddAttribute(label, text));
             return null;
         }
@@ -59,7 +59,7 @@ public sealed class FieldValues
     private string? AddWord(string value, Action<EventDraft, EventWord> set)
     {
         if (!EventWord.TryCreate(value, out var word))
-            return $"'{value}' is not a word of 1 to {EventWord.LengthMax} characters: a-z, 0-9, '.', '_' and '-'";
+            return $"'{value}' must be 1 to {EventWord.LengthMax} characters of a-z, 0-9, '.', '_' and '-'";
         _values.Add(draft => set(draft, word));
         return null;
     }

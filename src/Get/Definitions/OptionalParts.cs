@@ -16,7 +16,7 @@ public static class OptionalParts
         ArgumentNullException.ThrowIfNull(text);
         var pieces = text.Split(Begin).Select(piece => piece.Split(End)).ToList();
         error = pieces[0].Length > 1 || pieces.Skip(1).Any(piece => piece.Length != 2) ? $"each {Begin} needs a {End} before the next one"
-            : pieces.Count - 1 > Max ? $"a pattern has at most {Max} optional parts"
+            : pieces.Count - 1 > Max ? $"a pattern can have at most {Max} optional parts"
             : null;
         if (error is not null) return [];
         List<string> all = [pieces[0][0]];

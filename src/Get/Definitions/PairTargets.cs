@@ -23,7 +23,7 @@ public sealed class PairTargets
     public string? Add(string name, string targets, IReadOnlyDictionary<string, ValueTable> tables)
     {
         ArgumentNullException.ThrowIfNull(targets);
-        if (_names == NamesMax) return $"a message has at most {NamesMax} fields";
+        if (_names == NamesMax) return $"a message can have at most {NamesMax} fields";
         var found = new List<FieldTarget>();
         foreach (var target in targets.Split(',', StringSplitOptions.TrimEntries))
         {

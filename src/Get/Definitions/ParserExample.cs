@@ -31,7 +31,7 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
         var view = batch[0];
         if (!view.ParserName.SequenceEqual(parser.Utf8))
         {
-            var other = view.ParserName.IsEmpty ? "no parser knows this line" : $"'{EventText.Decode(view.ParserName)}' reads this line";
+            var other = view.ParserName.IsEmpty ? "no parser matches it" : $"'{EventText.Decode(view.ParserName)}' matches it instead";
             return [other];
         }
 
@@ -48,7 +48,7 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
         foreach (var (name, wanted) in fields)
         {
             var found = ValueOf(view, name);
-            if (found != wanted) differences.Add($"{name} is {Shown(found)}, and should be {Shown(wanted)}");
+            if (found != wanted) differences.Add($"{name} is {Shown(found)}, expected {Shown(wanted)}");
         }
 
         return differences;

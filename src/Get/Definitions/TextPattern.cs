@@ -59,8 +59,8 @@ public sealed class TextPattern
             }
 
             var end = text.IndexOf('>', i);
-            if (end < 0) error = $"column {i + 1}: '<' has no '>'; write '<<' for the character itself";
-            else if (literal.Length == 0 && parts.Count > 0) error = $"column {i + 1}: two values need a text between them";
+            if (end < 0) error = $"column {i + 1}: unclosed '<'; write '<<' for a literal '<'";
+            else if (literal.Length == 0 && parts.Count > 0) error = $"column {i + 1}: two values must be separated by literal text";
             if (error is not null) return null;
             if (literal.Length > 0) parts.Add(new(Encoding.UTF8.GetBytes(literal.ToString())));
             literal.Clear();
@@ -75,7 +75,7 @@ public sealed class TextPattern
         }
 
         if (literal.Length > 0) parts.Add(new(Encoding.UTF8.GetBytes(literal.ToString())));
-        if (parts.Count is 0 or > PartsMax) error = $"a pattern has 1 to {PartsMax} parts";
+        if (parts.Count is 0 or > PartsMax) error = $"a pattern must have 1 to {PartsMax} parts";
         return error is null ? new([.. parts]) : null;
     }
 

@@ -28,7 +28,7 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
             "unix_ms" => static (text, scoped in _) => ReadMilliseconds(text),
             _ => null,
         };
-        error = read is null ? $"'@timestamp' is followed by a form: {Forms}" : null;
+        error = read is null ? $"'@timestamp' must be followed by a format: {Forms}" : null;
         return read is null ? null : new TimeTarget(read);
     }
 

@@ -91,14 +91,14 @@ public sealed class OssimPlugin : IMessageParser
         if (sections is null) return null;
         var all = sections.ToDictionary(section => section.Name, StringComparer.Ordinal);
         var found = sections.Where(one => one.Options.ContainsKey("regexp")).OrderBy(one => one.Name, StringComparer.Ordinal).ToList();
-        if (!all.TryGetValue("config", out var config)) mistake = new(0, "", "", "has no section [config], so it is no plug-in of OSSIM");
+        if (!all.TryGetValue("config", out var config)) mistake = new(0, "", "", "has no [config] section, so it is not an OSSIM plugin");
         else if (found.Count > SectionsMax) mistake = new(0, "", "", $"has {found.Count} sections with a regexp, more than {SectionsMax}");
         if (mistake is not null) return null;
 
         var notes = new List<PluginNote>();
         var (type, source) = (config!.Word("type"), config.Word("source"));
         var reads = source is "log" or "remote-log" or "unix_socket" or "";
-        var reason = type == "monitor" ? "it is a monitor: OSSIM asks it, and it reads no log"
+        var reason = type == "monitor" ? "it is a monitor plugin, which OSSIM queries and which reads no log"
             : !reads ? $"it reads no log (source={source})"
             : found.Count == 0 ? "no section has a regexp" : null;
         if (reason is not null) notes.Add(new(config.Line, "config", PluginNote.NotUsed, reason));

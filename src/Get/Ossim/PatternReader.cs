@@ -43,7 +43,7 @@ internal sealed class PatternReader(string text)
         do
         {
             if (lines.Count > 0 && ReadCount() is not null)
-                throw new FormatException(@"has a count behind the line break \n, which must come exactly once");
+                throw new FormatException(@"has a quantifier after the line break \n, which must occur exactly once");
             _groupsBefore = _groups;
             var line = ReadChoices();
             Limit(length += line.Code.Length);
@@ -81,7 +81,7 @@ internal sealed class PatternReader(string text)
         var literal = new StringBuilder(); // The characters since the last place where something else can stand.
         while (!IsAtEnd && text[_at] is not ('|' or ')') && !(_depth == 0 && text.AsSpan(_at).StartsWith(@"\n")))
         {
-            if (ReadCount() is not null) throw new FormatException("repeats nothing");
+            if (ReadCount() is not null) throw new FormatException("has a quantifier with nothing to repeat");
             var part = ReadPart(out var character);
             var count = ReadCount();
             if (count is null or (1, null)) literal.Append(character);
@@ -119,7 +119,7 @@ internal sealed class PatternReader(string text)
         if (numbers.Length > 2 || !numbers.All(number => number.All(char.IsAsciiDigit))) return null;
         _at = end + 1;
         var (min, max) = (NumberOf(numbers[0]) ?? 0, NumberOf(numbers[^1]));
-        return max < min ? throw new FormatException("has a count that ends before it begins") : (min, max);
+        return max < min ? throw new FormatException("has a quantifier whose maximum is less than its minimum") : (min, max);
 
         static int? NumberOf(string digits) =>
             digits.Length == 0 ? null : int.TryParse(digits, CultureInfo.InvariantCulture, out var number) ? number : int.MaxValue;
@@ -191,7 +191,7 @@ internal sealed class PatternReader(string text)
             if (ReadMember() is not { } first) continue;
             var isRange = !text.AsSpan(_at).StartsWith("-]") && Skip("-");
             var last = isRange ? ReadMember() : first;
-            ranges.Add(last >= first ? (first, last.Value) : throw new FormatException("has a wrong range of characters"));
+            ranges.Add(last >= first ? (first, last.Value) : throw new FormatException("has an invalid character range"));
         }
         while (!Skip("]"));
         return CharacterSet.Of(ranges, classes, isNegated);
@@ -216,7 +216,7 @@ internal sealed class PatternReader(string text)
             return PatternCode.Empty;
         }
 
-        if (++_depth > DepthMax) throw new FormatException("has too many groups inside each other");
+        if (++_depth > DepthMax) throw new FormatException("has too deeply nested groups");
         var group = Skip("?:") ? ReadChoices()
             : Skip("?(") ? ReadCondition()
             : Skip("?=") ? ReadLook(Operation.Look, isBack: false)
@@ -234,12 +234,12 @@ internal sealed class PatternReader(string text)
         if (Skip("?P<"))
         {
             var name = ReadUntil('>');
-            if (_names.GetValueOrDefault(name) > _groupsBefore) throw new FormatException($"has two groups '{name}'");
+            if (_names.GetValueOrDefault(name) > _groupsBefore) throw new FormatException($"has two groups named '{name}'");
             _names[name] = number;
         }
         else if (Skip("?"))
         {
-            throw new FormatException("has an unknown kind of group");
+            throw new FormatException("has an unknown group type");
         }
 
         var inside = ReadChoices();
@@ -255,7 +255,7 @@ internal sealed class PatternReader(string text)
     private PatternCode ReadLook(Operation look, bool isBack)
     {
         var inside = ReadChoices();
-        var back = isBack ? inside.Width ?? throw new FormatException("looks back at a text without a fixed length") : 0;
+        var back = isBack ? inside.Width ?? throw new FormatException("has a variable-length lookbehind") : 0;
         return new([new(look, back, inside.Code.Length + 2), .. inside.Code, new(Operation.End)], 0, []);
     }
 
@@ -265,7 +265,7 @@ internal sealed class PatternReader(string text)
     {
         var isNumber = int.TryParse(group, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
         number = isNumber ? _groupsBefore + Math.Min(number, LengthMax) : _names.GetValueOrDefault(group);
-        return number > _groupsBefore && number <= _groups ? 2 * number : throw new FormatException($"refers to no group with '{group}'");
+        return number > _groupsBefore && number <= _groups ? 2 * number : throw new FormatException($"refers to unknown group '{group}'");
     }
 
     private string ReadWhile(Func<char, bool> fits, int max)
@@ -278,7 +278,7 @@ internal sealed class PatternReader(string text)
     private string ReadUntil(char end)
     {
         var read = ReadWhile(one => one != end, text.Length);
-        return Skip($"{end}") ? read : throw new FormatException($"lacks a '{end}'");
+        return Skip($"{end}") ? read : throw new FormatException($"is missing a '{end}'");
     }
 
     private bool Skip(string expected)

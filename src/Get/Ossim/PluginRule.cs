@@ -89,10 +89,10 @@ internal sealed class PluginRule
         }
 
         foreach (var alias in pattern.UnknownAliases)
-            notes.Add(new(section.Line, section.Name, $"is used without the alias {alias}", "it is unknown, so its name is read as text"));
+            notes.Add(new(section.Line, section.Name, $"is used without the alias {alias}", "it is unknown and is matched literally"));
         if (pattern.Lines.Count > 1)
-            notes.Add(new(section.Line, section.Name, PluginNote.OnlyJoined, $"its regexp is for {pattern.Lines.Count} lines"));
-        if (rule.FitsAnyLine) notes.Add(new(section.Line, section.Name, PluginNote.OnlyItsLog, "its regexp could fit lines of any device"));
+            notes.Add(new(section.Line, section.Name, PluginNote.OnlyJoined, $"its regexp spans {pattern.Lines.Count} lines"));
+        if (rule.FitsAnyLine) notes.Add(new(section.Line, section.Name, PluginNote.OnlyItsLog, "its regexp could match any device"));
         return rule;
     }
 

@@ -101,8 +101,8 @@ internal sealed partial class PluginValue
         else if (function.Length > 0 && !Functions.TryGetValue(function, out apply))
         {
             return function is "netscreen_idp_sid" or "iss_siteprotector_sid"
-                ? $"the table of '{function}' is a part of OSSIM's agent"
-                : $"there is no function '{function}'";
+                ? $"the table for '{function}' is built into the OSSIM agent"
+                : $"unknown function '{function}'";
         }
 
         var groups = new int[names.Length];

@@ -60,7 +60,7 @@ public sealed class ParserFailures(Action<EventWord>? counted = null)
         ArgumentNullException.ThrowIfNull(parser);
         ArgumentNullException.ThrowIfNull(draft);
         draft.SetAttribute("parser_over_limit"u8, parser.Utf8);
-        context.Failures?.Count(parser, "over its limit");
+        context.Failures?.Count(parser, "limit exceeded");
     }
 
     /// <summary>Returns whether the present line is read without this parser.</summary>

@@ -14,7 +14,7 @@ public static class OtlpJson
     {
         text = JsonParts.SkipBlanks(text);
         var length = JsonParts.LengthOfObject(text.Span);
-        if (length == 0) throw new MalformedRecordException("The body is not an object in JSON", 0);
+        if (length == 0) throw new MalformedRecordException("The body is not a JSON object", 0);
         text = text[..length];
         using var writer = new OtlpRecord();
         foreach (var group in JsonParts.Items(JsonParts.Member(text, "resourceLogs"u8)))

@@ -95,7 +95,7 @@ public static class OtlpProtobuf
     /// <summary>Writes an <c>AnyValue</c>. The last field counts, as for every "oneof".</summary>
     private static void WriteValue(Utf8JsonWriter json, ReadOnlyMemory<byte> value, int depth)
     {
-        if (depth == 0) throw new MalformedRecordException($"A value is nested more than {DepthMax} times", 0);
+        if (depth == 0) throw new MalformedRecordException($"A value is nested more than {DepthMax} levels deep", 0);
         var last = default(ProtobufReader);
         for (var reader = new ProtobufReader(value); reader.Next();) last = reader;
         switch (last.Number)

@@ -28,7 +28,7 @@ internal sealed class OtlpRecord : IDisposable
         _json.Flush();
         _written += _bytes.WrittenCount;
         if (_written > SentRecord.RequestBytesMax)
-            throw new MalformedRecordException("The resource or scope is too long for so many records", 0);
+            throw new MalformedRecordException("The resource or scope is too large for this number of records", 0);
         return _bytes.WrittenSpan.ToArray();
     }
 

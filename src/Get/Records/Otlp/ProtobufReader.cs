@@ -36,7 +36,7 @@ internal struct ProtobufReader(ReadOnlyMemory<byte> message)
         return true;
     }
 
-    private static MalformedRecordException Malformed() => new("The body is not a valid message of Protocol Buffers", 0);
+    private static MalformedRecordException Malformed() => new("The body is not a valid Protocol Buffers message", 0);
 
     private ReadOnlyMemory<byte> Take(ulong length)
     {
