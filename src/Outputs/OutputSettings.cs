@@ -15,7 +15,7 @@ public static class OutputSettings
         foreach (var output in outputs.Outputs)
         {
             if (Read(output)?.Options is not FileDestinationOptions file || files.Add((output.Gateway, file.Path))) continue;
-            output.To.Error("path", "is the file of another output of this gateway");
+            output.To.Error("path", "is already used by another output of this gateway");
         }
     }
 
@@ -38,14 +38,14 @@ public static class OutputSettings
         if (kinds.FirstOrDefault(one => one.Name == name) is not { } kind)
         {
             if (!isNotification && NotificationKinds.All.Any(one => one.Name == name))
-                output.Map.Error("send", $"is \"{YamlMap.Word(output.Content)}\", and {name} is for people", "incidents");
+                output.Map.Error("send", $"is \"{YamlMap.Word(output.Content)}\", but {name} only sends notifications", "incidents");
             else output.To.Error("kind", $"is \"{name}\"", string.Join(", ", NamesOf(isNotification ? [] : DestinationKinds.All)));
             return null;
         }
 
         var options = kind.Read(output.To);
         output.To.End();
-        if (isNotification) output.Map.Refuse("format", "cannot be chosen: a message about an incident has its own");
+        if (isNotification) output.Map.Refuse("format", "cannot be set: notifications have a fixed format");
         var format = output.Format ?? options.FormatDefault;
         if (FormatKinds.All.FirstOrDefault(one => one.Name == format) is { } chosen) return (options, options.Wrap(chosen.Create()));
         output.Map.Error("format", $"is \"{format}\"", string.Join(", ", FormatKinds.All.Select(one => one.Name)));

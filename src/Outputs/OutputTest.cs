@@ -21,7 +21,7 @@ public static class OutputTest
         ArgumentNullException.ThrowIfNull(time);
         var (options, format) = OutputSettings.Of(output);
         if (options is FileDestinationOptions)
-            throw new DestinationException($"{options.Target} belongs to the gateway alone, so it gets no test. See: massif output ls");
+            throw new DestinationException($"{options.Target} cannot be tested: only the gateway may write to it. See: massif output ls");
         await using var destination = options.Create(new(output.Name, Path.GetTempPath(), time, NullLogger.Instance));
         if (destination is NotifyingDestination people) await people.TestAsync(cancel);
         else await WriteAsync(destination, options, format, output, time.GetUtcNow(), cancel);
@@ -36,12 +36,12 @@ public static class OutputTest
         DateTimeOffset now,
         CancellationToken cancel)
     {
-        var text = $"This is a test of the output {output.Name}. Nothing has happened.";
+        var text = $"This is a test of the output {output.Name}. No action is required.";
         var bytes = new ArrayBufferWriter<byte>();
         format.Write(bytes, new PastDecision(0, now, now, "massif output test", "test", 0, [text]));
         var nanoseconds = (now.UtcTicks - DateTimeOffset.UnixEpoch.Ticks) * 100;
         await destination.OpenAsync(default, cancel);
         var result = await destination.WriteAsync([new(new($"test/{nanoseconds}"), nanoseconds, bytes.WrittenMemory)], cancel);
-        if (result.Refused.Count > 0) throw new DestinationException($"{options.Target} refuses the record: {result.Refused[0].Reason}");
+        if (result.Refused.Count > 0) throw new DestinationException($"{options.Target} rejected the record: {result.Refused[0].Reason}");
     }
 }

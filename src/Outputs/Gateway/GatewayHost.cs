@@ -73,7 +73,7 @@ public sealed class GatewayHost
         switch (input.Kind)
         {
             case HostInputKind.Frame when _domain.ReplicaOf(input.Node) is { } from:
-                if (!OnFrame(from, input.Frame, now)) _links.Close(input.Node, "malformed frame for an output");
+                if (!OnFrame(from, input.Frame, now)) _links.Close(input.Node, "malformed output frame");
                 break;
             case HostInputKind.Frame: _links.Close(input.Node, "this node may not send to a gateway"); break;
             case HostInputKind.LinkUp or HostInputKind.LinkDown when _domain.ReplicaOf(input.Node) is { } peer:

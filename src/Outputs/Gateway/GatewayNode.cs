@@ -21,7 +21,7 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
         var disk = _runtime.OpenDisk(StopAtFreePercent);
         var reports = _runtime.Host.AddInbox("writers", 4_096);
         _writers = new(config.Domain, config.Options.DataDirectory, logger, input => reports.PostAsync(input));
-        _runtime.Memory.Add("items of each output that wait for their digests, and for the destination", 2 * GatewayOutput.ItemBytesMax);
+        _runtime.Memory.Add("items per output waiting for their digests or for the destination", 2 * GatewayOutput.ItemBytesMax);
         _host = new(config.Domain, config.Index, _runtime.Links, disk, _writers, _runtime.Counters);
     }
 
@@ -66,7 +66,7 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     {
         var domain = _runtime.Config.Domain;
         var (linked, needed) = (domain.Replicas.Count(core => _runtime.Links.IsUp(core.Index)), domain.Quorums.OneCorrect);
-        return linked < needed ? $"links to {linked} of the {domain.Replicas.Count} cores, and {needed} are needed" : _host.Trouble;
+        return linked < needed ? $"connected to {linked} of {domain.Replicas.Count} cores, {needed} required" : _host.Trouble;
     }
 
     long? ISynchronousHost<HostInput>.NextDeadlineNanoseconds => _host.NextDeadline?.Nanoseconds;

@@ -58,7 +58,7 @@ internal sealed class OutputHealth
     private string Describe(in ClockReading now, TimeSpan stands, string reason)
     {
         var since = DateTimeOffset.UnixEpoch.AddTicks(now.WallNanoseconds / TimeSpan.NanosecondsPerTick) - stands;
-        var why = reason.Length > 0 ? reason : "the cores do not send what comes next";
+        var why = reason.Length > 0 ? reason : "the cores are not sending the next entries";
         return string.Create(
             CultureInfo.InvariantCulture, $"output {_name} has written nothing since {since:yyyy-MM-dd HH:mm:ss} UTC: {why}");
     }

@@ -108,7 +108,7 @@ internal sealed partial class OutputWriter : IAsyncDisposable
         catch (Exception failure) // Not of the destination: a fault of this program.
         {
             LogEnded(_logger, failure, _definition.Name);
-            await WithoutFailureAsync(() => _report(null, $"the gateway has to be started again: {Shown(failure.Message)}"));
+            await WithoutFailureAsync(() => _report(null, $"restart the gateway: {Shown(failure.Message)}"));
         }
     }
 
@@ -282,18 +282,18 @@ internal sealed partial class OutputWriter : IAsyncDisposable
     private static string Shown(string trouble) =>
         EventText.Printable((trouble.Length > TroubleLengthMax ? trouble[..TroubleLengthMax] : trouble).TrimEnd('.'));
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Trouble}; the gateway keeps trying")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Trouble}; retrying")]
     private static partial void LogFails(ILogger logger, Exception? failure, string output, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: lost refused records, because their file is full or broken")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: lost rejected records: their file is full or not writable")]
     private static partial void LogLost(ILogger logger, string output);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: the destination works again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: the destination is available again")]
     private static partial void LogWorks(ILogger logger, string output);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: its destination did not close as it should")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: the destination did not close cleanly")]
     private static partial void LogNotClosed(ILogger logger, Exception failure, string output);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "output {Output}: the gateway has to be started again to write it")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "output {Output} has stopped; restart the gateway to resume it")]
     private static partial void LogEnded(ILogger logger, Exception failure, string output);
 }

@@ -21,7 +21,7 @@ internal sealed class OutputWriters(DomainDescription domain, string directory, 
         Close(output);
         if (!OutputSettings.Knows(definition))
         {
-            const string Trouble = "this version of the gateway does not know the destination or its settings; upgrade it";
+            const string Trouble = "this gateway version does not support the destination or its settings; upgrade the gateway";
             _ = post(HostInput.OfRequest(new Report(new(output, run, null, Trouble)))).AsTask();
             return;
         }

@@ -73,8 +73,8 @@ internal sealed class RefusedRecords(string directory, string output)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            var lost = Lost == 0 ? "" : $"{Lost} refused records are lost: ";
-            return $"{lost}the file of refused records cannot be written: {failure.Message}";
+            var lost = Lost == 0 ? "" : $"{Lost} rejected records were lost: ";
+            return $"{lost}cannot write the file of rejected records: {failure.Message}";
         }
     }
 

@@ -31,14 +31,14 @@ internal sealed class MessageMaker(string output, Uri? console)
         var text = new StringBuilder();
         var severity = WordOf(incident.Severity);
         text.Append(CultureInfo.InvariantCulture, $"{severity}: {SafeText.Of(incident.Title, TitleMax)}\n");
-        if (news == IncidentNews.IsMoreSevere) text.Append("You know this incident. It has become more severe.\n");
-        if (news == IncidentNews.GoesOn) text.Append("You know this incident. It was closed, and the attack goes on.\n");
+        if (news == IncidentNews.IsMoreSevere) text.Append("Update: the severity of this incident has increased.\n");
+        if (news == IncidentNews.GoesOn) text.Append("Update: this incident was closed, but the attack continues.\n");
         text.Append('\n');
         AddEntities(text, "Who", incident, isTarget: false);
         AddEntities(text, "Where", incident, isTarget: true);
         if (edges.Count > 0) Add(text, "Seen by", Listed([.. edges]));
         Add(text, "Since", $"{TimeOf(incident.First)}, last seen {TimeOf(incident.Last)}");
-        Add(text, "How often", $"{Times(incident.Count)} in {Count(incident.Alarms.Count, "alarm")} so far");
+        Add(text, "Count", $"{Times(incident.Count)} in {Count(incident.Alarms.Count, "alarm")} so far");
         text.Append("\nWhat happened:\n");
         foreach (var alarm in incident.Worst(AlarmsListedMax))
         {
@@ -49,12 +49,12 @@ internal sealed class MessageMaker(string output, Uri? console)
         if (incident.Alarms.Count > AlarmsListedMax)
             text.Append(CultureInfo.InvariantCulture, $"  and {Count(incident.Alarms.Count - AlarmsListedMax, "more alarm")}\n");
         AddDescriptions(text, incident);
-        text.Append(CultureInfo.InvariantCulture, $"\nLook at it:  massif incident show {incident.Id}\n");
-        if (console is not null) text.Append(CultureInfo.InvariantCulture, $"Console:     {console}incidents/{incident.Id}\n");
+        text.Append(CultureInfo.InvariantCulture, $"\nDetails:   massif incident show {incident.Id}\n");
+        if (console is not null) text.Append(CultureInfo.InvariantCulture, $"Console:   {console}incidents/{incident.Id}\n");
         if (restAt is { } time)
         {
-            var more = incident.Severity == AlarmSeverity.Critical ? "" : " More severe ones still come at once.";
-            text.Append("\nThis was the last message of this hour about such incidents. Further ones follow in one summary at ");
+            var more = incident.Severity == AlarmSeverity.Critical ? "" : " More severe incidents are still sent immediately.";
+            text.Append("\nThe hourly notification limit has been reached. Further incidents like this one will be sent in a summary at ");
             text.Append(CultureInfo.InvariantCulture, $"{TimeOf(time)}.{more}\n");
         }
 
@@ -72,11 +72,11 @@ internal sealed class MessageMaker(string output, Uri? console)
         var severity = incidents.Select(incident => incident.Severity).Append(missing.Severity).Max();
         var text = new StringBuilder();
         var subject = incidents.Count > 0
-            ? $"{Count(incidents.Count, "more incident")}, the worst is {WordOf(severity)}"
-            : missing.Alarms > 0 ? $"{Count(missing.Alarms, "more alarm")}, the worst is {WordOf(severity)}" : "Alarms may be missing";
+            ? $"{Count(incidents.Count, "more incident")}, highest severity {WordOf(severity)}"
+            : missing.Alarms > 0 ? $"{Count(missing.Alarms, "more alarm")}, highest severity {WordOf(severity)}" : "Alarms may be missing";
         text.Append(CultureInfo.InvariantCulture, $"{subject}\n\n");
         foreach (var group in incidents.GroupBy(incident => incident.Severity).OrderByDescending(group => group.Key))
-            Add(text, WordOf(group.Key), $"{Count(group.Count(), "incident")}, {Times(group.Sum(one => (double)one.Count))} in all");
+            Add(text, WordOf(group.Key), $"{Count(group.Count(), "incident")}, {Times(group.Sum(one => (double)one.Count))} in total");
         incidents = [.. incidents.OrderByDescending(one => one.Severity)];
         if (incidents.Count > 0) text.Append("\nMost severe first:\n");
         foreach (var one in incidents.Take(ListedMax))
@@ -89,8 +89,8 @@ internal sealed class MessageMaker(string output, Uri? console)
         if (incidents.Count > ListedMax)
             text.Append(CultureInfo.InvariantCulture, $"  and {Count(incidents.Count - ListedMax, "more incident")}\n");
         AddMissing(text, missing);
-        text.Append("\nLook at all:  massif incident ls\n");
-        if (console is not null) text.Append(CultureInfo.InvariantCulture, $"Console:      {console}incidents\n");
+        text.Append("\nFull list: massif incident ls\n");
+        if (console is not null) text.Append(CultureInfo.InvariantCulture, $"Console:   {console}incidents\n");
         return Make(
             NotificationKind.Summary, severity, subject, text, incidents, missing,
             MarkOf(closedAt) + (missing == MissingAlarms.None ? "" : $"{missingDue}"));
@@ -101,10 +101,10 @@ internal sealed class MessageMaker(string output, Uri? console)
     public Notification Test(long now)
     {
         var text = new StringBuilder();
-        text.Append("This is a test. Nothing has happened.\n\n");
-        text.Append(CultureInfo.InvariantCulture, $"Somebody sent it at {TimeOf(now)} with: massif output test\n");
-        text.Append("Messages about incidents will come the same way.\n");
-        return Make(NotificationKind.Test, AlarmSeverity.Low, "TEST, nothing has happened", text, [], MissingAlarms.None, $"{now}");
+        text.Append("This is a test notification. No action is required.\n\n");
+        text.Append(CultureInfo.InvariantCulture, $"It was sent at {TimeOf(now)} with: massif output test\n");
+        text.Append("Incident notifications will be delivered the same way.\n");
+        return Make(NotificationKind.Test, AlarmSeverity.Low, "TEST, no action required", text, [], MissingAlarms.None, $"{now}");
     }
 
     /// <summary>Returns a message without any text of events. Somebody else's words must not get it refused.</summary>
@@ -114,14 +114,14 @@ internal sealed class MessageMaker(string output, Uri? console)
         // The subject of a summary has only numbers.
         var subject = message.Kind == NotificationKind.Summary ? message.Subject : $"{WordOf(message.Severity)}: 1 incident";
         text.Append(CultureInfo.InvariantCulture, $"{subject}\n\n");
-        text.Append("The receiver refused the message with the details, perhaps because of words that an attacker has chosen.\n\n");
+        text.Append("The receiver rejected the full notification, possibly because it contained text chosen by an attacker.\n\n");
         foreach (var incident in message.Incidents.Take(ListedMax))
             text.Append(CultureInfo.InvariantCulture, $"  massif incident show {incident.Id}\n");
         AddMissing(text, message.Missing);
         text.Append("\n  massif incident ls\n");
         var bare = message.Incidents.Select(incident => incident with { Title = "", Entities = [], Alarms = [] }).ToList();
         var mark = $"without texts {message.Id}";
-        return Make(message.Kind, message.Severity, $"{subject}, details refused", text, bare, message.Missing, mark) with
+        return Make(message.Kind, message.Severity, $"{subject}, details omitted", text, bare, message.Missing, mark) with
         {
             Thread = message.Thread,
         };
@@ -138,7 +138,7 @@ internal sealed class MessageMaker(string output, Uri? console)
         }
 
         if (missing.Gaps > 0)
-            text.Append("\nThe cores had deleted entries before this gateway got them. They may have been alarms.\n");
+            text.Append("\nThe cores deleted some entries before this gateway received them. They may have included alarms.\n");
     }
 
     /// <summary>Says what to do. Operators have signed these texts, so links and commands in them stay as they are.</summary>
@@ -146,7 +146,7 @@ internal sealed class MessageMaker(string output, Uri? console)
     {
         var rules = incident.Alarms.Where(alarm => alarm.Description is { Length: > 0 }).OrderByDescending(alarm => alarm.Severity)
             .DistinctBy(alarm => alarm.Rule).Take(DescriptionsListedMax).ToList();
-        if (rules.Count > 0) text.Append("\nWhat it means, and what to do:\n");
+        if (rules.Count > 0) text.Append("\nWhat it means and what to do:\n");
         foreach (var rule in rules)
         {
             var description = EventText.Printable(rule.Description!.ReplaceLineEndings(" "));

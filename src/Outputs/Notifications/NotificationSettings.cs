@@ -33,7 +33,7 @@ public sealed record NotificationSettings
             PerHour = (int)map.Integer("per_hour", 1, 1_000, 10),
             AgeMax = map.Duration("age_max", TimeSpan.FromMinutes(1), TimeSpan.FromDays(3650), TimeSpan.FromDays(1)),
             Replayed = map.Flag("replayed", false),
-            Console = map.Value("console", AddressOf, "an address as https://console.example.org", required: false),
+            Console = map.Value("console", AddressOf, "a URL such as https://console.example.org", required: false),
         };
     }
 

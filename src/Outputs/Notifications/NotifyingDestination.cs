@@ -113,10 +113,10 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
         }
 
         if (reason is null) return;
-        if (message.Kind == NotificationKind.Test) throw new DestinationException($"{options.Target} refuses the message: {reason}");
+        if (message.Kind == NotificationKind.Test) throw new DestinationException($"{options.Target} rejected the message: {reason}");
         LogRefused(context.Logger, context.Output, EventText.Printable(reason));
         if (await _transport.SendAsync(_maker.WithoutTexts(message), cancel) is { } again)
-            throw new DestinationException($"{options.Target} refuses the message: {again}");
+            throw new DestinationException($"{options.Target} rejected the message: {again}");
     }
 
     private async Task CloseAsync()
@@ -165,17 +165,17 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
     [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: sent \"{Subject}\"")]
     private static partial void LogSent(ILogger logger, string output, string subject);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Trouble}; the gateway keeps trying")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: {Trouble}; retrying")]
     private static partial void LogFails(ILogger logger, Exception? failure, string output, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: a message is sent without details, because of: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: notification rejected, resending without details: {Reason}")]
     private static partial void LogRefused(ILogger logger, string output, string reason);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: {Count} alarms are too old or replayed, so nobody is told")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "output {Output}: not notifying about {Count} old or replayed alarms")]
     private static partial void LogIgnored(ILogger logger, string output, int count);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "output {Output}: {File} is damaged or of another version; a message can come for a second time")]
+        Message = "output {Output}: {File} is corrupt or has an unsupported version; a notification may be sent twice")]
     private static partial void LogUnreadable(ILogger logger, string output, string file);
 }

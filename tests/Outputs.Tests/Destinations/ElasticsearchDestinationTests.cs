@@ -62,7 +62,7 @@ public sealed class ElasticsearchDestinationTests : IAsyncLifetime
         var time = new FakeTimeProvider();
         await using var destination = await Block.OpenAsync(Options, time);
         var failure = await Assert.ThrowsAsync<DestinationException>(() => destination.WriteAsync(Documents(2), default).DoneAsync(time));
-        Assert.EndsWith("could not take 2 documents: unavailable_shards_exception: primary shard is not active", failure.Message);
+        Assert.EndsWith("could not accept 2 documents: unavailable_shards_exception: primary shard is not active", failure.Message);
         Assert.Equal(5, Bulks);
     }
 
@@ -142,7 +142,7 @@ public sealed class ElasticsearchDestinationTests : IAsyncLifetime
         await using var web = await HttpReceiver.StartAsync(_ => new(200, "<html>Welcome</html>"));
         await using var destination = await Block.OpenAsync(new ElasticsearchDestinationOptions(Block.To(web)));
         var failure = await Assert.ThrowsAsync<DestinationException>(() => destination.WriteAsync(Documents(1), default));
-        Assert.EndsWith("does not answer as the bulk API does: <html>Welcome</html>", failure.Message, StringComparison.Ordinal);
+        Assert.EndsWith("returned an invalid bulk API response: <html>Welcome</html>", failure.Message, StringComparison.Ordinal);
     }
 
     private static IReadOnlyList<OutputRecord> Documents(int count) =>

@@ -28,7 +28,7 @@ public sealed class OtlpDestinationTests
         Assert.Equal([new(0, "too old"), new(1, "too old")], all.Refused);
         var some = await destination.WriteAsync(LogRecords(5), default);
         Assert.Equal(2, some.Refused.Count);
-        Assert.Equal("2 of 5 records were refused, perhaps not this one: too old", some.Refused[0].Reason);
+        Assert.Equal("2 of 5 records were rejected, possibly not this one: too old", some.Refused[0].Reason);
         Assert.Equal(2, receiver.Requests.Count);
     }
 

@@ -80,7 +80,7 @@ public sealed class RabbitMqDestinationTests(RabbitMqServer server) : IClassFixt
         await server.CreateQueueAsync("full", new() { ["x-max-length"] = 3, ["x-overflow"] = "reject-publish" });
         await using var destination = new RabbitMqDestination(Options("full"));
         await destination.WriteAsync(Blocks.Of("edge1", 1, 3), default);
-        await FailsAsync(() => destination.WriteAsync(Blocks.Of("edge1", 2, 2), default), "did not keep 2 of 2 records");
+        await FailsAsync(() => destination.WriteAsync(Blocks.Of("edge1", 2, 2), default), "did not store 2 of 2 records");
         await server.ReadAsync("full");
         await destination.WriteAsync(Blocks.Of("edge1", 2, 2), default);
         Assert.Equal(2, (await server.ReadAsync("full")).Count);

@@ -79,7 +79,7 @@ public sealed class SplunkDestinationTests : IAsyncLifetime
         block.AddRange(Events($"\"{large}\"", $"\"{large}\""));
         _server.OnTaken = () => _server.Restart();
         var failure = await Assert.ThrowsAsync<DestinationException>(() => destination.WriteAsync(block, default));
-        Assert.Contains("started again", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("restarted before acknowledging", failure.Message, StringComparison.Ordinal);
         _server.OnTaken = static () => { };
         await destination.WriteAsync(block, default);
         Assert.Equal(4, _server.Events.Count);
@@ -92,7 +92,7 @@ public sealed class SplunkDestinationTests : IAsyncLifetime
         await using var destination = await Block.OpenAsync(Options, time);
         _server.QuestionsUntilIndexed = int.MaxValue;
         var failure = await Assert.ThrowsAsync<DestinationException>(() => destination.WriteAsync(Events("1"), default).DoneAsync(time));
-        Assert.EndsWith("has not confirmed the events in 300 s; they are sent again.", failure.Message, StringComparison.Ordinal);
+        Assert.EndsWith("did not acknowledge the events within 300 s; resending them.", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed class SplunkDestinationTests : IAsyncLifetime
     {
         await File.WriteAllTextAsync(_token, "wrong");
         var failure = await Assert.ThrowsAsync<DestinationException>(() => Block.OpenAsync(Options));
-        Assert.EndsWith("does not permit this to the gateway: status 403, Invalid token", failure.Message, StringComparison.Ordinal);
+        Assert.EndsWith("denied access to the gateway: status 403, Invalid token", failure.Message, StringComparison.Ordinal);
     }
 
     [Theory]

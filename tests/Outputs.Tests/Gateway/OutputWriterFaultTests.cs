@@ -78,7 +78,7 @@ public sealed class OutputWriterFaultTests : IDisposable
         writer.Write(Event(1, "bad"));
         var (progress, trouble) = _reports.Take();
         Assert.Equal((1UL, 1UL), (progress?.Position, progress?.Refused));
-        Assert.Contains("refused records", trouble, StringComparison.Ordinal);
+        Assert.Contains("rejected records", trouble, StringComparison.Ordinal);
 
         Directory.Delete(RefusedFile);
         await Wait.UntilAsync(() =>
@@ -149,7 +149,7 @@ public sealed class OutputWriterFaultTests : IDisposable
         var refused = new RefusedRecords(_folder, "siem");
         var large = new OutputRecord(new("a"), 1, new byte[RefusedRecords.WaitingBytesMax / 20]); // Six bytes for each in JSON.
         var trouble = refused.Add([large], [.. Enumerable.Repeat(new RefusedRecord(0, ""), 5)], default);
-        Assert.Contains("2 refused records are lost", trouble, StringComparison.Ordinal);
+        Assert.Contains("2 rejected records were lost", trouble, StringComparison.Ordinal);
         Directory.Delete(RefusedFile);
         Assert.Null(refused.Store());
         Assert.Equal(3, File.ReadLines(RefusedFile).Count());

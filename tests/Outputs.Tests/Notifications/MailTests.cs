@@ -44,7 +44,7 @@ public sealed class MailTests : IDisposable
         var options = To(server) with { Tls = tls, UserName = "massif", PasswordFile = password };
 
         var refusal = await Assert.ThrowsAsync<DestinationException>(() => Messages.SendAsync(options, Messages.About("a")));
-        Assert.Contains("no authority", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("not signed by a CA", refusal.Message, StringComparison.Ordinal);
         options = options with { CaFile = files.AuthorityFile };
         Assert.Null(await Messages.SendAsync(options, Messages.About("a")));
         Assert.Single(server.Mails);

@@ -11,7 +11,7 @@ public sealed partial class NotificationSettingsTests
     [InlineData("{ kind: mail, address: soc@example.org }", "soc@example.org through localhost:25")]
     [InlineData("{ kind: mail, address: 'a@b.org, c@d.org', server: mail.b.org }", "a@b.org, c@d.org through mail.b.org:587")]
     [InlineData("{ kind: mail, address: a@b.org, server: b.org, tls: tls, user: x, password_file: /p }", "a@b.org through b.org:465")]
-    [InlineData("{ kind: slack, url_file: /etc/massif/slack }", "the address in /etc/massif/slack")]
+    [InlineData("{ kind: slack, url_file: /etc/massif/slack }", "the URL in /etc/massif/slack")]
     [InlineData("{ kind: matrix, url: 'https://m.org', room: '#soc:m.org', token_file: /t }", "#soc:m.org at https://m.org/")]
     [InlineData("{ kind: webhook, url: 'https://tool.org/x', per_hour: 60, wait: 1m, age_max: 7d, replayed: true }", "https://tool.org/x")]
     [InlineData($"{{ kind: program, path: /usr/local/bin/page, sha256: {Hash} }}", "/usr/local/bin/page")]
@@ -28,7 +28,7 @@ public sealed partial class NotificationSettingsTests
     [InlineData("{ kind: mail, address: a@b.org, server: m.org, tls: none, user: x, password_file: /p }", "without encryption")]
     [InlineData("{ kind: slack, url: 'https://hooks.slack.com/services/a' }", "url_file")]
     [InlineData("{ kind: matrix, url: 'https://m.org', room: '#soc:m.org' }", "token_file")]
-    [InlineData("{ kind: program, path: page, sha256: x }", "full path")]
+    [InlineData("{ kind: program, path: page, sha256: x }", "absolute")]
     [InlineData("{ kind: kafka }", "mail, slack, matrix, webhook, program")]
     [InlineData("{ kind: mail, address: a@b.org, per_hour: 0 }", "per_hour")]
     public void Mistakes_are_named(string to, string expected) => Assert.Contains(expected, Mistakes(to), StringComparison.Ordinal);

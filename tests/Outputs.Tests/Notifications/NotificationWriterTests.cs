@@ -45,7 +45,7 @@ public sealed class NotificationWriterTests : IDisposable
         var description = message.GetProperty("incidents")[0].GetProperty("alarms")[0].GetProperty("description").GetString();
         Assert.Equal("Look for a login that succeeded.\nRunbook: https://wiki.example.org/ssh", description);
         Assert.Contains(
-            "\nWhat it means, and what to do:\n  Many failed logins | from one address: Look for a login that succeeded. "
+            "\nWhat it means and what to do:\n  Many failed logins | from one address: Look for a login that succeeded. "
             + "Runbook: https://wiki.example.org/ssh\n\nLook at it:",
             message.GetProperty("text").GetString(),
             StringComparison.Ordinal);

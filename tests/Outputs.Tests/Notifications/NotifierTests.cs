@@ -42,7 +42,7 @@ public sealed class NotifierTests
         Add("a3", "10.0.0.1", AlarmSeverity.Critical);
         Pass(5 * Second);
         var message = Sent();
-        Assert.Contains("more severe", message.Text, StringComparison.Ordinal);
+        Assert.Contains("severity of this incident has increased", message.Text, StringComparison.Ordinal);
         Assert.Equal(3, message.Incidents[0].Alarms.Count);
         Pass(30 * Hour);
         Assert.Null(Next());
@@ -66,7 +66,7 @@ public sealed class NotifierTests
         _notifier.Add(close); // It comes again after a restart.
         Pass(5 * Second);
         var second = Sent();
-        Assert.Contains("It was closed, and the attack goes on.", second.Text, StringComparison.Ordinal);
+        Assert.Contains("this incident was closed, but the attack continues.", second.Text, StringComparison.Ordinal);
         Assert.Equal((first.Thread, true), (second.Thread, first.Id != second.Id));
         Add(Id, "10.0.0.1", AlarmSeverity.Critical, count: 10);
         Pass(10 * Second);
@@ -85,7 +85,7 @@ public sealed class NotifierTests
         Pass(2 * Hour);
         Add(Id, "10.0.0.1", AlarmSeverity.High, count: 9); // Cores hold back what comes before the end of the exception.
         Pass(5 * Second);
-        Assert.Contains("It was closed, and the attack goes on.", Sent().Text, StringComparison.Ordinal);
+        Assert.Contains("this incident was closed, but the attack continues.", Sent().Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -134,7 +134,7 @@ public sealed class NotifierTests
         var began = _now;
         var single = Enumerable.Range(0, 3).Select(_ => Sent()).ToList();
         Assert.All(single, message => Assert.Equal(NotificationKind.Incident, message.Kind));
-        Assert.Contains("last message of this hour", single[2].Text, StringComparison.Ordinal);
+        Assert.Contains("hourly notification limit", single[2].Text, StringComparison.Ordinal);
         Assert.Null(Next());
         while (_now < began + Hour)
         {
@@ -252,7 +252,7 @@ public sealed class NotifierTests
     {
         _notifier.AddGap(_now);
         Pass(5 * Second);
-        Assert.Contains("may have been alarms", Sent().Text, StringComparison.Ordinal);
+        Assert.Contains("may have included alarms", Sent().Text, StringComparison.Ordinal);
         Assert.Null(Next());
         Assert.Null(_notifier.PauseAt(_now));
     }

@@ -109,24 +109,24 @@ public sealed class NotifyingDestinationTests : IDisposable
         await destination.TestAsync(default);
         var message = Assert.Single(_transport.Taken);
         Assert.StartsWith("TEST", message.Subject, StringComparison.Ordinal);
-        Assert.Contains("Nothing has happened", message.Text, StringComparison.Ordinal);
+        Assert.Contains("No action is required", message.Text, StringComparison.Ordinal);
 
         _transport.Refuses = static _ => "spam"; // Another message would say that something has happened.
         var refused = await Assert.ThrowsAsync<DestinationException>(() => destination.TestAsync(default));
-        Assert.Equal(("a test refuses the message: spam", 2), (refused.Message, _transport.Attempts));
+        Assert.Equal(("a test rejected the message: spam", 2), (refused.Message, _transport.Attempts));
     }
 
     [Fact]
     public async Task A_summary_without_the_words_of_events_still_says_how_many_alarms_are_missing()
     {
         await using var destination = await OpenAsync();
-        _transport.Refuses = message => message.Subject.EndsWith("details refused", StringComparison.Ordinal) ? null : "spam";
+        _transport.Refuses = message => message.Subject.EndsWith("details omitted", StringComparison.Ordinal) ? null : "spam";
         _time.Advance(TimeSpan.FromDays(2)); // The alarm is too old for a message of its own.
         await destination.WriteAsync(Block(Samples.Alarm()), default);
         _time.Advance(TimeSpan.FromHours(1));
         Assert.Null(await destination.ContinueAsync(default));
         var message = Assert.Single(_transport.Taken);
-        Assert.StartsWith("1 more alarm, the worst is ", message.Subject, StringComparison.Ordinal);
+        Assert.StartsWith("1 more alarm, highest severity ", message.Subject, StringComparison.Ordinal);
         Assert.Contains("1 more alarm came too fast or too late to be listed: 1 ", message.Text, StringComparison.Ordinal);
     }
 

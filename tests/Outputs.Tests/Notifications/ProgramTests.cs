@@ -33,7 +33,7 @@ public sealed class ProgramTests : IDisposable
         var ran = Path.Combine(_folder, "ran");
         var options = Script("true");
         await File.WriteAllTextAsync(options.Path, $"#!/bin/sh\ntouch {ran}\n");
-        Assert.Contains("another SHA-256", await FailsAsync(options), StringComparison.Ordinal);
+        Assert.Contains("its SHA-256 does not match", await FailsAsync(options), StringComparison.Ordinal);
         Assert.False(File.Exists(ran));
     }
 
@@ -45,7 +45,7 @@ public sealed class ProgramTests : IDisposable
         var sending = FailsAsync(Script($"cat > /dev/null; touch {started}; sleep 1000"), time);
         await Wait.UntilAsync(() => File.Exists(started));
         time.Advance(TimeSpan.FromSeconds(30));
-        Assert.Contains("did not end in 30 s", await sending, StringComparison.Ordinal);
+        Assert.Contains("did not exit within 30 s", await sending, StringComparison.Ordinal);
     }
 
     private static async Task<string> FailsAsync(ProgramOptions options, TimeProvider? time = null) =>

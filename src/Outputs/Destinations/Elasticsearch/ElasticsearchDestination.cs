@@ -68,7 +68,7 @@ internal sealed class ElasticsearchDestination(ElasticsearchDestinationOptions o
             if (!answer.IsSuccess) throw _http.Refusal(answer);
             var busy = Read(answer, left, refused);
             if (left.Count == 0) return null;
-            if (attempt == RepeatsMax) throw new DestinationException($"{_http.Name} could not take {left.Count} documents: {busy}");
+            if (attempt == RepeatsMax) throw new DestinationException($"{_http.Name} could not accept {left.Count} documents: {busy}");
             await Task.Delay(pause, time, cancel);
         }
     }
@@ -119,7 +119,7 @@ internal sealed class ElasticsearchDestination(ElasticsearchDestinationOptions o
         }
         catch (Exception failure) when (failure is JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            throw new DestinationException($"{_http.Name} does not answer as the bulk API does: {answer.Reason}", failure);
+            throw new DestinationException($"{_http.Name} returned an invalid bulk API response: {answer.Reason}", failure);
         }
     }
 
@@ -135,7 +135,7 @@ internal sealed class ElasticsearchDestination(ElasticsearchDestinationOptions o
 
         // 401, 403 and 404 are about the stream, and a validation_exception about the cluster, for example its largest number of shards.
         if (status is not (400 or 413) || type == "validation_exception")
-            throw new DestinationException($"{_http.Name} does not take documents into {options.DataStream}: status {status}, {reason}");
+            throw new DestinationException($"{_http.Name} rejected documents for {options.DataStream}: status {status}, {reason}");
         refused.Add(new(index, reason));
         return null;
     }

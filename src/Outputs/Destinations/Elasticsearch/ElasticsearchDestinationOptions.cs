@@ -30,7 +30,8 @@ public sealed partial record ElasticsearchDestinationOptions(HttpSettings Http) 
         ArgumentNullException.ThrowIfNull(map);
         return new(HttpSettings.Read(map))
         {
-            DataStream = map.Text("data_stream", "logs-massif-default", StreamName(), "1 to 200 of a-z 0-9 . _ -, first a letter or digit"),
+            DataStream = map.Text(
+                "data_stream", "logs-massif-default", StreamName(), "1 to 200 of a-z 0-9 . _ -, starting with a letter or digit"),
             Template = map.Flag("template", true),
         };
     }

@@ -25,7 +25,7 @@ public sealed record FileDestinationOptions(string Path) : DestinationOptions
     public static FileDestinationOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        var path = map.Value("path", text => IsFile(text) ? text : null, "a full path, as in /var/log/massif/events.jsonl");
+        var path = map.Value("path", text => IsFile(text) ? text : null, "an absolute path, such as /var/log/massif/events.jsonl");
         return new(path ?? "")
         {
             RotateMebibytes = (int)map.Integer("rotate_mib", 1, 1024 * 1024, 1024),

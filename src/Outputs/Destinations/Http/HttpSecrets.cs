@@ -25,7 +25,7 @@ internal static class HttpSecrets
                 ? (header, Read(tokenFile))
                 : ("Authorization", $"{tokenWord} {Read(tokenFile)}");
             if (value.Any(char.IsControl) || !headers.TryAddWithoutValidation(name, value))
-                throw new DestinationException($"{tokenFile} must hold one line with the token.");
+                throw new DestinationException($"{tokenFile} must contain the token on a single line.");
         }
     }
 
@@ -45,7 +45,7 @@ internal static class HttpSecrets
             authorities.ImportFromPemFile(file);
             return true;
         });
-        return authorities.Count > 0 ? authorities : throw new DestinationException($"{file} holds no certificate in PEM.");
+        return authorities.Count > 0 ? authorities : throw new DestinationException($"{file} contains no PEM certificate.");
     }
 
     /// <summary>Reads a password, a token or another secret from a file.</summary>

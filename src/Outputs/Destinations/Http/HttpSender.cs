@@ -15,7 +15,7 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
     // The answer to a block of 2,000 records at Elasticsearch has 100 KB, or some MB if it refuses all with long reasons.
     private const int AnswerBytesMax = 16 * 1024 * 1024;
 
-    private const string Closed = "closed the connection before its answer was complete";
+    private const string Closed = "closed the connection before the response was complete";
 
     // The destination may ask for a pause (Retry-After). A longer one would look like an output that hangs.
     private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(5);
@@ -74,14 +74,14 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
         var secret = settings.PasswordFile ?? settings.TokenFile;
         var what = answer.Status switch
         {
-            HttpStatusCode.Unauthorized when secret is null => "demands a password or token",
-            HttpStatusCode.Unauthorized => $"does not accept the {(settings.UserName is null ? "token" : "user or password")} ({secret})",
-            HttpStatusCode.Forbidden => "does not permit this to the gateway",
-            HttpStatusCode.NotFound => "does not know the path in the url",
+            HttpStatusCode.Unauthorized when secret is null => "requires a password or token",
+            HttpStatusCode.Unauthorized => $"rejected the {(settings.UserName is null ? "token" : "user or password")} ({secret})",
+            HttpStatusCode.Forbidden => "denied access to the gateway",
+            HttpStatusCode.NotFound => "did not find the URL path",
             HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable => "is overloaded",
-            >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest => "sends the gateway to another address",
-            >= HttpStatusCode.InternalServerError => "has failed",
-            _ => "refuses the request",
+            >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest => "returned a redirect",
+            >= HttpStatusCode.InternalServerError => "returned a server error",
+            _ => "rejected the request",
         };
         var reason = answer.Reason;
         return new($"{Name} {what}: status {(int)answer.Status}{(reason.Length > 0 ? ", " : "")}{reason}");
@@ -126,7 +126,7 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw new DestinationException($"{Name} gave no answer in {settings.Timeout.TotalSeconds:0} s.");
+            throw new DestinationException($"{Name} did not respond within {settings.Timeout.TotalSeconds:0} s.");
         }
         catch (Exception failure) when (failure is HttpRequestException or IOException)
         {
@@ -148,12 +148,12 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
         var kind = (failure as HttpRequestException)?.HttpRequestError ?? (failure as HttpIOException)?.HttpRequestError;
         return kind switch
         {
-            HttpRequestError.NameResolutionError => "cannot be found: the name has no address",
+            HttpRequestError.NameResolutionError => "cannot be reached: the host name does not resolve",
             HttpRequestError.ConnectionError => $"cannot be reached: {HttpAnswer.Shown(innermost.Message)}",
-            HttpRequestError.SecureConnectionError => $"does not speak TLS as expected: {HttpAnswer.Shown(innermost.Message)}",
+            HttpRequestError.SecureConnectionError => $"failed the TLS handshake: {HttpAnswer.Shown(innermost.Message)}",
             HttpRequestError.ResponseEnded => Closed,
-            HttpRequestError.ConfigurationLimitExceeded => $"sent an answer of more than {AnswerBytesMax} bytes",
-            _ => $"broke off: {HttpAnswer.Shown(innermost.Message)}",
+            HttpRequestError.ConfigurationLimitExceeded => $"sent a response larger than {AnswerBytesMax} bytes",
+            _ => $"aborted the connection: {HttpAnswer.Shown(innermost.Message)}",
         };
     }
 }

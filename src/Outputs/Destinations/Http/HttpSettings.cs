@@ -47,7 +47,7 @@ public sealed partial record HttpSettings(Uri Url)
     public static HttpSettings Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        var url = map.Value("url", UrlOf, "an address without user name and query, as in https://siem.example.org:9200");
+        var url = map.Value("url", UrlOf, "a URL without a user name or query, such as https://siem.example.org:9200");
         var settings = new HttpSettings(url ?? new("https://localhost"))
         {
             CaFile = FileOf(map, "ca_file"),
@@ -56,7 +56,7 @@ public sealed partial record HttpSettings(Uri Url)
             UserName = map.Value("user", text => text.Contains(':') ? null : text, "a name without a colon", false),
             PasswordFile = FileOf(map, "password_file"),
             TokenFile = FileOf(map, "token_file"),
-            TokenHeader = map.Value("token_header", text => HeaderName().IsMatch(text) ? text : null, "a name as X-Api-Key", false),
+            TokenHeader = map.Value("token_header", text => HeaderName().IsMatch(text) ? text : null, "a header such as X-Api-Key", false),
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(30)),
             Gzip = map.Flag("gzip", true),
             RequestMebibytes = (int)map.Integer("request_mib", 1, 100, 8),
@@ -67,18 +67,18 @@ public sealed partial record HttpSettings(Uri Url)
 
     private void CheckTogether(YamlMap map)
     {
-        if (CertificateFile is null != KeyFile is null) map.Error("certificate_file", "goes together with key_file");
-        if (UserName is null != PasswordFile is null) map.Error("user", "goes together with password_file");
+        if (CertificateFile is null != KeyFile is null) map.Error("certificate_file", "must be set together with key_file");
+        if (UserName is null != PasswordFile is null) map.Error("user", "must be set together with password_file");
         if (PasswordFile is not null && TokenFile is not null) map.Error("token_file", "cannot be used together with password_file");
         if (TokenHeader is not null && TokenFile is null) map.Error("token_header", "needs token_file");
         var isSecret = PasswordFile is not null || TokenFile is not null;
         if (isSecret && Url.Scheme != Uri.UriSchemeHttps && !Url.IsLoopback)
-            map.Error("url", "would send the password or token without encryption", "https, or an address of the gateway itself");
+            map.Error("url", "would send the password or token without encryption", "https, or a loopback address");
     }
 
     /// <summary>Reads the path of a file at the gateway; null if it is missing.</summary>
     internal static string? FileOf(YamlMap map, string key) =>
-        map.Value(key, path => path.StartsWith('/') && !path.EndsWith('/') ? path : null, "a full path at the gateway", required: false);
+        map.Value(key, path => path.StartsWith('/') && !path.EndsWith('/') ? path : null, "an absolute file path", required: false);
 
     private static Uri? UrlOf(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && (url.Scheme == Uri.UriSchemeHttps || url.Scheme == Uri.UriSchemeHttp)

@@ -59,10 +59,10 @@ internal sealed class ServerCheck(string host, string? caFile)
         _refusal = errors switch
         {
             SslPolicyErrors.None => null,
-            _ when errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable) => "shows no certificate",
-            _ when errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) => $"shows a certificate that is not for the name {host}",
-            _ when isExpired => "shows a certificate that has expired or is not valid yet",
-            _ => $"shows a certificate that no authority in {caFile ?? "the system's list (there is no ca_file)"} has signed",
+            _ when errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable) => "presented no certificate",
+            _ when errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) => $"presented a certificate that is not valid for {host}",
+            _ when isExpired => "presented a certificate that has expired or is not valid yet",
+            _ => $"presented a certificate that is not signed by a CA in {caFile ?? "the system trust store (ca_file is not set)"}",
         };
         return _refusal is null;
     }

@@ -77,7 +77,7 @@ internal sealed class KafkaDestination(KafkaDestinationOptions options) : IDesti
         }
         catch (InvalidOperationException failure) // A certificate or key that cannot be used.
         {
-            throw new DestinationException($"Kafka's client cannot start: {QueueAccess.Shown(failure.Message)}", failure);
+            throw new DestinationException($"Cannot start the Kafka client: {QueueAccess.Shown(failure.Message)}", failure);
         }
     }
 
@@ -146,7 +146,7 @@ internal sealed class KafkaDestination(KafkaDestinationOptions options) : IDesti
         }
         catch (TimeoutException late)
         {
-            throw new DestinationException($"{options.Target} did not confirm a block in time: {Reason(null)}", late);
+            throw new DestinationException($"{options.Target} did not acknowledge a batch in time: {Reason(null)}", late);
         }
     }
 
@@ -154,7 +154,7 @@ internal sealed class KafkaDestination(KafkaDestinationOptions options) : IDesti
     {
         if (block.Failure is not { } failure) return;
         await DisposeAsync(); // After some errors the library refuses all further work of a producer.
-        throw new DestinationException($"{options.Target} did not take a block: {Reason(failure)}");
+        throw new DestinationException($"{options.Target} did not accept a batch: {Reason(failure)}");
     }
 
     // A broker refuses a batch whole. Alone, each record shows whether it was the reason.
@@ -183,7 +183,7 @@ internal sealed class KafkaDestination(KafkaDestinationOptions options) : IDesti
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;
     }
 
-    private string Reason(Error? error) => QueueAccess.Shown(_lastError ?? error?.Reason ?? "no answer");
+    private string Reason(Error? error) => QueueAccess.Shown(_lastError ?? error?.Reason ?? "no response");
 
     private sealed class KeyBytes : ISerializer<KafkaRecordKey>
     {

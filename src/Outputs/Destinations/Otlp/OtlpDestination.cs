@@ -59,7 +59,7 @@ internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvid
         // The receiver does not say which records it refused, and must not get them again (OTLP specification, "Partial Success"). So the
         // number is right, and the reason says that the records may be others.
         count = Math.Min(count, to - from);
-        if (count < to - from) reason = $"{count} of {to - from} records were refused, perhaps not this one: {reason}";
+        if (count < to - from) reason = $"{count} of {to - from} records were rejected, possibly not this one: {reason}";
         for (var index = from; index < from + count; index++) refused.Add(new(index, reason));
         return null;
     }
@@ -80,7 +80,7 @@ internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvid
         }
         catch (Exception failure) when (failure is JsonException or InvalidOperationException or FormatException or OverflowException)
         {
-            throw new DestinationException($"{_http.Name} does not answer as OTLP demands: {answer.Reason}", failure);
+            throw new DestinationException($"{_http.Name} returned an invalid OTLP response: {answer.Reason}", failure);
         }
     }
 }

@@ -45,10 +45,10 @@ public sealed record QueueAccess
             PasswordFile = FileOf(map, "password_file"),
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(30)),
         };
-        if (access.CertificateFile is null != access.KeyFile is null) map.Error("certificate_file", "goes together with key_file");
-        if (access.UserName is null != access.PasswordFile is null) map.Error("user", "goes together with password_file");
+        if (access.CertificateFile is null != access.KeyFile is null) map.Error("certificate_file", "must be set together with key_file");
+        if (access.UserName is null != access.PasswordFile is null) map.Error("user", "must be set together with password_file");
         if (!access.Tls && (access.CaFile ?? access.CertificateFile) is not null)
-            map.Error("tls", "is false, but there are certificates", "true, or no ca_file and certificate_file");
+            map.Error("tls", "is false, but certificates are configured", "true, or no ca_file and certificate_file");
         return access;
     }
 
@@ -57,7 +57,7 @@ public sealed record QueueAccess
     {
         ArgumentNullException.ThrowIfNull(map);
         if (Tls || PasswordFile is null || servers.All(IsHere)) return;
-        map.Error("tls", "is false, so the password would be sent without encryption", "true, or a server at the gateway itself");
+        map.Error("tls", "is false, so the password would be sent without encryption", "true, or a server on a loopback address");
     }
 
     /// <summary>Reads the password.</summary>
@@ -82,5 +82,5 @@ public sealed record QueueAccess
         server.Host == "localhost" || (server.Address is { } address && IPAddress.IsLoopback(address));
 
     private static string? FileOf(YamlMap map, string key) =>
-        map.Value(key, path => path.StartsWith('/') && !path.EndsWith('/') ? path : null, "a full path at the gateway", required: false);
+        map.Value(key, path => path.StartsWith('/') && !path.EndsWith('/') ? path : null, "an absolute file path", required: false);
 }

@@ -30,7 +30,7 @@ internal sealed class RabbitMqDestination(RabbitMqDestinationOptions options) : 
     public async Task<WriteResult> WriteAsync(IReadOnlyList<OutputRecord> records, CancellationToken cancel)
     {
         var result = WriteResult.Taken;
-        await TryAsync("did not take a block", async limit =>
+        await TryAsync("did not accept a batch", async limit =>
         {
             if (_channel is not { IsOpen: true }) await ConnectAsync(limit);
             result = await PublishAsync(_channel!, records, limit);
@@ -114,7 +114,7 @@ internal sealed class RabbitMqDestination(RabbitMqDestinationOptions options) : 
         await block.Ended.WaitAsync(cancel);
         _block = null;
         if (block.NotKept > 0)
-            throw new DestinationException($"{options.Target} did not keep {block.NotKept} of {sent.Count} records; a queue may be full.");
+            throw new DestinationException($"{options.Target} did not store {block.NotKept} of {sent.Count} records; a queue may be full.");
         refused.AddRange(block.Unroutable);
         return refused.Count == 0 ? WriteResult.Taken : new(refused, default);
     }
@@ -142,7 +142,7 @@ internal sealed class RabbitMqDestination(RabbitMqDestinationOptions options) : 
     // The innermost exception says what happened: "Connection refused", "ACCESS_REFUSED - Login was refused", "NOT_FOUND - no queue".
     private static string Reason(Exception failure)
     {
-        if (failure is OperationCanceledException) return "no answer in time";
+        if (failure is OperationCanceledException) return "timed out";
         while (failure.InnerException is { } inner) failure = inner;
         return QueueAccess.Shown((failure as OperationInterruptedException)?.ShutdownReason?.ReplyText ?? failure.Message);
     }

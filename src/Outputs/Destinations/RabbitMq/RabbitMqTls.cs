@@ -29,7 +29,7 @@ internal static class RabbitMqTls
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            throw new DestinationException($"A certificate of the output cannot be used: {failure.Message}", failure);
+            throw new DestinationException($"Cannot load a certificate for the output: {failure.Message}", failure);
         }
     }
 

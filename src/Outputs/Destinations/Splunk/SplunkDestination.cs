@@ -99,14 +99,14 @@ internal sealed class SplunkDestination : IDestination
         if (id is not { } given)
         {
             throw new DestinationException(
-                $"{_http.Name} confirms nothing: switch on indexer acknowledgement for the token, or set acknowledge: false.");
+                $"{_http.Name} sends no acknowledgments: enable indexer acknowledgment for the token, or set acknowledge: false.");
         }
 
         if (_unconfirmed.Add(given)) return null;
 
         // It has been started again and counts from 0: nobody knows what became of the earlier parts.
         Forget();
-        throw new DestinationException($"{_http.Name} was started again before it confirmed the events; they are sent again.");
+        throw new DestinationException($"{_http.Name} restarted before acknowledging the events; they will be resent.");
     }
 
     private void Write(in OutputRecord record)
@@ -132,7 +132,7 @@ internal sealed class SplunkDestination : IDestination
             if (_time.GetElapsedTime(sentAt) >= _options.AcknowledgeTimeout)
             {
                 throw new DestinationException(
-                    $"{_http.Name} has not confirmed the events in {_options.AcknowledgeTimeout.TotalSeconds:0} s; they are sent again.");
+                    $"{_http.Name} did not acknowledge the events within {_options.AcknowledgeTimeout.TotalSeconds:0} s; resending them.");
             }
 
             await Task.Delay(pause, _time, cancel);
@@ -177,7 +177,7 @@ internal sealed class SplunkDestination : IDestination
     }
 
     private DestinationException NotSplunk(HttpAnswer answer, Exception failure) =>
-        new($"{_http.Name} does not answer as Splunk does: {answer.Reason}", failure);
+        new($"{_http.Name} returned an invalid Splunk HEC response: {answer.Reason}", failure);
 
     private static string Text(string text) => $"\"{JsonEncodedText.Encode(text)}\"";
 }

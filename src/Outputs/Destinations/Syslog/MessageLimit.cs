@@ -32,6 +32,6 @@ internal sealed partial class MessageLimit(int max, DestinationContext context)
         return _short.AsMemory(0, length + CutMark.Length);
     }
 
-    [LoggerMessage(LogLevel.Warning, "Output {Output}: a record of {Length} bytes was cut to {Max}, the longest message; others may follow")]
+    [LoggerMessage(LogLevel.Warning, "output {Output}: truncated a record of {Length} bytes to the limit of {Max}; more may follow")]
     private static partial void LogCut(ILogger logger, string output, int length, int max);
 }

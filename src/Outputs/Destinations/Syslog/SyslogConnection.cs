@@ -48,7 +48,7 @@ internal sealed class SyslogConnection : IAsyncDisposable
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw new DestinationException($"{options.Target}: no answer within {OpenMax.TotalSeconds} s");
+            throw new DestinationException($"{options.Target}: no response within {OpenMax.TotalSeconds} s");
         }
         catch (Exception failure) when (failure is SocketException or IOException or AuthenticationException)
         {
@@ -163,10 +163,10 @@ internal sealed class SyslogConnection : IAsyncDisposable
     // With TLS 1.3 a receiver checks the gateway's certificate after the handshake, and closes the connection if it refuses it.
     private DestinationException Broken(Exception? failure)
     {
-        var hint = _stream is SslStream ? "; if it always does, it may not accept the certificate of this gateway" : "";
+        var hint = _stream is SslStream ? "; if this persists, it may be rejecting the gateway's certificate" : "";
         var detail = failure is null ? "" : $" ({failure.Message})";
-        return new($"{_target}: the receiver has closed the connection{hint}{detail}", failure);
+        return new($"{_target}: the receiver closed the connection{hint}{detail}", failure);
     }
 
-    private DestinationException Silent() => new($"{_target}: the receiver has not taken anything for {SilenceMax.TotalSeconds} s");
+    private DestinationException Silent() => new($"{_target}: the receiver has not read any data for {SilenceMax.TotalSeconds} s");
 }

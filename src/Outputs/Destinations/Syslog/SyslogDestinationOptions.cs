@@ -81,7 +81,7 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
 
     private static SyslogDestinationOptions ReadUdp(YamlMap map, SyslogDestinationOptions options)
     {
-        map.Refuse("framing", "a datagram is one message");
+        map.Refuse("framing", "does not apply to UDP, where each datagram is one message");
         return options with { MessageBytesMax = (int)map.Integer("max_message_bytes", 480, 65_507, options.MessageBytesMax) };
     }
 
@@ -98,7 +98,7 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
     {
         var (certificate, key) = (ReadPath(map, "certificate_file", required: false), ReadPath(map, "key_file", required: false));
         if (map.Has("certificate_file") != map.Has("key_file"))
-            map.Error(map.Has("key_file") ? "key_file" : "certificate_file", "certificate_file and key_file need each other");
+            map.Error(map.Has("key_file") ? "key_file" : "certificate_file", "certificate_file and key_file must be set together");
         return options with
         {
             CaFile = ReadPath(map, "ca_file", required: true),
@@ -110,7 +110,7 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
 
     private static SyslogDestinationOptions RefuseTls(YamlMap map, SyslogDestinationOptions options)
     {
-        foreach (var key in (string[])["ca_file", "certificate_file", "key_file", "server_name"]) map.Refuse(key, "only for protocol: tls");
+        foreach (var key in (string[])["ca_file", "certificate_file", "key_file", "server_name"]) map.Refuse(key, "requires protocol: tls");
         return options;
     }
 
@@ -118,5 +118,5 @@ public sealed record SyslogDestinationOptions(string Host, int Port, SyslogProto
         HostPort.TryParse(text.Contains(':', StringComparison.Ordinal) ? $"[{text}]:1" : $"{text}:1", out _);
 
     private static string ReadPath(YamlMap map, string key, bool required) =>
-        map.Value(key, text => text.StartsWith('/') ? text : null, "a full path, as in /etc/massif/siem-ca.pem", required) ?? "";
+        map.Value(key, text => text.StartsWith('/') ? text : null, "an absolute path, such as /etc/massif/siem-ca.pem", required) ?? "";
 }

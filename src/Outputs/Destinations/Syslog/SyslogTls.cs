@@ -42,21 +42,21 @@ internal static class SyslogTls
     private static string? Refusal(SyslogDestinationOptions options, X509Chain? chain, SslPolicyErrors errors)
     {
         if (errors == SslPolicyErrors.None) return null;
-        if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable)) return "the receiver has shown no certificate";
+        if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable)) return "the receiver presented no certificate";
         if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
-            return $"the receiver's certificate is not for {options.ServerName}";
+            return $"the receiver's certificate is not valid for {options.ServerName}";
         var status = X509ChainStatusFlags.NoError;
         foreach (var one in chain?.ChainStatus ?? []) status |= one.Status;
         return status == X509ChainStatusFlags.NotTimeValid
             ? "the receiver's certificate has expired or is not valid yet"
-            : $"the receiver's certificate is not signed by an authority in {options.CaFile} ({status})";
+            : $"the receiver's certificate is not signed by a CA in {options.CaFile} ({status})";
     }
 
     private static X509Certificate2Collection ReadCertificates(string path) => Read(path, () =>
     {
         var certificates = new X509Certificate2Collection();
         certificates.ImportFromPemFile(path);
-        return certificates.Count > 0 ? certificates : throw new CryptographicException("there is no certificate in PEM form in it");
+        return certificates.Count > 0 ? certificates : throw new CryptographicException("it contains no PEM certificate");
     });
 
     private static SslStreamCertificateContext ReadIdentity(SyslogDestinationOptions options)

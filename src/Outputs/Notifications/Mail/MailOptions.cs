@@ -23,7 +23,7 @@ public enum MailTls : byte
 /// <param name="Addresses">Who gets the mails.</param>
 public sealed partial record MailOptions(NotificationSettings Settings, IReadOnlyList<string> Addresses) : NotificationOptions(Settings)
 {
-    private const string ServerForm = "a host, or a host and port as in mail.example.org:587";
+    private const string ServerForm = "a host with an optional port, such as mail.example.org:587";
 
     /// <summary>Gets the host of the mail server.</summary>
     public string Server { get; init; } = "localhost";
@@ -56,7 +56,7 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
     public static MailOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        var addresses = map.Value("address", AddressesOf, "addresses with commas between them, as in soc@example.org") ?? [];
+        var addresses = map.Value("address", AddressesOf, "comma-separated addresses, such as soc@example.org") ?? [];
         var (host, port) = map.Value("server", ServerOf, ServerForm, required: false) ?? new("localhost", null);
         var isHere = IsHere(host);
         var tls = map.Enum<MailTls>("tls", isHere ? MailTls.None : MailTls.Starttls);
@@ -65,13 +65,13 @@ public sealed partial record MailOptions(NotificationSettings Settings, IReadOnl
             Server = host,
             Port = port ?? tls switch { MailTls.Starttls => 587, MailTls.Tls => 465, _ => 25 },
             Tls = tls,
-            Sender = map.Value("sender", text => Address().IsMatch(text) ? text : null, "an address as massif@example.org", false),
+            Sender = map.Value("sender", text => Address().IsMatch(text) ? text : null, "an address such as massif@example.org", false),
             UserName = map.Has("user") ? map.Text("user") : null,
             PasswordFile = HttpSettings.FileOf(map, "password_file"),
             CaFile = HttpSettings.FileOf(map, "ca_file"),
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(30)),
         };
-        if (options.UserName is null != options.PasswordFile is null) map.Error("user", "goes together with password_file");
+        if (options.UserName is null != options.PasswordFile is null) map.Error("user", "must be set together with password_file");
         if (options.PasswordFile is not null && tls == MailTls.None && !isHere)
             map.Error("tls", "would send the password without encryption", "starttls, tls");
         return options;

@@ -36,7 +36,7 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
         catch (SmtpCommandException failure) when (client.Refused.Count == options.Addresses.Count)
         {
             var refused = HttpAnswer.Shown(string.Join("; ", client.Refused));
-            throw new DestinationException($"{Server} takes no mail for these addresses: {refused}", failure);
+            throw new DestinationException($"{Server} rejected all recipients: {refused}", failure);
         }
         catch (SmtpCommandException failure) when (failure.ErrorCode == SmtpErrorCode.MessageNotAccepted && (int)failure.StatusCode >= 500)
         {
@@ -44,7 +44,7 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw new DestinationException($"{Server} gave no answer in {options.Timeout.TotalSeconds:0} s.");
+            throw new DestinationException($"{Server} did not respond within {options.Timeout.TotalSeconds:0} s.");
         }
         catch (Exception failure) when (TroubleOf(failure, server) is { } trouble)
         {
@@ -99,16 +99,16 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
     private static string? TroubleOf(Exception failure, ServerCheck server) => failure switch
     {
         SslHandshakeException =>
-            server.Refusal ?? $"does not speak TLS as expected: {HttpAnswer.Shown(failure.GetBaseException().Message)}",
-        AuthenticationException => $"does not accept the user or password: {HttpAnswer.Shown(failure.Message)}",
-        SmtpCommandException => $"refuses the mail: {HttpAnswer.Shown(failure.Message)}",
-        NotSupportedException => $"cannot do what the settings demand: {HttpAnswer.Shown(failure.Message)}",
+            server.Refusal ?? $"failed the TLS handshake: {HttpAnswer.Shown(failure.GetBaseException().Message)}",
+        AuthenticationException => $"rejected the user or password: {HttpAnswer.Shown(failure.Message)}",
+        SmtpCommandException => $"rejected the message: {HttpAnswer.Shown(failure.Message)}",
+        NotSupportedException => $"does not support the configured settings: {HttpAnswer.Shown(failure.Message)}",
         SocketException => $"cannot be reached: {HttpAnswer.Shown(failure.Message)}",
-        IOException or ProtocolException => $"broke off: {HttpAnswer.Shown(failure.Message)}",
+        IOException or ProtocolException => $"aborted the connection: {HttpAnswer.Shown(failure.Message)}",
         _ => null,
     };
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: others got the mail, but the server refuses {Refused}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "output {Output}: email sent, but some recipients were rejected: {Refused}")]
     private static partial void LogRefused(ILogger logger, string output, string refused);
 
     /// <summary>One wrong address must not keep the mail from the others.</summary>
@@ -120,6 +120,6 @@ internal sealed partial class MailTransport(MailOptions options, DestinationCont
             Refused.Add($"{mailbox.Address}: {response.Response}");
 
         protected override void OnNoRecipientsAccepted(MimeMessage message) =>
-            throw new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, SmtpStatusCode.MailboxUnavailable, "no address is accepted");
+            throw new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, SmtpStatusCode.MailboxUnavailable, "no valid recipients");
     }
 }

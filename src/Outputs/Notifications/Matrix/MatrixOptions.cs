@@ -19,7 +19,7 @@ public sealed partial record MatrixOptions(NotificationSettings Settings, HttpSe
         ArgumentNullException.ThrowIfNull(map);
         var http = HttpSettings.Read(map) with { Gzip = false };
         if (http.TokenFile is null) map.Error("token_file", "is missing");
-        var room = map.Text("room", pattern: RoomName(), allowed: "an id as !abc:example.org, or an alias as #alerts:example.org");
+        var room = map.Text("room", pattern: RoomName(), allowed: "a room ID (!abc:example.org) or alias (#alerts:example.org)");
         return new(NotificationSettings.Read(map), http, room);
     }
 

@@ -57,7 +57,7 @@ internal sealed class MatrixTransport(MatrixOptions options, TimeProvider time) 
         }
         catch (Exception failure) when (failure is JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            throw new DestinationException($"{_http.Name} does not answer as Matrix does: {answer.Reason}", failure);
+            throw new DestinationException($"{_http.Name} returned an invalid Matrix response: {answer.Reason}", failure);
         }
     }
 }

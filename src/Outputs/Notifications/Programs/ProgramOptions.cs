@@ -19,8 +19,8 @@ public sealed partial record ProgramOptions(NotificationSettings Settings, strin
     public static ProgramOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        var path = map.Text("path", pattern: FullPath(), allowed: "a full path at the gateway");
-        var hash = map.Text("sha256", pattern: Hash(), allowed: "64 hex digits, as sha256sum prints them");
+        var path = map.Text("path", pattern: FullPath(), allowed: "an absolute path on the gateway");
+        var hash = map.Text("sha256", pattern: Hash(), allowed: "64 hex digits, as printed by sha256sum");
         return new(NotificationSettings.Read(map), path, hash.ToLowerInvariant())
         {
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(30)),

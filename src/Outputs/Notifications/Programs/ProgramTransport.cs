@@ -27,11 +27,11 @@ internal sealed class ProgramTransport(ProgramOptions options, DestinationContex
             await process.WaitForExitAsync(end.Token);
             if (process.ExitCode == 0) return null;
             var said = HttpAnswer.Shown(await error + " " + await output);
-            throw new DestinationException($"{options.Path} ended with code {process.ExitCode}{(said.Length > 0 ? ": " : "")}{said}");
+            throw new DestinationException($"{options.Path} exited with code {process.ExitCode}{(said.Length > 0 ? ": " : "")}{said}");
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw new DestinationException($"{options.Path} did not end in {options.Timeout.TotalSeconds:0} s and was stopped.");
+            throw new DestinationException($"{options.Path} did not exit within {options.Timeout.TotalSeconds:0} s and was killed.");
         }
         finally
         {
@@ -77,7 +77,7 @@ internal sealed class ProgramTransport(ProgramOptions options, DestinationContex
             throw new DestinationException($"{options.Path} cannot be read: {failure.Message}", failure);
         }
 
-        throw new DestinationException($"{options.Path} has another SHA-256 than the settings of the output, so it was not started.");
+        throw new DestinationException($"{options.Path} was not started: its SHA-256 does not match the output's sha256 setting.");
     }
 
     private Process Start()

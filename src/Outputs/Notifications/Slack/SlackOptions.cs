@@ -12,13 +12,13 @@ public sealed record SlackOptions(NotificationSettings Settings, string UrlFile)
     public string? CaFile { get; init; }
 
     /// <inheritdoc />
-    public override string Target => $"the address in {UrlFile}";
+    public override string Target => $"the URL in {UrlFile}";
 
     /// <summary>Reads the settings.</summary>
     public static SlackOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        map.Refuse("url", "is a secret, and every core gets this text: write it to a file at the gateway, and set url_file");
+        map.Refuse("url", "is a secret, and output settings are sent to every core: save it in a file on the gateway and set url_file");
         var file = HttpSettings.FileOf(map, "url_file");
         if (!map.Has("url_file") && !map.Has("url")) map.Error("url_file", "is missing");
         return new(NotificationSettings.Read(map), file ?? "") { CaFile = HttpSettings.FileOf(map, "ca_file") };

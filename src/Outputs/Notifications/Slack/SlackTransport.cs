@@ -55,7 +55,7 @@ internal sealed class SlackTransport(SlackOptions options, TimeProvider time) : 
     {
         var text = HttpSecrets.Read(options.UrlFile);
         if (!Uri.TryCreate(text, UriKind.Absolute, out var url) || (url.Scheme != Uri.UriSchemeHttps && !url.IsLoopback))
-            throw new DestinationException($"{options.UrlFile} must hold one line with the address, which begins with https://");
+            throw new DestinationException($"{options.UrlFile} must contain an https:// URL on a single line");
         var http = new HttpSender(new(url) { CaFile = options.CaFile, Gzip = false }, "Bearer", time);
         http.Open();
         return http;

@@ -30,8 +30,8 @@ public sealed class HttpSenderTests : IDisposable
         using var other = HttpReceiver.Certificate(InFolder("ca.pem"), OwnAddress.Value);
         await using var receiver = await HttpReceiver.StartAsync(_ => new(200), certificate);
         var failure = await FailureAsync(Block.To(receiver) with { CaFile = InFolder("ca.pem") });
-        Assert.Equal($"{receiver.Url.Authority} shows a certificate that no authority in {InFolder("ca.pem")} has signed.", failure);
-        Assert.Contains("there is no ca_file", await FailureAsync(Block.To(receiver)), StringComparison.Ordinal);
+        Assert.Equal($"{receiver.Url.Authority} presented a certificate that is not signed by a CA in {InFolder("ca.pem")}.", failure);
+        Assert.Contains("ca_file is not set", await FailureAsync(Block.To(receiver)), StringComparison.Ordinal);
         Assert.Empty(receiver.Requests);
     }
 
@@ -42,21 +42,22 @@ public sealed class HttpSenderTests : IDisposable
         await using (var receiver = await HttpReceiver.StartAsync(_ => new(200), another))
         {
             var failure = await FailureAsync(Block.To(receiver) with { CaFile = InFolder("ca.pem") });
-            Assert.Equal($"{receiver.Url.Authority} shows a certificate that is not for the name {OwnAddress.Value}.", failure);
+            Assert.Equal($"{receiver.Url.Authority} presented a certificate that is not valid for {OwnAddress.Value}.", failure);
         }
 
         using var expired = HttpReceiver.Certificate(InFolder("ca.pem"), OwnAddress.Value, days: -1);
         await using (var receiver = await HttpReceiver.StartAsync(_ => new(200), expired))
         {
             var failure = await FailureAsync(Block.To(receiver) with { CaFile = InFolder("ca.pem") });
-            Assert.Equal($"{receiver.Url.Authority} shows a certificate that has expired or is not valid yet.", failure);
+            Assert.Equal($"{receiver.Url.Authority} presented a certificate that has expired or is not valid yet.", failure);
         }
     }
 
     [Fact]
     public async Task A_wrong_host_or_port_is_one_clear_sentence()
     {
-        Assert.Equal("siem.invalid cannot be found: the name has no address.", await FailureAsync(new(new("https://siem.invalid"))));
+        Assert.Equal(
+            "siem.invalid cannot be reached: the host name does not resolve.", await FailureAsync(new(new("https://siem.invalid"))));
 
         using var closed = new ClosedPort();
         var settings = new HttpSettings(new Uri($"http://{OwnAddress.Value}:{closed.Number}")) { Timeout = Wait.Hang };
@@ -74,7 +75,7 @@ public sealed class HttpSenderTests : IDisposable
         await File.WriteAllTextAsync(settings.PasswordFile, "wrong\n");
         await using var destination = await Block.OpenAsync(new WebhookDestinationOptions(settings));
         var failure = await Assert.ThrowsAsync<DestinationException>(() => destination.WriteAsync(Block.Of("{}"), default));
-        var expected = $"does not accept the user or password ({settings.PasswordFile}): status 401, who are you?";
+        var expected = $"rejected the user or password ({settings.PasswordFile}): status 401, who are you?";
         Assert.Equal($"{receiver.Url.Authority} {expected}", failure.Message);
 
         await File.WriteAllTextAsync(settings.PasswordFile, "secret\n");
@@ -112,7 +113,7 @@ public sealed class HttpSenderTests : IDisposable
         Assert.False(write.IsCompleted);
         time.Advance(TimeSpan.FromSeconds(1));
         var failure = await Assert.ThrowsAsync<DestinationException>(() => write);
-        Assert.Equal($"{receiver.Url.Authority} gave no answer in 30 s.", failure.Message);
+        Assert.Equal($"{receiver.Url.Authority} did not respond within 30 s.", failure.Message);
     }
 
     [Fact]
@@ -129,7 +130,7 @@ public sealed class HttpSenderTests : IDisposable
         foreach (var receiver in new[] { half, none })
         {
             var failure = await FailureAsync(Block.To(receiver));
-            Assert.Equal($"{receiver.Url.Authority} closed the connection before its answer was complete.", failure);
+            Assert.Equal($"{receiver.Url.Authority} closed the connection before the response was complete.", failure);
         }
     }
 
@@ -142,7 +143,7 @@ public sealed class HttpSenderTests : IDisposable
             while (!context.RequestAborted.IsCancellationRequested) await context.Response.Body.WriteAsync(block);
             return null;
         });
-        Assert.Contains("an answer of more than 16777216 bytes", await FailureAsync(Block.To(receiver)), StringComparison.Ordinal);
+        Assert.Contains("a response larger than 16777216 bytes", await FailureAsync(Block.To(receiver)), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -96,8 +96,8 @@ public sealed class SyslogDestinationTests : IDisposable
         var (own, other) = (new TestCertificates(Path.Combine(_folder, "own")), new TestCertificates(Path.Combine(_folder, "other")));
         var tls = Tcp with { Protocol = SyslogProtocol.Tls, CaFile = own.Authority, ServerName = TestCertificates.ServerName };
         var (wrongName, wrongAuthority) = (tls with { ServerName = "wrong.example" }, tls with { CaFile = other.Authority });
-        Assert.EndsWith("is not for wrong.example", await RefusalAsync(wrongName, own), StringComparison.Ordinal);
-        Assert.Contains("is not signed by an authority in", await RefusalAsync(wrongAuthority, own), StringComparison.Ordinal);
+        Assert.EndsWith("is not valid for wrong.example", await RefusalAsync(wrongName, own), StringComparison.Ordinal);
+        Assert.Contains("is not signed by a CA in", await RefusalAsync(wrongAuthority, own), StringComparison.Ordinal);
         Assert.Null(await RefusalAsync(tls, own));
     }
 
@@ -115,7 +115,7 @@ public sealed class SyslogDestinationTests : IDisposable
                 await destination.WriteAsync(Block("a"), default);
             }
         });
-        Assert.Contains("may not accept the certificate of this gateway", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("may be rejecting the gateway's certificate", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]
