@@ -6,6 +6,6 @@ namespace Massif.Hosting;
 public static partial class NodeEpoch
 {
     /// <summary>Logs that an epoch begins.</summary>
-    [LoggerMessage(Level = LogLevel.Information, EventName = "epoch", Message = "epoch {Epoch} begins, as {Operator} decided")]
+    [LoggerMessage(Level = LogLevel.Information, EventName = "epoch", Message = "epoch {Epoch} started, signed by {Operator}")]
     public static partial void Log(ILogger logger, uint epoch, string @operator);
 }

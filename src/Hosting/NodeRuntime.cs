@@ -286,22 +286,22 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         else LogDiskTrouble(_logger, trouble);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "made a new certificate for the same key, valid until {End:yyyy-MM-dd}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "renewed the certificate with the same key, valid until {End:yyyy-MM-dd}")]
     private static partial void LogRenewed(ILogger logger, DateTimeOffset end);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "made a new certificate for the same key, but cannot store it: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "renewed the certificate with the same key, but cannot save it: {Reason}")]
     private static partial void LogNotStored(ILogger logger, string reason);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "disk: {Trouble}; nothing is confirmed until it can write again")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "disk: {Trouble}; nothing is acknowledged until writes succeed")]
     private static partial void LogDiskTrouble(ILogger logger, string trouble);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "memory: at most {Size} for {What}")]
     private static partial void LogMemoryItem(ILogger logger, string size, string what);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "memory: at most {Size} in total, without the program itself")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "memory: upper bound is {Size}, excluding the runtime")]
     private static partial void LogMemoryTotal(ILogger logger, string size);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "disk: can write again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "disk: writable again")]
     private static partial void LogDiskWell(ILogger logger);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "link to {Peer}: up")]
@@ -310,13 +310,13 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     [LoggerMessage(Level = LogLevel.Warning, Message = "link to {Peer}: down ({Reason})")]
     private static partial void LogDown(ILogger logger, string peer, string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "link to {Peer}: {Count} changes were not logged, because there were too many")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "link to {Peer}: {Count} state changes were not logged because of rate limiting")]
     private static partial void LogUntold(ILogger logger, string peer, long count);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Peer} cannot be reached at {Remote}: {Detail}; this node keeps trying")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Peer} cannot be reached at {Remote}: {Detail}; retrying")]
     private static partial void LogUnreachable(ILogger logger, string peer, string remote, string detail);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "connection with {Remote} refused: {Reason}{Detail}; {Total} so far")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "connection with {Remote} rejected: {Reason}{Detail}; {Total} so far")]
     private static partial void LogRefused(ILogger logger, string remote, string reason, string detail, long total);
 
     /// <summary>Converts events of the links into inputs. If the inbox of a neighbour is full, nothing is read from it.</summary>

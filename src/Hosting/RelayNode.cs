@@ -21,7 +21,7 @@ public sealed class RelayNode : INode, ISynchronousHost<HostInput>
     private RelayNode(NodeConfig config, NodeSupervisor actors, Misbehaviours misbehave, Func<bool> misbehaveNow, ILogger logger)
     {
         if (misbehave != Misbehaviours.None && !config.Domain.Demo)
-            throw new InvalidOperationException("--misbehave is refused: the domain description does not say \"demo: true\".");
+            throw new InvalidOperationException("--misbehave requires \"demo: true\" in domain.yaml.");
         _runtime = new(config, actors, static input => input, logger);
         _lieNow = misbehaveNow;
         _misbehaving = _runtime.Counters.Of("massif_relay_misbehaving");

@@ -92,7 +92,7 @@ public sealed class MemberSystemTests : IDisposable
         _ports.Dispose(); // It holds the port too.
         taken.Start();
         var refusal = Assert.Throws<IOException>(() => MemberSystem.Start(member.Address, certificate, [], system => new Echo(system)));
-        Assert.StartsWith($"{member.Address} cannot be used for members: ", refusal.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"cannot listen for members on {member.Address}: ", refusal.Message, StringComparison.Ordinal);
         certificate.Dispose();
     }
 

@@ -55,7 +55,7 @@ public sealed class MetricsServerTests : IAsyncLifetime, IDisposable
         await using var server = await MetricsServer.StartAsync(OwnAddress.AnyPort, _source, limits);
         using var answer = await _http.GetAsync(new Uri($"http://{server.Endpoint}/healthz"));
         Assert.Equal(
-            (HttpStatusCode.ServiceUnavailable, "the host of the node does not answer\n"),
+            (HttpStatusCode.ServiceUnavailable, "the node's main loop is not responding\n"),
             (answer.StatusCode, await answer.Content.ReadAsStringAsync()));
     }
 

@@ -16,7 +16,7 @@ public sealed class NodeTelemetryTests
     public async Task A_listener_that_keeps_failing_shows_in_the_health_and_a_link_does_not()
     {
         Assert.Equal(
-            new(false, "listener-tcp fails and will be restarted: 127.0.0.1:514: in use"),
+            new(false, "listener-tcp failed and will be restarted: 127.0.0.1:514: in use"),
             await Of(Services).CheckAsync(CancellationToken.None));
         Assert.Equal(new(true, "ok"), await Of(Services[..2]).CheckAsync(CancellationToken.None));
     }

@@ -16,7 +16,7 @@ public sealed record ClockState(ClockQuality Quality, uint? ErrorMicroseconds, d
 {
     /// <summary>Gets what is wrong with the clock, and what helps; null if nothing is.</summary>
     public string? Warning => Quality == ClockQuality.Unsync
-        ? "the clock of this machine follows no time source; let chrony or systemd-timesyncd set it"
+        ? "the system clock is not synchronized (NTP); enable chrony or systemd-timesyncd"
         : null;
 }
 

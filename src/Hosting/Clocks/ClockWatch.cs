@@ -46,14 +46,14 @@ internal sealed partial class ClockWatch(SystemClock clock, ILogger logger)
         else LogUnsync(logger);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "clock: sync, wrong by at most {Error}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "clock: synchronized, maximum error {Error}")]
     private static partial void LogSync(ILogger logger, string error);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "clock: holdover, it follows no time source now, and is wrong by at most {Error}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "clock: holdover, the time source was lost, maximum error {Error}")]
     private static partial void LogHoldover(ILogger logger, string error);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "clock: unsync, nobody knows how wrong it is; let chrony or systemd-timesyncd set the clock of this machine")]
+        Message = "clock: not synchronized, error unknown; enable chrony or systemd-timesyncd")]
     private static partial void LogUnsync(ILogger logger);
 }

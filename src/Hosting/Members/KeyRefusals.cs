@@ -68,13 +68,13 @@ internal sealed partial class KeyRefusals(string file, ILogger? logger)
     [LoggerMessage(
         Level = LogLevel.Warning,
         EventName = "key_refused",
-        Message = "{Who} was refused: it shows another key than {File} has for it. Perhaps one of the two machines has old files")]
+        Message = "rejected {Who}: its key does not match the one in {File}. One of the two machines may have outdated files")]
     private static partial void LogRefused(ILogger logger, string who, string file);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         EventName = "stranger_refused",
-        Message = "{Who} was refused: {File} does not have its key. If it was removed, stop it. Otherwise one of the two machines has old "
-            + "files")]
+        Message = "rejected {Who}: its key is not in {File}. If it was removed, stop it. Otherwise, one of the two machines has "
+            + "outdated files")]
     private static partial void LogStranger(ILogger logger, string who, string file);
 }

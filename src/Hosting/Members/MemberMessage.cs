@@ -36,7 +36,7 @@ public sealed class MemberSerializer(ExtendedActorSystem system) : Serializer(sy
     public override object FromBinary(byte[] bytes, Type type)
     {
         ArgumentNullException.ThrowIfNull(bytes);
-        if (bytes.Length < HeadBytes) throw new System.Runtime.Serialization.SerializationException("It is too short for a message.");
+        if (bytes.Length < HeadBytes) throw new System.Runtime.Serialization.SerializationException("The message is too short.");
         return new MemberMessage(bytes[0], BitConverter.ToUInt64(bytes, 1), bytes.AsMemory(HeadBytes));
     }
 }

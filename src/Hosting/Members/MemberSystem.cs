@@ -103,7 +103,7 @@ public sealed class MemberSystem : IAsyncDisposable
         }
         catch (Exception taken) when (taken is not OutOfMemoryException)
         {
-            throw new IOException($"{listen} cannot be used for members: {CauseOf(taken).Message}", taken);
+            throw new IOException($"cannot listen for members on {listen}: {CauseOf(taken).Message}", taken);
         }
     }
 

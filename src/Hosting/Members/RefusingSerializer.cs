@@ -17,11 +17,11 @@ public abstract class RefusingSerializer(ExtendedActorSystem system, int number)
 
     /// <inheritdoc />
     public override byte[] ToBinary(object obj) =>
-        throw new SerializationException($"{obj?.GetType()} is no message between a node and its members.");
+        throw new SerializationException($"{obj?.GetType()} cannot be sent between a node and its members.");
 
     /// <inheritdoc />
     public override object FromBinary(byte[] bytes, Type type) =>
-        throw new SerializationException("Only the messages of Massif are accepted.");
+        throw new SerializationException("Only Massif messages are accepted.");
 }
 
 /// <summary>In the place of JSON, which names the types in its text.</summary>

@@ -96,7 +96,7 @@ internal sealed partial class NodeActor : ReceiveActor
         if (_services[failed.Service].Fail(failed.Cause.Message, Now)) LogFailed(_logger, failed.Service, failed.Cause.Message);
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "{Service} failed: {Reason}; it will be restarted until it works")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Service} failed: {Reason}; restarting it until it recovers")]
     private static partial void LogFailed(ILogger logger, string service, string reason);
 
     private sealed record Child(IActorRef Actor, object Stop);

@@ -30,7 +30,7 @@ public static class LinkTelemetry
     public static NodeHealth Health(DomainDescription domain, NodeIndex self, ILinks links)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        return Neighbours(domain, self).Any(node => links.IsUp(node.Index)) ? new(true, "ok") : new(false, "no link to any neighbour");
+        return Neighbours(domain, self).Any(node => links.IsUp(node.Index)) ? new(true, "ok") : new(false, "no link to any neighbor");
     }
 
     private static IEnumerable<DomainNode> Neighbours(DomainDescription domain, NodeIndex self) =>

@@ -127,7 +127,7 @@ public sealed class MetricsServer : IAsyncDisposable
         {
             var path = context.Request.Path.Value;
             if (!HttpMethods.IsGet(context.Request.Method))
-                await WriteAsync(context, StatusCodes.Status405MethodNotAllowed, "only GET\n");
+                await WriteAsync(context, StatusCodes.Status405MethodNotAllowed, "method not allowed: use GET\n");
             else if (path == "/metrics")
                 await WriteMetricsAsync(context, await source.CollectAsync(cancel.Token).AsTask().WaitAsync(cancel.Token));
             else if (path is "/healthz" or "/readyz")
@@ -135,11 +135,11 @@ public sealed class MetricsServer : IAsyncDisposable
             else if (await source.ReadPageAsync(path ?? "", cancel.Token).AsTask().WaitAsync(cancel.Token) is { } page)
                 await WritePageAsync(context, page);
             else
-                await WriteAsync(context, StatusCodes.Status404NotFound, "there are /metrics, /healthz and /readyz\n");
+                await WriteAsync(context, StatusCodes.Status404NotFound, "not found: use /metrics, /healthz or /readyz\n");
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            await WriteAsync(context, StatusCodes.Status503ServiceUnavailable, "the host of the node does not answer\n");
+            await WriteAsync(context, StatusCodes.Status503ServiceUnavailable, "the node's main loop is not responding\n");
         }
     }
 

@@ -16,10 +16,10 @@ public static class NodeMemory
         var near = domain.Nodes.Where(node => domain.Dials(self, node.Index) || domain.Dials(node.Index, self)).ToList();
         var (neighbours, machines) = (near.Count, near.Sum(node => node.Role == NodeRole.Edge ? 2 : 1)); // An edge can be a pair.
         var queue = links.QueueBytesMax + ((long)links.QueueFramesMax * NodeLimits.QueueEntryBytes);
-        bound.Add("frames that wait to be sent", machines, queue);
-        bound.Add("received frames that wait for the host", neighbours,
+        bound.Add("queued outgoing frames", machines, queue);
+        bound.Add("queued incoming frames", neighbours,
             (NodeLimits.FramesPerNeighbour + 2L) * Frames.MaxLength);
-        bound.Add("buffers of links", machines, NodeLimits.LinkBufferBytes);
+        bound.Add("link buffers", machines, NodeLimits.LinkBufferBytes);
         if (domain[self].Role != NodeRole.Edge) // An edge does not accept links.
             bound.Add("unauthenticated connections to the bus", links.UnauthenticatedMax, NodeLimits.NewcomerBytes);
         bound.Add("connections to /metrics", MetricsServer.ConnectionsMax, NodeLimits.WebConnectionBytes);

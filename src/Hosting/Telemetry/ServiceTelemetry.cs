@@ -25,7 +25,7 @@ internal static class ServiceTelemetry
     public static string? Trouble(IEnumerable<ServiceStatus> services)
     {
         var failing = services.Where(service => service is { ShowsInHealth: true, Trouble: not null });
-        var text = string.Join("; ", failing.Select(service => $"{service.Name} fails and will be restarted: {service.Trouble}"));
+        var text = string.Join("; ", failing.Select(service => $"{service.Name} failed and will be restarted: {service.Trouble}"));
         return text.Length == 0 ? null : text;
     }
 }

@@ -40,7 +40,7 @@ public sealed class CoreWatchTests : IDisposable
         await using (var core = StartCore())
         {
             await SaysAsync(_ofMember, "core1 refuses m1: its members.yaml does not have the key of m1.");
-            await SaysAsync(_ofCore, "m1 at 127.0.0.1 was refused: members.yaml does not have its key.");
+            await SaysAsync(_ofCore, "rejected m1 at 127.0.0.1: its key is not in members.yaml.");
             Assert.Contains(("m1", "127.0.0.1"), core.Strangers);
         }
 
