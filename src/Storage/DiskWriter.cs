@@ -215,7 +215,7 @@ internal sealed class DiskWriter
         {
             return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{_directory} has {stored} bytes; {_round.Bytes} more would exceed its limit of {_options.BytesMax}.");
+                $"{_directory} uses {stored} bytes; {_round.Bytes} more would exceed its limit of {_options.BytesMax}.");
         }
 
         if (_options.FreePercentMin == 0) return null;
@@ -224,8 +224,8 @@ internal sealed class DiskWriter
         if (free - _round.Bytes >= floor) return null;
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{_directory}: {MemoryBound.Megabytes(free)} are free and {MemoryBound.Megabytes(_round.Bytes)} wait to be written, but " +
-            $"{_options.FreePercentMin} % of the file system, {MemoryBound.Megabytes(floor)}, must stay free. Make room.");
+            $"{_directory}: {MemoryBound.Megabytes(free)} free and {MemoryBound.Megabytes(_round.Bytes)} waiting to be written, but " +
+            $"{_options.FreePercentMin} % of the file system ({MemoryBound.Megabytes(floor)}) must stay free. Free up disk space.");
     }
 
     private bool WaitBeforeRetry(TimeSpan delay)

@@ -270,7 +270,7 @@ public sealed class FileDisk : IDisk, IDisposable
     private static Microsoft.Win32.SafeHandles.SafeFileHandle IdleHandleOf(StoredFile file)
     {
         if (file.Handle is { } handle && file.Length == file.Written) return handle;
-        throw new InvalidOperationException($"{file.Name} has waiting appends. It can be cut or replaced only before the first turn.");
+        throw new InvalidOperationException($"{file.Name} has pending appends. Truncate or replace it only before the first turn.");
     }
 
     private string PathOf(string file)

@@ -79,7 +79,7 @@ public sealed class SegmentLog
         ArgumentOutOfRangeException.ThrowIfGreaterThan(segmentBytes, 1024 * 1024 * 1024);
         var isName = name is { Length: > 0 and <= SegmentFormat.NameCharactersMax }
             && name.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '_');
-        if (!isName) throw new ArgumentException("A log's name has 1 to 32 characters of a-z, 0-9 and '_'.", nameof(name));
+        if (!isName) throw new ArgumentException("A log name must be 1 to 32 characters of a-z, 0-9 and '_'.", nameof(name));
 
         var log = new SegmentLog(disk, name, segmentBytes);
         log.FindFiles();
@@ -196,12 +196,12 @@ public sealed class SegmentLog
         Span<byte> bytes = stackalloc byte[SegmentFormat.RecordHeaderBytes];
         var read = ReadFully(segment.File, address.Offset, bytes);
         if (!SegmentFormat.TryReadRecordHeader(bytes[..read], address, out var header))
-            return Damaged(segment, address.Offset, read, "The header of a record is not what was written");
+            return Damaged(segment, address.Offset, read, "Corrupt record header");
 
         var found = new byte[header.BodyBytes];
         read = ReadFully(segment.File, address.Offset + SegmentFormat.RecordHeaderBytes, found);
         if (read != found.Length || Crc32C.Of(found) != header.CheckOfBody)
-            return Damaged(segment, address.Offset, bytes.Length + read, "The body of a record is not what was written");
+            return Damaged(segment, address.Offset, bytes.Length + read, "Corrupt record body");
 
         (kind, body) = (header.Kind, found);
         return LogReadResult.Read;
@@ -230,7 +230,7 @@ public sealed class SegmentLog
         {
             throw new StorageFormatException(
                 $"{segment.File} has format version {version}, but this program uses version {SegmentFormat.Version}. "
-                + "Run the version that wrote it, or move the node's data directory away: the node then starts empty.");
+                + "Run the version that wrote it, or move the node's data directory aside to start with no data.");
         }
 
         segment.HeaderIsValid = verdict == SegmentFormat.FileHeaderVerdict.Valid;
@@ -273,14 +273,14 @@ public sealed class SegmentLog
         {
             var segment = _segments[i];
             if (!segment.HeaderIsValid)
-                Report(segment, 0, Math.Min(segment.Length, SegmentFormat.FileHeaderBytes), "The file header is not what was written");
+                Report(segment, 0, Math.Min(segment.Length, SegmentFormat.FileHeaderBytes), "Corrupt file header");
             if (i == 0) continue;
 
             var before = _segments[i - 1];
             if (before.Index + 1 < segment.Index)
                 Report(before, before.Length, 0, $"Files are missing between this one and {segment.File}");
             else if (before.Length < segment.LengthOfFileBefore)
-                Report(before, before.Length, segment.LengthOfFileBefore - before.Length, "The end of the file is missing");
+                Report(before, before.Length, segment.LengthOfFileBefore - before.Length, "The file is truncated");
         }
     }
 
@@ -310,7 +310,7 @@ public sealed class SegmentLog
     }
 
     private void ReportBadRecords(Segment segment, SegmentScanner scanner) =>
-        Report(segment, scanner.Start, scanner.Position - scanner.Start, "Records are not what was written");
+        Report(segment, scanner.Start, scanner.Position - scanner.Start, "Corrupt records");
 
     private LogReadResult Damaged(Segment segment, long offset, long bytes, string reason)
     {

@@ -110,8 +110,8 @@ public sealed class DiskTroubleTests
         var ticket = test.Sync();
 
         Assert.Equal(
-            $"{test.Directory}: 51.0 MiB are free and 2.0 MiB wait to be written, but 5 % of the file system, 50.0 MiB, must stay free. " +
-            "Make room.",
+            $"{test.Directory}: 51.0 MiB free and 2.0 MiB waiting to be written, but 5 % of the file system (50.0 MiB) must stay free. " +
+            "Free up disk space.",
             await test.NextTrouble());
         Assert.DoesNotContain(test.Calls.Log, line => line.StartsWith("write", StringComparison.Ordinal));
 

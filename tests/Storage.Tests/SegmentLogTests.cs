@@ -167,7 +167,7 @@ public sealed class SegmentLogTests
 
         Assert.Equal(
             "log-0000000000000001.log has format version 2, but this program uses version 1. "
-            + "Run the version that wrote it, or move the node's data directory away: the node then starts empty.",
+            + "Run the version that wrote it, or move the node's data directory aside to start with no data.",
             refusal.Message);
         Assert.Equal(bytes, _disk.Content(FirstFile));
     }
