@@ -235,8 +235,8 @@ public sealed class Applications
                 + "Run the version that wrote it.");
         if (application.Version == version) return application;
         throw new StorageFormatException(
-            $"The journal has the state of {name} in version {version}, but this program reads version {application.Version}. "
-            + "Run the version that wrote the journal, or move the node's data directory away: the node then starts empty.");
+            $"The journal has version {version} of the state of {name}, but this program reads version {application.Version}. "
+            + "Run the version that wrote the journal, or move the node's data directory aside to start with no data.");
     }
 
     /// <summary>Reads the table at the end of a checkpoint. It must name exactly these applications in this order.</summary>

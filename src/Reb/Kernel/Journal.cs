@@ -78,7 +78,7 @@ public sealed class Journal
 
     /// <summary>Gets why the disk accepts no new payloads, as a message for the operator; null if it does.</summary>
     public string? Trouble => IsFull
-        ? $"less than {_stopAtFreePercent} % of the file system is free (stop_at_free_percent), so new batches wait. Make room."
+        ? $"less than {_stopAtFreePercent} % of the file system is free (stop_at_free_percent), so new batches wait. Free up disk space."
         : _disk.Trouble;
 
     /// <summary>Gets whether less of the file system is free than the operator allows.</summary>

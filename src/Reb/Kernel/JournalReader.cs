@@ -51,8 +51,8 @@ internal sealed class JournalReader
         if (sound.Count == 0 && !isWhole)
         {
             throw new StorageFormatException(
-                "The journal is damaged and has no complete snapshot. Move the node's data directory away. The replica then starts " +
-                "empty, sends no ECHO in this epoch, and gets all batches that its peers still have.");
+                "The journal is corrupt and has no complete snapshot. Move the node's data directory aside. The replica will start " +
+                "empty, send no ECHO votes in this epoch, and fetch all batches that its peers still have.");
         }
 
         _base = sound.Count > 0 ? sound[^1].Begins : default;

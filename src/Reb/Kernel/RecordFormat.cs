@@ -24,5 +24,5 @@ internal static class RecordFormat
     /// <exception cref="StorageFormatException">The record is too short or too long.</exception>
     public static T Checked<T>(in WireReader reader, T value) => reader.OkAndEmpty
         ? value
-        : throw new StorageFormatException("A record of the journal has a valid checksum but another format version.");
+        : throw new StorageFormatException("A journal record has a valid checksum but an unsupported format version.");
 }

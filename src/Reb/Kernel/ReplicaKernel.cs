@@ -133,7 +133,7 @@ public sealed class ReplicaKernel : IKernel
         ArgumentNullException.ThrowIfNull(bound);
         foreach (var protocol in _protocols) protocol.AddTo(bound);
         bound.Add("journal records that are not durable yet", Journal.UnsyncedBytesMax + Frames.MaxLength);
-        bound.Add("frames that wait for the journal", Outbox.MaxBytes);
+        bound.Add("frames waiting for a journal sync", Outbox.MaxBytes);
     }
 
     /// <inheritdoc />

@@ -91,9 +91,9 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     public void Tick(long now)
     {
         // While the receiver is busy, nothing is read, so silence says nothing about the peer.
-        if (!_receiverWorks && now - Volatile.Read(ref _heardAt) > options.SilenceMax.TotalMilliseconds) Abort("the peer is silent");
+        if (!_receiverWorks && now - Volatile.Read(ref _heardAt) > options.SilenceMax.TotalMilliseconds) Abort("the peer timed out");
         var sinceSent = now - Volatile.Read(ref _sentAt);
-        if (_isWriting && sinceSent > options.WriteTimeMax.TotalMilliseconds) Abort("the peer does not read");
+        if (_isWriting && sinceSent > options.WriteTimeMax.TotalMilliseconds) Abort("write timed out: the peer is not reading");
 
         // The Ping needs no answer, because each side sends its own. So a side with a busy receiver still shows that it is alive. A
         // link on which something is sent once per interval, or a little later, needs none, because each Ping wakes both nodes.
@@ -203,7 +203,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
                 buffer.AsSpan(start, end - start).CopyTo(buffer);
                 (start, end) = (0, end - start);
                 var count = await ReceiveAsync(buffer.AsMemory(end));
-                if (count == 0 && end > 0) throw new IOException("the connection ended inside a frame");
+                if (count == 0 && end > 0) throw new IOException("the connection closed in the middle of a frame");
                 if (count == 0) return;
                 end += count;
             }
@@ -224,7 +224,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             while (have < frame.Length)
             {
                 var count = await ReceiveAsync(frame.AsMemory(have));
-                if (count == 0) throw new IOException("the connection ended inside a frame");
+                if (count == 0) throw new IOException("the connection closed in the middle of a frame");
                 have += count;
             }
 

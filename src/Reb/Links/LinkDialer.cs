@@ -46,7 +46,7 @@ internal sealed class LinkDialer(
         catch (Exception e) when (e is SocketException or IOException or OperationCanceledException && !cancel.IsCancellationRequested)
         {
             var isLate = limit.IsCancellationRequested;
-            if (!connected) Unreachable(address, isLate ? "no answer" : e.Message);
+            if (!connected) Unreachable(address, isLate ? "timed out" : e.Message);
             else if (isLate) Refused(LinkRefusal.HandshakeTimeout, address, "");
             else Refused(LinkRefusal.HandshakeFailed, address, e.Message);
         }

@@ -112,7 +112,7 @@ internal sealed class LinkHandshake
         await tls.WriteAsync(Frames.Make(Frames.Description, description.Span), cancel);
         await tls.ShutdownAsync();
         var closed = await tls.ReadAsync(new byte[1], cancel) == 0; // By the peer, when it has everything: closing here could lose the end.
-        if (!closed) throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "data where nothing was expected");
+        if (!closed) throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "unexpected data");
     }
 
     private static (SslStream Tls, TransportStream Transport) Wrap(Socket socket)
@@ -150,7 +150,7 @@ internal sealed class LinkHandshake
             await tls.ReadExactlyAsync(head, cancel);
             if (Frames.TryReadHeader(head, out var header) is { } wrong) throw new LinkRefusedException(wrong, "instead of Hello", peer);
             if (header.Type != type || header.TotalLength > Frames.HeaderLength + bytesMax)
-                throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "another frame was expected", peer);
+                throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "unexpected frame type", peer);
             var body = new byte[header.TotalLength - Frames.HeaderLength];
             await tls.ReadExactlyAsync(body, cancel);
             return body;
@@ -159,7 +159,7 @@ internal sealed class LinkHandshake
         {
             cancel.ThrowIfCancellationRequested();
             // With TLS 1.3 the connecting side learns only here that its certificate was refused.
-            throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "the peer ended the connection; its log says why", peer);
+            throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "the peer closed the connection; see its log for the reason", peer);
         }
     }
 

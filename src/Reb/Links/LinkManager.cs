@@ -146,7 +146,7 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     {
         var slot = SlotOf(connection);
         var link = new Link(connection, _options, slot.Counters);
-        using var stopping = cancel.Register(() => link.Abort("this node stops"));
+        using var stopping = cancel.Register(() => link.Abort("this node is shutting down"));
         if (await slot.RunAsync(link) is { } offence) _refusals.Add(offence, connection.Remote, connection.Peer.Index, "");
     }
 
@@ -157,7 +157,7 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     private LinkSlot SlotOf(AuthenticatedConnection connection)
     {
         var (first, second) = (_slots[connection.Peer.Index.Value], _seconds[connection.Peer.Index.Value]);
-        if (connection.PeerMachine == 0) second?.Current?.Abort("this edge has one machine");
+        if (connection.PeerMachine == 0) second?.Current?.Abort("this edge is not paired");
         return connection.PeerMachine == 2 && first.Current is not { PeerMachine: 0 } && second is not null ? second : first;
     }
 

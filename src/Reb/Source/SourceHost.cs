@@ -237,8 +237,8 @@ public sealed partial class SourceHost
         if (standsStill && isEnough && _isTwin) _core.End();
         _trouble = standsStill ? Standstill()
             : isEnough ? null
-            : $"new events cannot be agreed on: {agreeing} of {_domain.Replicas.Count} replicas say that they could be, "
-                + $"{_domain.Quorums.OneCorrect} are needed. massif status says why";
+            : $"new events cannot be agreed on: {agreeing} of {_domain.Replicas.Count} replicas report a quorum, "
+                + $"{_domain.Quorums.OneCorrect} required. Run massif status for details";
     }
 
     /// <summary>
@@ -257,8 +257,8 @@ public sealed partial class SourceHost
     private string Standstill()
     {
         var stored = _domain.Replicas.Where((_, i) => DurableAt(new((byte)i)) > Released).Count();
-        return $"events wait for more than {ReleaseWatch.StandstillMs / 1000} s: {stored} of {_domain.Replicas.Count} replicas have stored "
-            + $"the oldest batch, {_domain.Quorums.CorrectMajority} are needed. massif status says why";
+        return $"events stalled for over {ReleaseWatch.StandstillMs / 1000} s: {stored} of {_domain.Replicas.Count} replicas have stored "
+            + $"the oldest batch, {_domain.Quorums.CorrectMajority} required. Run massif status for details";
     }
 
     /// <summary>Processes a frame from a neighbour. A source accepts only messages of replicas in envelopes.</summary>
@@ -266,7 +266,7 @@ public sealed partial class SourceHost
     {
         if ((FrameType)Frames.TypeOf(frame) != FrameType.Envelope)
         {
-            _parts.Links.Close(from, $"frame of type {Frames.TypeOf(frame)} is not for an edge");
+            _parts.Links.Close(from, $"an edge does not accept frames of type {Frames.TypeOf(frame)}");
             return;
         }
 

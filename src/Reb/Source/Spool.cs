@@ -74,7 +74,7 @@ internal sealed class Spool
             if (_log.Damage.Count > 0 || _hasHole)
             {
                 counters.Of($"massif_spool_damaged_total{{stream=\"{stream}\"}}").Add();
-                Damage = _log.Damage.Count > 0 ? _log.Damage[0].Reason : "a batch is missing in the middle";
+                Damage = _log.Damage.Count > 0 ? _log.Damage[0].Reason : "gap in the batch sequence";
                 break;
             }
 
@@ -118,7 +118,7 @@ internal sealed class Spool
         }
 
         _log.Scan(Index);
-        if (_log.Damage.Count > 0 || _hasHole) Damage = _log.Damage.Count > 0 ? _log.Damage[0].Reason : "a batch is missing in the middle";
+        if (_log.Damage.Count > 0 || _hasHole) Damage = _log.Damage.Count > 0 ? _log.Damage[0].Reason : "gap in the batch sequence";
     }
 
     /// <summary>

@@ -31,7 +31,7 @@ public sealed class VoterProtocolTests : IDisposable
         _world.Pass(10_000);
         Assert.Equal(2UL, _world.Source.Host.Released); // What they say is true.
         Assert.Equal(
-            "events wait for more than 5 s: 0 of 4 replicas have stored the oldest batch, 3 are needed. massif status says why",
+            "events stalled for over 5 s: 0 of 4 replicas have stored the oldest batch, 3 required. Run massif status for details",
             _world.Source.Host.Trouble);
     }
 
@@ -46,7 +46,7 @@ public sealed class VoterProtocolTests : IDisposable
         Wipe(3);
         Wipe(2); // Both run, and neither has a vote.
         Assert.Equal(
-            "new events cannot be agreed on: 0 of 4 replicas say that they could be, 2 are needed. massif status says why",
+            "new events cannot be agreed on: 0 of 4 replicas report a quorum, 2 required. Run massif status for details",
             _world.Source.Host.Trouble);
     }
 

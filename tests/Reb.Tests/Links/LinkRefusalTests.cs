@@ -219,7 +219,7 @@ public sealed class LinkRefusalTests
         await world.At.WaitForEvent("up edge1");
         await tls.WriteAsync(LinkWorld.Frame(1, 1_000).AsMemory(0, 700));
         await tls.DisposeAsync();
-        Assert.Equal("down edge1: the connection ended inside a frame", await world.At.NextEvent());
+        Assert.Equal("down edge1: the connection closed in the middle of a frame", await world.At.NextEvent());
         Assert.Equal(0, world.Core.StatusOf(LinkWorld.Edge1).FramesIn);
     }
 

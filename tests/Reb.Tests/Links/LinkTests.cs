@@ -117,7 +117,7 @@ public sealed class LinkTests
         await using var world = new LinkWorld(quick);
         await using var frozen = await world.ConnectAuthenticated();
         await world.At.WaitForEvent("up edge1");
-        Assert.Equal("down edge1: the peer is silent", await world.At.NextEvent());
+        Assert.Equal("down edge1: the peer timed out", await world.At.NextEvent());
     }
 
     [Fact]

@@ -111,7 +111,7 @@ public sealed class PluginTests : IDisposable
         disk = _world.Replicas[0]!.Disk.Reopened();
         _world.Kill(0);
         _world.Add = kernel => kernel.Add(new BatchCounter { Version = 2 });
-        Assert.StartsWith("The journal has the state of counter in version 1, but this program reads version 2.",
+        Assert.StartsWith("The journal has version 1 of the state of counter, but this program reads version 2.",
             Assert.Throws<StorageFormatException>(() => _world.Start(0, disk.Reopened(), JournalLimit)).Message, StringComparison.Ordinal);
         _world.Add = null;
         Assert.StartsWith("The journal has the state of counter, which this version does not support.",

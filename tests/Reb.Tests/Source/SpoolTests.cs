@@ -39,7 +39,7 @@ public sealed class SpoolTests
         var again = Open(disk = disk.Reopened());
         disk.Medium.Flip(disk.Files[0], (int)disk.LengthOf(disk.Files[0]) - 1);
         var failure = Assert.Throws<DiskFailedException>(() => { again.Read(2); });
-        Assert.Contains("is not what was written", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("Corrupt record", failure.Message, StringComparison.Ordinal);
         Assert.Contains($"{disk.Files[0]}, byte ", failure.Message, StringComparison.Ordinal);
     }
 

@@ -166,7 +166,7 @@ public sealed partial class OrderProtocol : IOrderStateSink
 
     private static T Checked<T>(T? value, in WireReader reader)
         where T : class => RecordFormat.Checked(reader, value)
-            ?? throw new StorageFormatException("A record of the total order cannot be read: it is of another version.");
+            ?? throw new StorageFormatException("A total order record has an unsupported format version.");
 
     private void RestoreState(ReadOnlySpan<byte> body)
     {
