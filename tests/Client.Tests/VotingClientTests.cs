@@ -187,7 +187,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         using var client = new VotingClient(pinned);
         var status = await client.GetStatusAsync(default);
         Assert.Equal(
-            (ReplicaState.Silent, "its key is not the one in domain.yaml"),
+            (ReplicaState.Silent, "its key does not match the one in domain.yaml"),
             (status.Replicas[0].State, status.Replicas[0].Note));
     }
 
@@ -202,7 +202,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         using var client = new VotingClient(swapped);
         var status = await client.GetStatusAsync(default);
         Assert.Equal(
-            (ReplicaState.Silent, "it is a node of this domain, but not one that belongs at the other end of this connection"),
+            (ReplicaState.Silent, "it is a node of this domain, but not the expected peer for this connection"),
             (status.Replicas[3].State, status.Replicas[3].Note));
     }
 
@@ -215,7 +215,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         using var client = new VotingClient(_replicas.Options with { Replicas = [.. addresses] });
         var status = await client.GetStatusAsync(default);
         Assert.All(status.Replicas, replica => Assert.Equal(ReplicaState.Silent, replica.State));
-        Assert.Equal("its key is not the one in domain.yaml", status.Replicas[0].Note);
+        Assert.Equal("its key does not match the one in domain.yaml", status.Replicas[0].Note);
     }
 
     [Fact]

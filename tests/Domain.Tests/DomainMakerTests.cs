@@ -48,7 +48,7 @@ public sealed class DomainMakerTests
         Assert.Equal(["f: f = 2 and k = 0 need 7 cores, there are 4"], Errors(new() { RulesText = "", Faults = 2 }));
         Assert.Equal(["name: is \"Acme Ltd\""], Errors(new() { RulesText = "", Name = "Acme Ltd" }));
         var unknown = new Dictionary<string, string> { ["core5"] = "10.0.0.5" };
-        Assert.Equal(["addresses: there will be no node \"core5\""], Errors(new() { RulesText = "", Addresses = unknown }));
+        Assert.Equal(["addresses: unknown node \"core5\""], Errors(new() { RulesText = "", Addresses = unknown }));
         string[] hosts = ["", "a b", "10.0.0.1:7400", "0.0.0.0", "::", "10.0.0", "10.1", "167772161", "010.0.0.1", "10.0.0.256"];
         foreach (var host in hosts)
             Assert.Equal(
@@ -57,7 +57,7 @@ public sealed class DomainMakerTests
         Assert.Equal(
             [
                 "ports: port 5515 of 127.0.0.1 would be syslog at edge1 and replay at edge1",
-                "ports: port 65536 of 127.0.0.1 would be the bus of relay2, and the last port is 65535",
+                "ports: port 65536 of 127.0.0.1 would be used for the bus of relay2, but the highest port is 65535",
             ],
             Errors(new() { RulesText = "", SyslogPort = 5515, BusPort = 65_531 }).Order(StringComparer.Ordinal));
         Assert.False(Directory.Exists(path));

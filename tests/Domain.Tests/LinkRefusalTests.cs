@@ -9,6 +9,6 @@ public sealed class LinkRefusalTests
         string[] said = [.. reasons.Select(reason => reason.WhatHappened())];
         Assert.Equal(said.Length, said.Distinct().Count());
         Assert.DoesNotContain(((LinkRefusal)255).WhatHappened(), said);
-        Assert.Equal("it showed a certificate of another domain", LinkRefusal.AnotherDomain.WhatHappened());
+        Assert.Equal("it presented a certificate from another domain", LinkRefusal.AnotherDomain.WhatHappened());
     }
 }

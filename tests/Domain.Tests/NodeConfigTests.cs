@@ -8,7 +8,7 @@ namespace Massif.Domain.Tests;
 [UnsupportedOSPlatform("windows")] // File modes.
 public sealed class NodeConfigTests
 {
-    private const string KeysAllowed = "a P-256, an X25519 and an Ed25519 key, each a PRIVATE KEY block of PEM";
+    private const string KeysAllowed = "a P-256, an X25519 and an Ed25519 key, each in a PEM PRIVATE KEY block";
 
     [Theory]
     [InlineData(4, 1, 2, false)]
@@ -84,7 +84,8 @@ public sealed class NodeConfigTests
             [("urgent", 365, 2L << 30), ("debug", 20, 1L << 30)], channels.Select(one => (one.Name, one.Days, one.LimitBytes!.Value)));
         var error = Assert.Single(ArchiveChannel.Unknown(channels, config.Domain));
         Assert.Matches(
-            @"node\.yaml:\d+: core\.archive\.channels\[1\]\.name: ""debug"" is no channel of the domain; .* \(allowed: events, urgent\)$",
+            @"node\.yaml:\d+: core\.archive\.channels\[1\]\.name: ""debug"" is not a channel of the domain; "
+            + @".* \(allowed: events, urgent\)$",
             error.ToString());
     }
 
@@ -105,7 +106,7 @@ public sealed class NodeConfigTests
                 "(allowed: channels, demo, epoch, f, feature_level, k, name, nodes, operators, previous_f, protocol, restart_state, t)",
                 $"{home}/domain.yaml:{MadeDomain.LineOf($"{home}/domain.yaml", "window: 1")}: protocol.window: is 1 (allowed: 16 to 1024)",
                 $"{home}/key.pem: can be read by other users (mode 640); run: chmod 600 {home}/key.pem (allowed: mode 600 or 400)",
-                $"{home}/key.pem: does not belong to the certificate {home}/cert.pem",
+                $"{home}/key.pem: does not match the certificate {home}/cert.pem",
                 $"{node}:{MadeDomain.LineOf(node, "rules:")}: core.rules: {home}/rules.yaml does not exist",
             ],
             NodeConfig.Check(node, MadeDomain.ReadEdge).Select(error => error.ToString()));
@@ -118,7 +119,7 @@ public sealed class NodeConfigTests
     [InlineData(
         "core1", "http:\n  listen: \"127.0.0.1", "http:\n  listen: \"0.0.0.0",
         "http.listen: is \"0.0.0.0:7600\"; health and metrics are not authenticated (allowed: a loopback address)")]
-    [InlineData("core1", "role: core", "role: relay", "core: only a core has this section")]
+    [InlineData("core1", "role: core", "role: relay", "core: is only valid for a core")]
     [InlineData("core1", "  rules: rules.yaml\n", "", "core.rules: is missing")]
     [InlineData(
         "core1", "listen: \"127.0.0.1:7400\"", "listen: \"localhost:7400\"",
@@ -126,10 +127,10 @@ public sealed class NodeConfigTests
     [InlineData("core1", "id: core1", "id: core9", "id: \"core9\" is not in ")]
     [InlineData(
         "core1", "  rules: rules.yaml\n", "  rules: rules.yaml\n  archive:\n    channels: [{name: urgent, limit_gib: 10}]\n",
-        "core.archive.channels: have 10 GiB for themselves, but limit_gib is 10 for all")]
+        "core.archive.channels: reserve 10 GiB, but the total limit_gib is 10")]
     [InlineData(
         "core1", "  rules: rules.yaml\n", "  rules: rules.yaml\n  archive:\n    channels: [{name: urgent}, {name: urgent, days: 3}]\n",
-        "core.archive.channels[1].name: \"urgent\" is there twice")]
+        "core.archive.channels[1].name: \"urgent\" is listed twice")]
     [InlineData("relay1", "bus:\n  listen", "bus:\n  liste", "bus.listen: is missing")]
     public void A_mistake_in_node_yaml_is_said(string id, string old, string changed, string error)
     {
@@ -147,7 +148,7 @@ public sealed class NodeConfigTests
         File.Copy(made.Node("relay1"), made.Node("core1"), overwrite: true);
         MadeDomain.Edit(made.Node("core1"), "id: relay1", "id: core1");
         Assert.Equal(
-            "is relay, but the domain has \"core1\" as core",
+            "is relay, but the domain lists \"core1\" as core",
             Assert.Single(NodeConfig.Check(made.Node("core1"), MadeDomain.ReadEdge)).Message);
     }
 
@@ -160,7 +161,7 @@ public sealed class NodeConfigTests
 
         File.Copy(other.At("ca.pem"), Path.Combine(home, "ca.pem"), overwrite: true);
         Assert.Equal(
-            $"is not the CA that signed {Path.Combine(home, "cert.pem")}; operators would be refused",
+            $"is not the CA that signed {Path.Combine(home, "cert.pem")}; operators would be rejected",
             Assert.Single(NodeConfig.Check(made.Node("core1"), MadeDomain.ReadEdge)).Message);
         File.Copy(made.At("ca.pem"), Path.Combine(home, "ca.pem"), overwrite: true);
 
@@ -174,7 +175,7 @@ public sealed class NodeConfigTests
         using var renamed = authority.Issue(key.Span, "relay", "core1", DateTimeOffset.UtcNow);
         File.WriteAllText(Path.Combine(home, "cert.pem"), renamed.ExportCertificatePem());
         Assert.Equal(
-            "every peer would refuse it: wrong role",
+            "every peer would reject it: wrong role",
             Assert.Single(NodeConfig.Check(made.Node("core1"), MadeDomain.ReadEdge)).Message);
 
         foreach (var file in new[] { "cert.pem", "key.pem" })
@@ -202,12 +203,12 @@ public sealed class NodeConfigTests
             [$"{file}: has no X25519 key (allowed: {KeysAllowed})", $"{file}: has no Ed25519 key (allowed: {KeysAllowed})"],
             Errors(tls));
         Assert.Equal(
-            [$"{file}:{agreementLine + 3}: this is a second X25519 key (allowed: {KeysAllowed})"],
+            [$"{file}:{agreementLine + 3}: duplicate X25519 key (allowed: {KeysAllowed})"],
             Errors(tls + agreement + otherAgreement + signature));
         Assert.Equal(
             [
-                $"{file}:{agreementLine}: does not belong to the agreement_key of \"core1\" in {home}/domain.yaml",
-                $"{file}:{agreementLine + 3}: does not belong to the signature_key of \"core1\" in {home}/domain.yaml",
+                $"{file}:{agreementLine}: does not match the agreement_key of \"core1\" in {home}/domain.yaml",
+                $"{file}:{agreementLine + 3}: does not match the signature_key of \"core1\" in {home}/domain.yaml",
             ],
             Errors(tls + otherAgreement + otherSignature));
 
@@ -228,7 +229,7 @@ public sealed class NodeConfigTests
         Assert.Equal(
             [
                 $"{home}/ca.pem: does not exist",
-                $"{home}/key.pem:1: this private key is damaged, encrypted or of another kind (allowed: {KeysAllowed})",
+                $"{home}/key.pem:1: this private key is corrupt, encrypted or of an unsupported type (allowed: {KeysAllowed})",
             ],
             NodeConfig.Check(made.Node("relay1"), MadeDomain.ReadEdge).Select(error => error.ToString()));
         Assert.Contains(NodeConfig.Check(made.At("nowhere.yaml"), MadeDomain.ReadEdge), error => error.Message == "does not exist");

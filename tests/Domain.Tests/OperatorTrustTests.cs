@@ -40,8 +40,8 @@ public sealed class OperatorTrustTests : IDisposable
         _time.Advance(TimeSpan.FromDays(2));
         var end = identity.Certificate.NotAfter.ToUniversalTime();
         Assert.Equal(
-            $"the certificate of operator \"ada\" ends on {end:yyyy-MM-dd}, in 28 days; "
-                + "create a new one where ca.key is kept: massif renew DIR ada",
+            $"the certificate of operator \"ada\" expires on {end:yyyy-MM-dd}, in 28 days; "
+                + "renew it on the machine that has ca.key: massif renew DIR ada",
             OperatorCertificate.Warning("ada", identity.Certificate, _time.GetUtcNow()));
     }
 }

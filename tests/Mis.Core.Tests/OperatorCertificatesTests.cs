@@ -22,7 +22,7 @@ public sealed class OperatorCertificatesTests : IDisposable
 
         _time.Advance(TimeSpan.FromDays(10));
         for (var connection = 0; connection < 3; connection++) seen.Saw("ada", certificate);
-        Assert.StartsWith("the certificate of operator \"ada\" ends on ", Assert.Single(_warnings), StringComparison.Ordinal);
+        Assert.StartsWith("the certificate of operator \"ada\" expires on ", Assert.Single(_warnings), StringComparison.Ordinal);
         _time.Advance(TimeSpan.FromDays(1));
         seen.Saw("ada", certificate);
         Assert.Equal(2, _warnings.Count);

@@ -20,7 +20,7 @@ public static class OperatorCertificate
         var days = DaysLeft(end, now);
         return days >= WarningDays ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"the certificate of operator \"{id}\" ends on {end:yyyy-MM-dd}, in {days} days; " +
-            $"create a new one where ca.key is kept: massif renew DIR {id}");
+            $"the certificate of operator \"{id}\" expires on {end:yyyy-MM-dd}, in {days} days; " +
+            $"renew it on the machine that has ca.key: massif renew DIR {id}");
     }
 }

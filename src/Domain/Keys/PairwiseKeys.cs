@@ -52,7 +52,7 @@ public sealed class PairwiseKeys : IDisposable
         {
             if (node.Index == self || node.Role == NodeRole.Retired) continue; // A node needs no MAC for itself.
             _secrets[node.Index.Value] = KeyAgreementAlgorithm.X25519.Agree(privateKey, node.EndToEndKeys.Agreement)
-                ?? throw new CryptographicException($"The X25519 key of {node.Id} gives no shared secret.");
+                ?? throw new CryptographicException($"Key agreement with the X25519 key of {node.Id} failed.");
         }
     }
 

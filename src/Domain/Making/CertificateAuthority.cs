@@ -49,7 +49,7 @@ public sealed class CertificateAuthority : IDisposable
         {
             key.ImportFromPem(keyPem);
             if (!key.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(certificate.PublicKey.ExportSubjectPublicKeyInfo()))
-                throw new CryptographicException("The CA's key does not belong to the CA's certificate.");
+                throw new CryptographicException("The CA's key does not match the CA's certificate.");
             return new(domain, certificate, key);
         }
         catch (Exception e) when (e is ArgumentException or CryptographicException)

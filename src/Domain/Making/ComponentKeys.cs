@@ -15,6 +15,6 @@ public static class ComponentKeys
     /// <exception cref="UnauthorizedAccessException">The directory is not writable.</exception>
     public static void Make(string path) => DomainFiles.WriteSecret(
         path,
-        "# One line for each remediation component: NAME KEY. Changes count at once.\n" +
+        "# One line per remediation component: NAME KEY. Changes take effect immediately.\n" +
         $"first {RandomNumberGenerator.GetHexString(2 * KeyBytes, lowercase: true)}\n");
 }

@@ -201,7 +201,7 @@ public sealed class DomainDirectory(string path)
         }
         catch (CryptographicException wrong)
         {
-            throw new IOException($"{Path.Combine(path, "ca.key")} does not belong to ca.pem.", wrong);
+            throw new IOException($"{Path.Combine(path, "ca.key")} does not match ca.pem.", wrong);
         }
     }
 }

@@ -133,7 +133,7 @@ public static class DomainMaker
         Range("disk_limit_mib", options.DiskLimitMebibytes, 16, int.MaxValue);
         var known = DomainPlan.Ids(options).ToHashSet(StringComparer.Ordinal);
         foreach (var id in options.Addresses.Keys.Where(id => !known.Contains(id)))
-            errors.Add(new(directory, 0, "addresses", $"there will be no node \"{id}\"", string.Join(", ", known.Take(12))));
+            errors.Add(new(directory, 0, "addresses", $"unknown node \"{id}\"", string.Join(", ", known.Take(12))));
         foreach (var host in options.Addresses.Values.Append(options.Address).Distinct().Where(host => !IsHost(host)))
         {
             errors.Add(new(
@@ -141,7 +141,7 @@ public static class DomainMaker
                 0,
                 "addresses",
                 $"\"{host}\" is not an address that other nodes can reach",
-                "a host name or a whole IP address such as 10.0.0.1, without a port"));
+                "a host name or a complete IP address such as 10.0.0.1, without a port"));
         }
 
         return errors;

@@ -67,17 +67,17 @@ internal sealed class DomainPlan
             (node.Host, node.BusPort, $"the bus of {node.Id}"),
             (node.Host, node.ApiPort, $"the API of {node.Id}"),
             (node.Host, node.HttpPort, $"the health port of {node.Id}"),
-            (node.Host, node.SyslogPort, $"syslog at {node.Id}"),
-            (node.Host, node.ReplayPort, $"replay at {node.Id}"),
-            (node.Host, node.DecisionsPort, $"the list of blocked addresses of {node.Id}"),
+            (node.Host, node.SyslogPort, $"syslog on {node.Id}"),
+            (node.Host, node.ReplayPort, $"replay on {node.Id}"),
+            (node.Host, node.DecisionsPort, $"the block list of {node.Id}"),
         }).Where(listener => listener.Port > 0);
         foreach (var place in listeners.GroupBy(listener => (listener.Host, listener.Port)))
         {
             var port = string.Create(CultureInfo.InvariantCulture, $"port {place.Key.Port} of {place.Key.Host}");
             if (place.Key.Port > ushort.MaxValue)
-                yield return $"{port} would be {place.First().What}, and the last port is {ushort.MaxValue}";
+                yield return $"{port} would be used for {place.First().What}, but the highest port is {ushort.MaxValue}";
             else if (place.Count() > 1)
-                yield return $"{port} would be {string.Join(" and ", place.Select(listener => listener.What))}";
+                yield return $"{port} would be used for both {string.Join(" and ", place.Select(listener => listener.What))}";
         }
     }
 
@@ -107,7 +107,7 @@ internal sealed class DomainPlan
     {
         var text = new Lines();
         var word = YamlMap.Word(node.Role);
-        text.Add($"# Node \"{node.Id}\" of domain \"{_options.Name}\": its own settings. Paths are relative to this file.");
+        text.Add($"# Settings of node \"{node.Id}\" in domain \"{_options.Name}\". Paths are relative to this file.");
         text.Add($"# Check it with: massif check-config node.yaml        Start it with: massif {word} -c node.yaml");
         text.Add($"id: {node.Id}");
         text.Add($"role: {word}");
@@ -116,7 +116,7 @@ internal sealed class DomainPlan
         text.Add($"certificate: cert.pem");
         text.Add($"key: key.pem           # mode 600");
         text.Add($"ca: ca.pem");
-        text.Add($"durability: {YamlMap.Word(_options.Durability),-10} # power: survives a power failure; process: only kill -9");
+        text.Add($"durability: {YamlMap.Word(_options.Durability),-10} # power: survives power loss; process: only a process crash");
         text.Add($"log_level: information # debug, information, warning, error");
         if (node.BusPort > 0)
         {
@@ -164,28 +164,28 @@ internal sealed class DomainPlan
         text.Add($"  api_listen: \"{new HostPort(ListenHost(node.Host), node.ApiPort)}\"   # HTTPS; open it to operators");
         text.Add($"  rules: rules.yaml");
         text.Add($"  journal_limit_mib: {_options.DiskLimitMebibytes}   # delivered batches; the oldest are deleted first");
-        text.Add($"  stop_at_free_percent: 5     # stops writing when less of the disk is free");
+        text.Add($"  stop_at_free_percent: 5     # stop writing when free disk space falls below this");
     }
 
     private void AddEdge(Lines text, PlannedNode node)
     {
         var host = ListenHost(node.Host);
         text.Add($"edge:");
-        text.Add($"  spool_limit_mib: {_options.DiskLimitMebibytes}     # when it is full, TCP senders wait and UDP losses are counted");
-        text.Add($"  stop_at_free_percent: 5     # also full when less of the disk is free");
+        text.Add($"  spool_limit_mib: {_options.DiskLimitMebibytes}     # when full, TCP senders are blocked and UDP drops are counted");
+        text.Add($"  stop_at_free_percent: 5     # the spool also counts as full when free disk space falls below this");
         text.Add($"  batch_delay_ms: 5           # a batch is closed after this time even if it is not full");
-        text.Add($"  partial_frames_mib: 32      # memory for incomplete messages; above it the connection with the oldest one is closed");
-        text.Add($"  probes: [all]               # alerts for events in an order that is not normal (docs/collect/probes.md)");
-        text.Add($"  commands:                   # what the cores may order, within limits of this edge (docs/respond/blocking.md)");
-        text.Add($"    never: []                 # addresses and networks that are never blocked, such as those of your customers");
-        text.Add($"    longest: 30d              # no block is longer");
-        text.Add($"    # Firewalls, web servers and others ask here what to block. Their keys are in {ComponentKeys.FileName}.");
+        text.Add($"  partial_frames_mib: 32      # memory for incomplete messages; when exceeded, the oldest one's connection is closed");
+        text.Add($"  probes: [all]               # alert on abnormal sequences of events (docs/collect/probes.md)");
+        text.Add($"  commands:                   # local limits on commands from the cores (docs/respond/blocking.md)");
+        text.Add($"    never: []                 # addresses and networks that are never blocked, such as your customers'");
+        text.Add($"    longest: 30d              # maximum duration of a block");
+        text.Add($"    # Firewalls and web servers poll this endpoint for the block list. Their keys are in {ComponentKeys.FileName}.");
         text.Add($"    decisions:");
         text.Add($"      listen: \"{new HostPort(LoopbackOf(node.Host), node.DecisionsPort)}\"");
         text.Add($"  syslog:");
         AddListener(text, "syslog-udp", "udp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
         AddListener(text, "syslog-tcp", "tcp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
-        text.Add($"    # Replayed events keep the times in the lines, so only this machine may replay.");
+        text.Add($"    # Replayed events keep their original timestamps, so only local senders are allowed.");
         AddListener(text, "replay", "tcp", new(LoopbackOf(node.Host), node.ReplayPort), "replay", SendersOf("127.0.0.1"));
     }
 
@@ -196,7 +196,7 @@ internal sealed class DomainPlan
         text.Add($"      address: \"{address}\"");
         text.Add($"      mode: {mode}");
         text.Add($"      max_message_bytes: 65536");
-        text.Add($"      default_timezone: \"+00:00\"   # for times without a time zone");
+        text.Add($"      default_timezone: \"+00:00\"   # for timestamps without a time zone");
         text.Add($"      allowed_senders: {senders}");
         if (protocol == "tcp") text.Add($"      max_connections: 1000");
     }

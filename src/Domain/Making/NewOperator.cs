@@ -31,9 +31,9 @@ public sealed record NewOperator(string Id, string Domain, OperatorRole Role, Op
 
     /// <inheritdoc />
     public (string Name, string Text)? Settings => Role != OperatorRole.Console ? null : ("console.yaml", $"""
-        # Console "{Id}" of domain "{Domain}": its own settings. Paths are relative to this file.
+        # Settings of console "{Id}" in domain "{Domain}". Paths are relative to this file.
         id: {Id}
-        listen: "{new HostPort("127.0.0.1", ConsolePort)}"   # where browsers reach it
+        listen: "{new HostPort("127.0.0.1", ConsolePort)}"   # address that browsers connect to
         data: data                 # accounts and sessions
 
         """);

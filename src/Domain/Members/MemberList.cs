@@ -22,8 +22,8 @@ public sealed record MemberList(HostPort Listen, IReadOnlyList<MemberAddress> Me
         foreach (var map in root.Maps("members", 0, Most))
         {
             var member = MemberAddress.Read(map);
-            if (members.Exists(known => known.Id == member.Id)) map.Error("id", $"\"{member.Id}\" is already the id of another member");
-            if (members.Exists(known => known.Address == member.Address)) map.Error("address", "is already that of another member");
+            if (members.Exists(known => known.Id == member.Id)) map.Error("id", $"\"{member.Id}\" is already used by another member");
+            if (members.Exists(known => known.Address == member.Address)) map.Error("address", "is already used by another member");
             members.Add(member);
             map.End();
         }
@@ -35,7 +35,7 @@ public sealed record MemberList(HostPort Listen, IReadOnlyList<MemberAddress> Me
     /// <summary>Returns the text of the file.</summary>
     /// <param name="core">The id of the core.</param>
     public string ToYaml(string core) => string.Concat(
-        $"# The machines that help {core} to correlate. Written by: massif domain add member {core} ID --address HOST\n",
+        $"# Members that share the correlation work of {core}. Written by: massif domain add member {core} ID --address HOST\n",
         $"listen: {YamlText.Quoted(Listen.ToString())}\n",
         Members.Count == 0 ? "members: []\n" : "members:\n",
         string.Concat(Members.Select(member => $"  - {member.ToYaml()}\n")));

@@ -54,7 +54,7 @@ public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Cor
         }
         catch (Exception wrong) when (wrong is CryptographicException or ArgumentException) // The latter: the key belongs to another one.
         {
-            errors.Add(certificate, 0, "", $"is not a certificate that belongs to {keyName}");
+            errors.Add(certificate, 0, "", $"is not a certificate that matches {keyName}");
         }
 
         return null;

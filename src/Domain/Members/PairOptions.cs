@@ -33,7 +33,7 @@ public sealed record PairOptions(int Machine, HostPort Listen, MemberAddress Par
         var partner = map is null ? null : MemberAddress.Read(map);
         map?.End();
         root.End();
-        if (partner is not null && listen == partner.Address) root.Error("listen", "is the address of the other machine");
+        if (partner is not null && listen == partner.Address) root.Error("listen", "is the same as the partner's address");
         return errors.Count == before ? new(machine, listen!.Value, partner!, durability == PairDurability.Pair) : null;
     }
 
@@ -53,7 +53,7 @@ public sealed record PairOptions(int Machine, HostPort Listen, MemberAddress Par
         $"# {edge} has two machines; this is number {Machine}. Written by: massif domain add partner {edge}\n",
         $"machine: {Machine}\n",
         $"listen: {YamlText.Quoted(Listen.ToString())}\n",
-        $"durability: {(IsAwaited ? "pair" : "own ")}   # pair: an event is acknowledged when it is on both; own: when it is on this one\n",
+        $"durability: {(IsAwaited ? "pair" : "own ")}   # acknowledge once stored on both machines (pair) or on this one (own)\n",
         $"partner: {Partner.ToYaml()}\n");
 }
 

@@ -37,7 +37,7 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
         foreach (var item in map.Has("channels") ? map.Maps("channels", 0, ChannelsMax) : [])
         {
             var name = item.Name("name");
-            if (channels.Exists(other => other.Name == name)) item.Error("name", $"\"{name}\" is there twice");
+            if (channels.Exists(other => other.Name == name)) item.Error("name", $"\"{name}\" is listed twice");
             var limit = item.Has("limit_gib") ? item.Integer("limit_gib", 1, 1024 * 1024) * Gibibyte : default(long?);
             channels.Add(new(name, (int)item.Integer("days", 1, DaysMax, all.Days), limit, item));
             item.End();
@@ -45,7 +45,7 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
 
         var together = channels.Sum(channel => channel.LimitBytes ?? 0);
         if (together >= all.LimitBytes)
-            map.Error("channels", $"have {together / Gibibyte} GiB for themselves, but limit_gib is {all.LimitBytes / Gibibyte} for all");
+            map.Error("channels", $"reserve {together / Gibibyte} GiB, but the total limit_gib is {all.LimitBytes / Gibibyte}");
         return channels;
     }
 }
@@ -65,7 +65,7 @@ public sealed record ArchiveChannel(string Name, int Days, long? LimitBytes, Yam
         var known = domain.Channels.Select(channel => channel.Name).Append("events").ToHashSet();
         foreach (var (name, _, _, entry) in channels.Where(channel => !known.Contains(channel.Name)))
         {
-            var message = $"\"{name}\" is no channel of the domain; add it with: massif domain add channel {name}";
+            var message = $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name}";
             yield return new(entry.File, entry.LineOf("name"), $"{entry.Path}.name", message, string.Join(", ", known));
         }
     }

@@ -6,7 +6,7 @@ namespace Massif.Domain;
 /// <summary>The contents of a key file: the three private keys of a node, and the line numbers of two of them for messages.</summary>
 internal sealed record KeyFile(NodeKeys Keys, int AgreementLine, int SignatureLine)
 {
-    private const string Content = "a P-256, an X25519 and an Ed25519 key, each a PRIVATE KEY block of PEM";
+    private const string Content = "a P-256, an X25519 and an Ed25519 key, each in a PEM PRIVATE KEY block";
 
     // Positions in the arrays of Parse.
     private const int Tls = 0;
@@ -29,8 +29,8 @@ internal sealed record KeyFile(NodeKeys Keys, int AgreementLine, int SignatureLi
             if (pem[fields.Label].EndsWith("PRIVATE KEY", StringComparison.Ordinal))
             {
                 var (kind, key) = ReadKey(block, pem[fields.Base64Data], fields.DecodedDataLength);
-                if (key is null) errors.Add(file, line, "", "this private key is damaged, encrypted or of another kind", Content);
-                else if (keys[kind] is not null) errors.Add(file, line, "", $"this is a second {Names[kind]} key", Content);
+                if (key is null) errors.Add(file, line, "", "this private key is corrupt, encrypted or of an unsupported type", Content);
+                else if (keys[kind] is not null) errors.Add(file, line, "", $"duplicate {Names[kind]} key", Content);
                 else (keys[kind], lines[kind], key) = (key, line, null);
                 key?.Dispose();
             }

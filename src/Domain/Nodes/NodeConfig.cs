@@ -108,8 +108,8 @@ public sealed class NodeConfig : IDisposable
         var (domain, _) = DomainDescription.Parse(next.Text);
         var isGone = domain?.Find(Options.Id) is not { } self || !NextDomain.IsSame(Self, self);
         throw new NotInDomainException(isGone
-            ? $"{Options.Id} does not belong to the domain any more: it was removed or replaced. Stop it for good"
-            : $"{Options.Id} cannot go on in the next epoch: {string.Join("; ", errors)}");
+            ? $"{Options.Id} is no longer part of the domain: it was removed or replaced. Shut it down permanently"
+            : $"{Options.Id} cannot continue in the next epoch: {string.Join("; ", errors)}");
     }
 
     /// <inheritdoc />
@@ -137,7 +137,7 @@ public sealed class NodeConfig : IDisposable
         }
         else if (roleIsKnown && self.Role != options.Role)
         {
-            map.Error("role", $"is {YamlMap.Word(options.Role)}, but the domain has \"{self.Id}\" as {YamlMap.Word(self.Role)}");
+            map.Error("role", $"is {YamlMap.Word(options.Role)}, but the domain lists \"{self.Id}\" as {YamlMap.Word(self.Role)}");
         }
     }
 
@@ -146,7 +146,7 @@ public sealed class NodeConfig : IDisposable
         if (options.Edge is not { } edge) return;
         var known = string.Join(", ", domain.Channels.Select(channel => channel.Name));
         foreach (var (name, entry) in NamedChannel.Unknown(edge, domain))
-            entry.Error("channel", $"\"{name}\" is no channel of the domain; add it with: massif domain add channel {name}", known);
+            entry.Error("channel", $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name}", known);
     }
 
     private static void CheckFiles(NodeOptions options, YamlMap map)
@@ -169,7 +169,7 @@ public sealed class NodeConfig : IDisposable
         }
         catch (ArgumentException)
         {
-            errors.Add(options.KeyFile, 0, "", $"does not belong to the certificate {options.CertificateFile}");
+            errors.Add(options.KeyFile, 0, "", $"does not match the certificate {options.CertificateFile}");
         }
         finally
         {
@@ -198,7 +198,7 @@ public sealed class NodeConfig : IDisposable
         catch (Exception e) when (e is CryptographicException or ArgumentException or PlatformNotSupportedException)
         {
             // The text of the exception is not used, because it may quote the file, which may contain a key.
-            errors.Add(file, 0, "", "has the wrong contents", "PEM of a P-256 certificate");
+            errors.Add(file, 0, "", "has invalid contents", "a P-256 certificate in PEM format");
         }
 
         return null;
@@ -222,10 +222,10 @@ public sealed class NodeConfig : IDisposable
     {
         var (trust, certificate) = (new DomainTrust(domain, identity.Authority), identity.Certificate);
         var refusal = trust.CheckNode(certificate, isServer: true, out var node);
-        if (refusal is { } reason) errors.Add(options.CertificateFile, 0, "", $"every peer would refuse it: {reason.Text()}");
+        if (refusal is { } reason) errors.Add(options.CertificateFile, 0, "", $"every peer would reject it: {reason.Text()}");
         else if (node != self) errors.Add(options.CertificateFile, 0, "", $"is the certificate of \"{node!.Id}\", not of \"{self.Id}\"");
         else if (certificate.Issuer != certificate.Subject && !trust.IsSignedByAuthority(certificate))
-            errors.Add(options.CaFile, 0, "", $"is not the CA that signed {options.CertificateFile}; operators would be refused");
+            errors.Add(options.CaFile, 0, "", $"is not the CA that signed {options.CertificateFile}; operators would be rejected");
         return refusal is null && node == self;
     }
 
@@ -234,7 +234,7 @@ public sealed class NodeConfig : IDisposable
         void Check(string key, int line, PublicKey own, PublicKey pinned)
         {
             if (own.Equals(pinned)) return;
-            errors.Add(options.KeyFile, line, "", $"does not belong to the {key} of \"{self.Id}\" in {options.DomainFile}");
+            errors.Add(options.KeyFile, line, "", $"does not match the {key} of \"{self.Id}\" in {options.DomainFile}");
         }
 
         Check("agreement_key", file.AgreementLine, file.Keys.Public.Agreement, self.EndToEndKeys.Agreement);

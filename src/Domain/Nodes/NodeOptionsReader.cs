@@ -25,8 +25,8 @@ internal static class NodeOptionsReader
         var role = map.EnumOrNull<NodeRole>("role");
         if (role is NodeRole.Edge or NodeRole.Gateway)
             map.Refuse("bus", $"{(role == NodeRole.Edge ? "an edge" : "a gateway")} does not accept links, so it has no bus listener");
-        if (role is not (NodeRole.Edge or null)) map.Refuse("edge", "only an edge has this section");
-        if (role is not (NodeRole.Core or null)) map.Refuse("core", "only a core has this section");
+        if (role is not (NodeRole.Edge or null)) map.Refuse("edge", "is only valid for an edge");
+        if (role is not (NodeRole.Core or null)) map.Refuse("core", "is only valid for a core");
 
         var bus = map.Map("bus", required: role is NodeRole.Relay or NodeRole.Core);
         var http = map.Map("http");
