@@ -83,7 +83,7 @@ internal sealed class DomainChange(DomainSession session, ParseResult parse, boo
         var output = parse.InvocationConfiguration.Output;
         if (Console.IsInputRedirected)
         {
-            session.Say("Nothing was changed: add --yes, because nobody can answer here.");
+            session.Say("Not a terminal: pass --yes to confirm. Nothing was changed.");
             return false;
         }
 

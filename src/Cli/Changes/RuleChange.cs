@@ -75,7 +75,7 @@ internal static class RuleChange
     {
         if (Console.IsInputRedirected)
         {
-            session.Say("Nothing was changed: add --yes, because nobody can answer here.");
+            session.Say("Not a terminal: pass --yes to confirm. Nothing was changed.");
             return false;
         }
 

@@ -43,7 +43,7 @@ internal static partial class CheckConfigCommand
                 var found = Check(path);
                 mistakes.AddRange(found.Except(mistakes)); // Nodes that name the same file report the same mistakes.
                 if (found.Count > 0) continue;
-                parse.InvocationConfiguration.Output.WriteLine($"{path}: no mistake.");
+                parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
                 if (AddressWarning.OfFile(path) is { } warning) warnings.Add(warning);
                 if (Kind(path) == "parser" && ParserFile.Load(path, new()) is { } parser)
                     warnings.UnionWith(UnreachedMessages.Of(parser).Select(unreached => unreached.ToString()));
