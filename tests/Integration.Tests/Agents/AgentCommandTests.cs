@@ -20,7 +20,7 @@ public sealed class AgentCommandTests : IDisposable
         foreach (var line in lines.Skip(2).TakeWhile(line => line.Length > 0)) example.AppendLine(line[2..]);
         File.Copy(new TestCertificates(_directory["tls"]).Authority, _directory["edge-ca.pem"]);
         var file = _directory.Write("agent.yaml", example.ToString());
-        Assert.Equal((0, $"{file}: no mistake.\n", ""), await CommandLineTests.Run("check-config", file));
+        Assert.Equal((0, $"{file}: OK\n", ""), await CommandLineTests.Run("check-config", file));
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class AgentCommandTests : IDisposable
                     $"{file}:1: send_to: is \"edge1\" (allowed: HOST:PORT of a RELP listener, as in edge1.example:2514)",
                     $"{file}:2: http.listen: is \"0.0.0.0:80\"; health and metrics are not authenticated (allowed: a loopback address)",
                     $"{file}:3: queue: unknown key. Did you mean queue_limit_mib?",
-                    $"{file}:4: inputs: logs has mode: replay, which only an input of an edge can have",
+                    $"{file}:4: inputs: logs has mode: replay, which is only supported on an edge",
                     "4 mistakes.",
                 ],
                 error.TrimEnd().Split('\n'));

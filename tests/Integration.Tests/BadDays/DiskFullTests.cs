@@ -143,7 +143,7 @@ public sealed class DiskFullTests
         foreach (var lines in await domain.DeliveredAsync("log", Many, domain.Cores.SkipLast(1)))
             Assert.Equal(Senders.Numbered("log", Many, LineBytes), lines);
         await Wait.UntilAsync(
-            async () => (await ReportAsync(domain, "core4")).DiskTrouble?.Contains("Make room", StringComparison.Ordinal) == true,
+            async () => (await ReportAsync(domain, "core4")).DiskTrouble?.Contains("Free up disk space", StringComparison.Ordinal) == true,
             () => "core4 does not say that its disk is full");
         Assert.True(DurableOf(await ReportAsync(domain, "core4")) < DurableOf(await ReportAsync(domain, "core1")));
 

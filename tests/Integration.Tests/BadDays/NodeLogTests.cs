@@ -18,10 +18,10 @@ public sealed class NodeLogTests
         {
             await stranger.ConnectAsync(domain["core1"].BusListen!);
             await stranger.GetStream().WriteAsync("GET / HTTP/1.1\r\n\r\n"u8.ToArray());
-            await SaysAsync(" refused: the handshake failed (");
+            await SaysAsync(" rejected: the handshake failed (");
         }
 
-        Assert.Matches(@"memory: at most \S+ MiB in total", Assert.Single(Regex.Matches(Said(), "(?m)^.*memory: .*$")).Value);
+        Assert.Matches(@"memory: upper bound is \S+ MiB", Assert.Single(Regex.Matches(Said(), "(?m)^.*memory: .*$")).Value);
 
         string Said() => File.Exists(core.LogFile) ? File.ReadAllText(core.LogFile) : "";
 

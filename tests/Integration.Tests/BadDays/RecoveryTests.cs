@@ -96,8 +96,8 @@ public sealed class RecoveryTests : IAsyncLifetime
         Assert.Matches(@"edge1: \d+ batch(es)? left out, because core2.* did not have them", await HistoryAsync());
         var lost = await LostAsync();
         Assert.True(lost > 0);
-        var report = (await It.DeliveredAsync("which lacks", 1, "core2"))[0];
-        Assert.Contains($"which lacks {lost} batches of this edge", report[0], StringComparison.Ordinal);
+        var report = (await It.DeliveredAsync("which is missing", 1, "core2"))[0];
+        Assert.Contains($"which is missing {lost} batches of this edge", report[0], StringComparison.Ordinal);
         Assert.Empty(await It.LinesAsync("core2", "later"));
     }
 

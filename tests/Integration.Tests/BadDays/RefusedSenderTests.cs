@@ -12,10 +12,10 @@ public sealed class RefusedSenderTests
         var edge = domain.StartProcess("edge1");
         await SaysAsync(" runs as process ");
         await Senders.SendDatagramAsync(domain.Listener("syslog-udp"), "<13>hello");
-        await SaysAsync("listener syslog-udp refused senders that are not in its allowed_senders: 127.0.0.1 (1) event=refused ");
+        await SaysAsync("listener syslog-udp rejected senders that are not in its allowed_senders: 127.0.0.1 (1) event=refused ");
         await Assert.ThrowsAnyAsync<IOException>(
             () => Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("hello", 100_000)));
-        await SaysAsync("listener syslog-tcp refused senders that are not in its allowed_senders: 127.0.0.1 (1) event=refused ");
+        await SaysAsync("listener syslog-tcp rejected senders that are not in its allowed_senders: 127.0.0.1 (1) event=refused ");
 
         Task SaysAsync(string text) => Wait.UntilAsync(
             async () => File.Exists(edge.LogFile) && (await File.ReadAllTextAsync(edge.LogFile)).Contains(text, StringComparison.Ordinal),

@@ -71,7 +71,7 @@ public sealed class ReplicaDiskTests : IAsyncLifetime
                 && output.Contains($"NOT AGREED\n{Reason}\n", StringComparison.Ordinal),
             () => "status does not say why");
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.Numbered("stuck", 1));
-        await IsNotReadyAsync("edge1", "events wait for more than 5 s: 0 of 4 replicas have stored the oldest batch");
+        await IsNotReadyAsync("edge1", "events stalled for over 5 s: 0 of 4 replicas have stored the oldest batch");
     }
 
     private Task IsNotReadyAsync(string id, string reason) => Wait.UntilAsync(

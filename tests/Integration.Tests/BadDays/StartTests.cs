@@ -45,7 +45,7 @@ public sealed class StartTests : IAsyncLifetime
         var (code, error) = await StartAsync(id);
         Assert.Equal(4, code);
         Assert.Contains(address.ToString(), error, StringComparison.Ordinal);
-        Assert.Matches("in use|Another program uses", error);
+        Assert.Matches("in use|Another program is using", error);
         Assert.StartsWith($"{id}: ", error, StringComparison.Ordinal);
         Assert.Single(error.TrimEnd().Split('\n')); // No stack trace.
     }

@@ -41,7 +41,7 @@ public sealed class StopTests
             Assert.Contains(log, line => line.Contains($"runs as process {domain.Process(node).Id}", StringComparison.Ordinal));
             Assert.Single(log, line => line.EndsWith("stopping event=stopping", StringComparison.Ordinal));
             Assert.DoesNotContain(log, line => line.Contains(" event=memory_item ", StringComparison.Ordinal)); // For log_level: debug.
-            Assert.Single(log, line => line.Contains(" in total, without the program itself event=", StringComparison.Ordinal));
+            Assert.Single(log, line => line.Contains(", excluding the runtime event=", StringComparison.Ordinal));
         }
     }
 }

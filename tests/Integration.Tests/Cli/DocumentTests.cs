@@ -40,7 +40,7 @@ public sealed partial class DocumentTests : IDisposable
         {
             var input = document.StartsWith("collect/inputs/", StringComparison.Ordinal) ? "" : "  stdin: [{name: stdin}]\n";
             File.WriteAllText(node, $"{text}\n{example.Replace("channel: payments", "channel: urgent", StringComparison.Ordinal)}{input}");
-            Assert.Equal((0, $"{node}: no mistake.\n", ""), await CommandLineTests.Run("check-config", node));
+            Assert.Equal((0, $"{node}: OK\n", ""), await CommandLineTests.Run("check-config", node));
         }
 
         string Beside(string file) => _directory[$"domain/nodes/edge1/{file}"];
@@ -55,7 +55,7 @@ public sealed partial class DocumentTests : IDisposable
     {
         var example = Assert.Single(ExamplesIn(document, start));
         var file = _directory.Write("own.yaml", example);
-        Assert.Equal((0, $"{file}: no mistake.\n", ""), await CommandLineTests.Run("check-config", file));
+        Assert.Equal((0, $"{file}: OK\n", ""), await CommandLineTests.Run("check-config", file));
 
         Assert.Contains(old, example, StringComparison.Ordinal);
         _directory.Write("own.yaml", example.Replace(old, wrong, StringComparison.Ordinal));

@@ -125,7 +125,7 @@ public sealed class DomainCommandTests : IDisposable
             .Order(StringComparer.Ordinal)
             .ToArray();
         var (code, output, _) = await CommandLineTests.Run(["check-config", .. nodes]);
-        Assert.Equal((0, nodes.Length), (code, output.Split("no mistake").Length - 1));
+        Assert.Equal((0, nodes.Length), (code, output.Split(": OK\n").Length - 1));
 
         var shared = _directory["domain/domain.yaml"];
         File.WriteAllText(shared, File.ReadAllText(shared).Replace("epoch: 1 ", "epoch: 0 ", StringComparison.Ordinal));
@@ -136,7 +136,7 @@ public sealed class DomainCommandTests : IDisposable
         }
 
         (code, output, var error) = await CommandLineTests.Run(["check-config", .. nodes]);
-        Assert.Equal((2, nodes.Length - 2), (code, output.Split("no mistake").Length - 1));
+        Assert.Equal((2, nodes.Length - 2), (code, output.Split(": OK\n").Length - 1));
         Assert.Single(error.Split('\n'), line => line.Contains("domain.yaml:7: epoch: is 0", StringComparison.Ordinal));
     }
 

@@ -91,14 +91,14 @@ public sealed class GetCommandTests
             """;
         using var directory = new TemporaryDirectory();
         var file = directory.Write("door.yaml", Text + " {}");
-        var refusal = $"{file}:10: examples[0].fields: is empty, so the example proves nothing (allowed: at least one field)\n";
+        var refusal = $"{file}:10: examples[0].fields: is empty, so the example checks nothing (allowed: at least one field)\n";
         var refused = await CommandLineTests.Run("check-config", file);
         Assert.Equal(2, refused.Code);
         Assert.StartsWith(refusal, refused.Error, StringComparison.Ordinal);
 
         directory.Write("door.yaml", Text + " {user.name: alice}");
-        var warning = $"{file}:7: messages: warning: no example reaches this entry\n";
-        Assert.Equal((0, $"{file}: no mistake.\n", warning), await CommandLineTests.Run("check-config", file));
+        var warning = $"{file}:7: messages: warning: no example covers this entry\n";
+        Assert.Equal((0, $"{file}: OK\n", warning), await CommandLineTests.Run("check-config", file));
         var listed = await CommandLineTests.Run("get", "parsers", "--parsers", directory.Path);
         Assert.Equal((0, warning), (listed.Code, listed.Error));
     }

@@ -59,7 +59,7 @@ public sealed class MemberChangeTests : IDisposable
         taken.Start();
         Assert.Equal(0, Add(["m1"], taken.LocalEndpoint.ToString()!));
         var (code, _, error) = await CommandLineTests.Run("member", "-c", Path.Combine(Home, "members", "m1", "member.yaml"));
-        Assert.Equal((4, $"m1: {taken.LocalEndpoint} cannot be used for members: Address already in use\n"), (code, error));
+        Assert.Equal((4, $"m1: cannot listen for members on {taken.LocalEndpoint}: Address already in use\n"), (code, error));
     }
 
     [Fact]

@@ -136,7 +136,7 @@ public sealed class OperatorCommandTests : OperatorCommands
             .Replace("first", core2, StringComparison.Ordinal));
         var (code, output, _) = await RunAsync("status");
         Assert.Equal(1, code);
-        Assert.Contains("its key is not the one in domain.yaml", output, StringComparison.Ordinal);
+        Assert.Contains("its key does not match the one in domain.yaml", output, StringComparison.Ordinal);
 
         string KeyOf(string id) => Convert.ToBase64String(Configs[0].Domain.Find(id)!.PublicKey.Span);
     }
@@ -167,7 +167,7 @@ public sealed class OperatorCommandTests : OperatorCommands
             Assert.Equal(0, code);
             Assert.DoesNotContain("WARNING", output, StringComparison.Ordinal);
             var warning = Assert.Single(error.TrimEnd().Split('\n'));
-            Assert.StartsWith("WARNING: the certificate of operator \"operator\" ends on ", warning, StringComparison.Ordinal);
+            Assert.StartsWith("WARNING: the certificate of operator \"operator\" expires on ", warning, StringComparison.Ordinal);
         }
     }
 

@@ -71,7 +71,7 @@ public sealed class PartnerChangeTests : IDisposable
         {
             var (code, _, error) = await CommandLineTests.Run("check-config", file);
             Assert.Equal(2, code);
-            Assert.Contains("is not a certificate that belongs to pair.key", error, StringComparison.Ordinal);
+            Assert.Contains("is not a certificate that matches pair.key", error, StringComparison.Ordinal);
         }
     }
 

@@ -74,7 +74,8 @@ public sealed class PortTests : IDisposable
     }
 
     [Theory]
-    [InlineData("init DIR --decisions-port 7600", "port 7600 of 127.0.0.1 would be the health port of core1 and the list of blocked")]
+    [InlineData(
+        "init DIR --decisions-port 7600", "port 7600 of 127.0.0.1 would be used for both the health port of core1 and the block list")]
     [InlineData("init DIR --decisions-port 0", "--decisions-port is 0; allowed: 1 to 65535.")]
     [InlineData("domain add edge e --http-port 65536", "--http-port is 65536; allowed: 1 to 65535.")]
     [InlineData("domain add relay r --api-port 9000", "--api-port does not apply to relay; it applies to: core.")]

@@ -5,7 +5,7 @@ namespace Massif.Integration.Tests.Cli;
 /// <summary>What <c>massif up</c> prints. No node runs.</summary>
 public sealed class UpOutputTests : IDisposable
 {
-    private const string Clock = "clock: unsync event=unsync";
+    private const string Clock = "clock: not synchronized event=unsync";
     private readonly StringWriter _output = new();
 
     public void Dispose() => _output.Dispose();
@@ -21,7 +21,7 @@ public sealed class UpOutputTests : IDisposable
         Log(log, "core1", "info ", "link to core2: up event=up peer=core2");
         log.EndStartup();
         log.BeginShutdown();
-        Log(log, "core1", "warn ", "link to core2: down (this node stops) event=down peer=core2");
+        Log(log, "core1", "warn ", "link to core2: down (this node is shutting down) event=down peer=core2");
         Assert.Equal(lines, Lines().Length);
     }
 
@@ -39,9 +39,9 @@ public sealed class UpOutputTests : IDisposable
         var recovery = Log(log, "core1", "info ", "link to core4: up event=up peer=core4");
         var down = Log(log, "core1", "warn ", "link to core2: down (closed) event=down peer=core2");
         var held = $"core1 | {Entry("core1", "warn ", Unreachable("core4"))}";
-        var synchronized = Log(log, "core2", "info ", "clock: sync, wrong by at most 1 ms event=sync");
-        var writable = Log(log, "core2", "info ", "disk: can write again event=disk_works");
-        Log(log, "core3", "info ", "clock: sync, wrong by at most 1 ms event=sync");
+        var synchronized = Log(log, "core2", "info ", "clock: synchronized, maximum error 1 ms event=sync");
+        var writable = Log(log, "core2", "info ", "disk: writable again event=disk_works");
+        Log(log, "core3", "info ", "clock: synchronized, maximum error 1 ms event=sync");
         const string Others = $"core1 | also reported by core2: {Clock}";
         Assert.Equal([first, error, "core2 | Unhandled exception.", held, Others, later, recovery, down, synchronized, writable], Lines());
     }
@@ -67,7 +67,7 @@ public sealed class UpOutputTests : IDisposable
     }
 
     private static string Unreachable(string peer) =>
-        $"{peer} cannot be reached at 127.0.0.1:1: Connection refused; this node keeps trying event=unreachable peer={peer} remote=x";
+        $"{peer} cannot be reached at 127.0.0.1:1: Connection refused; retrying event=unreachable peer={peer} remote=x";
 
     private static string Entry(string id, string level, string text) => $"2026-12-01T08:00:00.000Z {level} {id}: {text}";
 
