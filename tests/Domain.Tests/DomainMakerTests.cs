@@ -56,7 +56,7 @@ public sealed class DomainMakerTests
                 Errors(new() { RulesText = "", Address = host }));
         Assert.Equal(
             [
-                "ports: port 5515 of 127.0.0.1 would be syslog at edge1 and replay at edge1",
+                "ports: port 5515 of 127.0.0.1 would be used for both syslog on edge1 and replay on edge1",
                 "ports: port 65536 of 127.0.0.1 would be used for the bus of relay2, but the highest port is 65535",
             ],
             Errors(new() { RulesText = "", SyslogPort = 5515, BusPort = 65_531 }).Order(StringComparer.Ordinal));

@@ -75,7 +75,7 @@ public sealed class PythonPatternTests
     [InlineData(@"[z-a]", "has an invalid character range")]
     [InlineData(@"a\", "ends with a backslash")]
     [InlineData(@"(a)\2", "refers to unknown group '2'")]
-    [InlineData(@"(?P<a>x)(?P<a>y)", "has two groups 'a'")]
+    [InlineData(@"(?P<a>x)(?P<a>y)", "has two groups named 'a'")]
     [InlineData(@"(?<=a+)b", "has a variable-length lookbehind")]
     [InlineData(@"(?>a)", "has an unknown group type")]
     [InlineData(@"((a{99}){99}){99}", "is too large")]

@@ -85,7 +85,7 @@ public sealed class DiskTroubleTests
         var ticket = test.Sync();
 
         Assert.Equal(
-            $"{test.Directory} has 600 bytes; 600 more would exceed its limit of 1000.", await test.NextTrouble());
+            $"{test.Directory} uses 600 bytes; 600 more would exceed its limit of 1000.", await test.NextTrouble());
         Assert.False(test.HasAnswer);
         Assert.Equal(600, test.Disk.Counters.BytesWaiting);
 

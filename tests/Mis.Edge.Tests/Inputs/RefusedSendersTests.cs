@@ -29,7 +29,7 @@ public sealed class RefusedSendersTests
         refused.Add(IPAddress.Parse("192.0.2.1"), "expired");
         refused.Add(IPAddress.Parse("192.0.2.1"), "unknown");
         refused.Add(IPAddress.Parse("192.0.2.1"));
-        Assert.Equal("192.0.2.1 (3); the last one: unknown", refused.Take(0));
+        Assert.Equal("192.0.2.1 (3); last error: unknown", refused.Take(0));
         refused.Add(IPAddress.Parse("192.0.2.1"));
         Assert.Equal("192.0.2.1 (1)", refused.Take(RefusedSenders.PauseMilliseconds));
     }

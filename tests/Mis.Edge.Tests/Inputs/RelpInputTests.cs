@@ -90,7 +90,7 @@ public sealed class RelpInputTests : IAsyncDisposable
         Assert.Equal(0, await _sender.ReceiveAsync(new byte[1]));
         Assert.Equal(CloseReason.ProtocolError, (await _sink.NextClosed()).Reason);
         var refused = _input.Refused.Select(one => one.Take(0)).OfType<string>().Single();
-        Assert.EndsWith($"(1); the last one: {reason}", refused, StringComparison.Ordinal);
+        Assert.EndsWith($"(1); last error: {reason}", refused, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed class BuiltinParserTests : IDisposable
     {
         var set = Load(Own);
         Assert.Equal([null, "sshd 9", "pam 2"], Readers(set));
-        Assert.Equal("parsers changed: replaced sshd 4 by 9", ParserChange.Of(ParserSet.Standard, set).Text);
+        Assert.Equal("parsers changed: replaced sshd 4 with 9", ParserChange.Of(ParserSet.Standard, set).Text);
     }
 
     [Fact]

@@ -80,7 +80,7 @@ public sealed class ChangedParsersTests : IDisposable
         Assert.All(read, one => Assert.Equal(one.Version switch { "door 1" => "first", "door 2" => "second", _ => "" }, one.Action));
         Assert.Equal(["door 1", "door 2", ""], read.Select(one => one.Version).Distinct());
         Assert.Equal(
-            ["parsers changed: replaced door 1 by 2", "refused", "parsers changed: withdrawn door 2", "refused"],
+            ["parsers changed: replaced door 1 with 2", "refused", "parsers changed: withdrawn door 2", "refused"],
             events.Where(one => one.Action is "configuration_changed" or "refused")
                 .Select(one => one.Action == "refused" ? one.Action : one.Message));
     }

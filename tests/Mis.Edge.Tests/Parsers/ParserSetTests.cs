@@ -65,7 +65,8 @@ public sealed class ParserSetTests : IDisposable
         var change = ParserChange.Of(before, after);
         var (old, gate, next) = (VersionOf(before, "old"), VersionOf(before, "gate"), VersionOf(after, "gate"));
         Assert.Equal(
-            $"parsers changed: added ossim.new {VersionOf(after, "new")}; replaced ossim.gate {gate} by {next}; withdrawn ossim.old {old}",
+            $"parsers changed: added ossim.new {VersionOf(after, "new")}; replaced ossim.gate {gate} with {next}; "
+            + $"withdrawn ossim.old {old}",
             change.Text);
         Assert.Equal(["ossim.old", "ossim.gate"], change.Names.Select(name => name.Text));
     }

@@ -77,7 +77,7 @@ public sealed class SourceWatchTests
         Assert.Null(_draft.ParserName);
         Assert.Equal(1, _counters.Of("massif_parser_failures_total{parser=\"broken\"}").Value);
         var report = Assert.Single(Check());
-        Assert.Equal(("parser_failed", "parser broken failed at 1 line (InvalidOperationException)"), (report.Action.Text, report.Message));
+        Assert.Equal(("parser_failed", "parser broken failed on 1 line (InvalidOperationException)"), (report.Action.Text, report.Message));
         Assert.Equal(new FailedParser("broken", 1, false), Assert.Single(SourcePage.Of(_watch, new(0)).FailedParsers));
     }
 

@@ -75,7 +75,7 @@ public sealed class ElasticsearchDestinationTests : IAsyncLifetime
         _server.Verdict = _ => (status, type, "no");
         await using var destination = await Block.OpenAsync(Options);
         var failure = await Assert.ThrowsAsync<DestinationException>(() => destination.WriteAsync(Documents(2), default));
-        Assert.EndsWith($"into logs-massif-default: status {status}, {type}: no", failure.Message, StringComparison.Ordinal);
+        Assert.EndsWith($"for logs-massif-default: status {status}, {type}: no", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

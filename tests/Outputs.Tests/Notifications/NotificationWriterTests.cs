@@ -46,7 +46,7 @@ public sealed class NotificationWriterTests : IDisposable
         Assert.Equal("Look for a login that succeeded.\nRunbook: https://wiki.example.org/ssh", description);
         Assert.Contains(
             "\nWhat it means and what to do:\n  Many failed logins | from one address: Look for a login that succeeded. "
-            + "Runbook: https://wiki.example.org/ssh\n\nLook at it:",
+            + "Runbook: https://wiki.example.org/ssh\n\nDetails:",
             message.GetProperty("text").GetString(),
             StringComparison.Ordinal);
     }

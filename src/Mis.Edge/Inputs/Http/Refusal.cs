@@ -33,7 +33,7 @@ internal sealed record Refusal(int Status, string Reason, string Text, int HecCo
 
     /// <summary>Gets the refusal while the spool is full or the disk does not keep up.</summary>
     public static Refusal EdgeFull { get; } =
-        new(StatusCodes.Status503ServiceUnavailable, "edge_full", "Server is busy: the edge's spool is full", Busy);
+        new(StatusCodes.Status503ServiceUnavailable, "edge_full", "Server is busy: the spool is full", Busy);
 
     /// <summary>Gets the refusal while the requests of this sender, or of all, use all their memory.</summary>
     public static Refusal TooMany { get; } =
