@@ -137,7 +137,7 @@ public sealed class DomainCommandTests : IDisposable
 
         (code, output, var error) = await CommandLineTests.Run(["check-config", .. nodes]);
         Assert.Equal((2, nodes.Length - 2), (code, output.Split(": OK\n").Length - 1));
-        Assert.Single(error.Split('\n'), line => line.Contains("domain.yaml:7: epoch: is 0", StringComparison.Ordinal));
+        Assert.Single(error.Split('\n'), line => line.Contains("domain.yaml:8: epoch: is 0", StringComparison.Ordinal));
     }
 
     [Theory]
