@@ -33,6 +33,7 @@ internal sealed partial class EdgeCommandServices : IAsyncDisposable
             TimeProvider.System)
         {
             Fetched = blocks => _ = PostAsync(blocks, default),
+            Delivered = blocks => _ = PostAsync(blocks, default),
         };
     }
 
@@ -100,7 +101,7 @@ internal sealed partial class EdgeCommandServices : IAsyncDisposable
     [LoggerMessage(
         Level = LogLevel.Warning,
         EventName = "commands_go_on",
-        Message = "commands take effect again: the file {File} is gone")]
+        Message = "commands have resumed: the file {File} was removed")]
     private static partial void LogGoesOn(ILogger logger, string file);
 
     private sealed class Message(object content) : IHostRequest

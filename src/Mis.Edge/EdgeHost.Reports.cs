@@ -48,7 +48,7 @@ public sealed partial class EdgeHost
         }
 
         if (_commands.TakeTrouble() is not { } trouble) return;
-        _internal.Fill(_draft, EventActions.BlockingChanged, trouble.Length == 0 ? "commands take effect" : trouble, Read(now));
+        _internal.Fill(_draft, EventActions.BlockingChanged, trouble.Length == 0 ? "blocking has resumed" : trouble, Read(now));
         BlockingReport.AddTo(_draft, trouble);
         _internalEvents.Add();
         Add(now); // After the start, which the cores take for the end of all troubles.

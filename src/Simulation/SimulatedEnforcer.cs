@@ -34,7 +34,7 @@ internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge) : IEnf
         var failures = fails ? _next.Blocks.Select(block => block.Command).Distinct().ToDictionary(id => id, _ => "it is busy") : [];
         if (fails) Plan(200 * VirtualTime.Millisecond);
         else Blocks = _next.Blocks;
-        edge.Tell(new(number, failures) { Trouble = fails ? "it is busy" : null });
+        edge.Tell(new(number, failures) { Trouble = fails ? "it is busy" : null, AppliedBy = "firewall" });
         if (!fails) world.Commands!.Enforced(edge);
     }
 

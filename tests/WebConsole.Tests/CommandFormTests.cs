@@ -24,7 +24,7 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         await keys.PressAsync("Tab");
         await keys.TypeAsync("event.outcome == ");
         await keys.PressAsync("Tab");
-        await Button(olga, "Next: see what it does").PressAsync("Enter");
+        await Button(olga, "Preview").PressAsync("Enter");
         await olga.Page.GetByText("column").WaitForAsync();
         await olga.CheckBothAsync("a setting with a mistake");
         await olga.Page.GetByLabel("Condition", new() { Exact = true }).FocusAsync();
@@ -32,19 +32,19 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         await keys.TypeAsync("failure ");
         await keys.PressAsync("Tab");
         await olga.Page.GetByLabel("Where").SelectOptionAsync("some edges");
-        await Button(olga, "Next: see what it does").PressAsync("Enter");
+        await Button(olga, "Preview").PressAsync("Enter");
         await olga.Page.GetByText("Choose an edge.").WaitForAsync();
         await olga.Page.GetByLabel("edge1").PressAsync("Space");
-        await Button(olga, "Next: see what it does").PressAsync("Enter");
+        await Button(olga, "Preview").PressAsync("Enter");
         await olga.Page.GetByText("2 events").WaitForAsync();
-        await olga.Page.GetByText("that meet the condition in the last day").WaitForAsync();
+        await olga.Page.GetByText("that match the condition in the last day").WaitForAsync();
         await olga.CheckBothAsync("what a setting does");
         await olga.Page.Locator("[aria-label='The command']:focus").WaitForAsync(); // The console moves the focus after it is shown.
         await keys.PressAsync("Tab");
         await keys.PressAsync("Enter");
         await olga.Page.GetByText("Set filter to event.outcome == failure").WaitForAsync();
         Team.Report(CommandOutcome.Active);
-        await olga.Page.GetByText("in force", new() { Exact = true }).WaitForAsync();
+        await olga.Page.GetByText("active", new() { Exact = true }).WaitForAsync();
         Assert.Equal("filter set to \"event.outcome == failure\" at edge1 for 1 h", Team.Order.History[^1].Changes.Single());
     }
 
@@ -59,13 +59,13 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         foreach (var wrong in new[] { "", "0", "1000001" })
         {
             await rate.FillAsync(wrong);
-            await Button(olga, "Next: see what it does").ClickAsync();
-            await olga.Page.GetByText("Give a whole number from 1 to 1,000,000.").WaitForAsync();
+            await Button(olga, "Preview").ClickAsync();
+            await olga.Page.GetByText("Enter a whole number from 1 to 1,000,000.").WaitForAsync();
             Assert.Equal("true", await rate.GetAttributeAsync("aria-invalid"));
         }
 
         await rate.FillAsync("500");
-        await Button(olga, "Next: see what it does").ClickAsync();
+        await Button(olga, "Preview").ClickAsync();
         await olga.Page.GetByText("rate set to \"500\" at all edges for 1 h").WaitForAsync();
     }
 
@@ -75,9 +75,9 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/commands/ask");
         await olga.CheckBothAsync("the form for a question");
         await olga.Page.GetByLabel("sources").CheckAsync();
-        await Button(olga, "Ask").ClickAsync();
-        await olga.Page.GetByText("no answer yet").WaitForAsync();
-        Team.Report(CommandOutcome.Active, "the most events come from: 192.0.2.1: 12 events, web-1: 1 event");
+        await Button(olga, "Send query").ClickAsync();
+        await olga.Page.GetByText("no response yet").WaitForAsync();
+        Team.Report(CommandOutcome.Active, "busiest sources: 192.0.2.1: 12 events, web-1: 1 event");
         await olga.Page.GetByRole(AriaRole.Listitem).GetByText("192.0.2.1: 12 events").WaitForAsync();
         await olga.CheckBothAsync("an answer");
     }
@@ -89,17 +89,17 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         await using var ada = await OpenAsync("ada", PersonRole.Administrator, "/commands/policy");
         var never = ada.Page.GetByLabel("Never blocked");
         await never.FillAsync("198.51.100.7/24");
-        await Button(ada, "Next: see what changes").ClickAsync();
+        await Button(ada, "Preview").ClickAsync();
         await ada.Page.GetByText("give either 198.51.100.7 or 198.51.100.0/24").WaitForAsync();
         await never.FillAsync("198.51.100.0/24");
-        await ada.Page.GetByLabel("blocks of networks").CheckAsync();
+        await ada.Page.GetByLabel("network blocks").CheckAsync();
         await ada.CheckBothAsync("the form for the policy");
-        await Button(ada, "Next: see what changes").ClickAsync();
-        await ada.Page.GetByText("a second person has to approve blocks of networks").WaitForAsync();
+        await Button(ada, "Preview").ClickAsync();
+        await ada.Page.GetByText("network blocks require approval").WaitForAsync();
         await ada.Page.GetByText("This ends 1 command").WaitForAsync();
         await ada.CheckBothAsync("what a policy changes");
-        await Button(ada, "Decide it").ClickAsync();
-        await ada.Page.GetByText("The policy holds now").WaitForAsync();
+        await Button(ada, "Apply policy").ClickAsync();
+        await ada.Page.GetByText("Policy updated").WaitForAsync();
         Assert.Equal("198.51.100.0/24", await never.InputValueAsync());
         Assert.Equal("second_person: [network]\nnever: [\"198.51.100.0/24\"]\n", Team.Order.CommandsAfter(0).Policy);
 

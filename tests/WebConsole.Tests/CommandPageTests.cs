@@ -13,15 +13,15 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms");
         await ann.Page.GetByText("198.51.100.7").ClickAsync();
         await Button(ann, "Block address").ClickAsync();
-        await ann.Page.GetByLabel("Length").SelectOptionAsync("4 h");
+        await ann.Page.GetByLabel("Duration").SelectOptionAsync("4 h");
         await ann.CheckBothAsync("the form for a block");
-        await Button(ann, "Next: see whom it hits").ClickAsync();
+        await Button(ann, "Preview").ClickAsync();
         await ann.Page.GetByText("2 events").WaitForAsync();
         await ann.Page.GetByText("Failed password").First.WaitForAsync();
         await ann.CheckBothAsync("whom a block hits");
-        await Button(ann, "Propose it").ClickAsync();
+        await Button(ann, "Request approval").ClickAsync();
         await ann.Page.GetByText("Deny 198.51.100.7").ClickAsync();
-        await ann.Page.GetByText("when another person approves it").WaitForAsync();
+        await ann.Page.GetByText("when another operator or administrator approves it").WaitForAsync();
         Assert.Equal(0, await ann.Page.Locator("main fluent-button").CountAsync());
 
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/commands");
@@ -42,15 +42,31 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
     }
 
     [ToolFact("chromium")]
+    public async Task A_block_is_green_only_after_a_firewall_has_fetched_it()
+    {
+        Team.Decide(DecisionKind.Commands, "do: deny\naddresses: [198.51.100.7]");
+        Team.Report(CommandOutcome.Active, EnforcementDetail.Listed);
+        await using var olga = await OpenAsync("olga", PersonRole.Operator, "/commands");
+        await olga.Page.Locator(".commands .mark-warn").GetByText("not enforced").WaitForAsync();
+        await olga.Page.GetByText("Deny 198.51.100.7").ClickAsync();
+        await olga.Page.Locator(".edge-states").GetByText(EnforcementDetail.Listed).WaitForAsync();
+        Assert.Equal(0, await olga.Page.Locator("main .mark-good").CountAsync());
+
+        Team.Report(CommandOutcome.Active, EnforcementDetail.Of(null, "bouncer 'fw' at 192.0.2.1"));
+        await olga.Page.Locator(".facts .mark-good").GetByText("enforced").WaitForAsync();
+        await olga.Page.Locator(".edge-states").GetByText("fetched by bouncer 'fw' at 192.0.2.1").WaitForAsync();
+    }
+
+    [ToolFact("chromium")]
     public async Task What_the_replicas_refuse_is_shown_with_their_reason_and_nothing_is_blocked()
     {
         Team.Decide(DecisionKind.Commands, "do: policy\nsecond_person: []\nnever: [203.0.113.0/24]");
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/commands/order");
         await olga.Page.GetByLabel("Addresses").FillAsync("198.51.100.7, 127.0.0.1");
-        await Button(olga, "Next: see whom it hits").ClickAsync();
+        await Button(olga, "Preview").ClickAsync();
         await olga.Page.GetByText("127.0.0.1 has the machine itself (loopback), which is never blocked").WaitForAsync();
         await olga.Page.GetByLabel("Addresses").FillAsync("203.0.113.20");
-        await Button(olga, "Next: see whom it hits").ClickAsync();
+        await Button(olga, "Preview").ClickAsync();
         await Button(olga, "Deny now").ClickAsync();
         await olga.Page.GetByText("203.0.113.20: the policy of the domain never blocks 203.0.113.0/24").WaitForAsync();
         Assert.Empty(Team.Order.CommandsAfter(0).Commands);
@@ -62,7 +78,7 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         Team.Decide(DecisionKind.Commands, "do: allow\naddresses: [203.0.113.20]");
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/commands/order");
         await olga.Page.GetByLabel("Addresses").FillAsync("203.0.113.20");
-        await Button(olga, "Next: see whom it hits").ClickAsync();
+        await Button(olga, "Preview").ClickAsync();
         await olga.Page.GetByText("203.0.113.20 stays allowed at ").WaitForAsync();
     }
 
@@ -74,7 +90,7 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         await vic.Page.GetByText("tries passwords").WaitForAsync();
         Assert.Equal(0, await vic.Page.Locator("main fluent-button").CountAsync());
         await vic.Page.GetByText("Deny 198.51.100.7").ClickAsync();
-        await vic.Page.GetByRole(AriaRole.Heading, new() { Name = "What happened" }).WaitForAsync();
+        await vic.Page.GetByRole(AriaRole.Heading, new() { Name = "History" }).WaitForAsync();
         Assert.Equal(0, await vic.Page.Locator("main fluent-button").CountAsync());
         await vic.Page.GotoAsync(new Uri(Team.Console.Address, "/commands/order?address=192.0.2.1").ToString());
         await vic.Page.GetByText("Your role does not allow this").WaitForAsync();

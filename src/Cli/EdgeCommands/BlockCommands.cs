@@ -15,7 +15,8 @@ internal static class BlockCommands
     public static Command CreateDeny() => Create(
         CommandDeed.Deny,
         "Block addresses. Edges add them to their block lists, which the configured enforcers apply. Without --yes, the command first " +
-        "shows who would be affected.\n\nExit status:\n0: Success.\n1: An edge did not apply the command.")
+        "shows who would be affected. Success does not imply that a firewall has fetched the block; \"massif command ls\" shows that." +
+        "\n\nExit status:\n0: Success.\n1: An edge did not apply the command.")
         .WithExamples(
             "massif command deny 198.51.100.7 --for 1h --reason \"password guessing\"",
             "massif command deny 198.51.100.0/28 --edge edge1 --dry-run",
@@ -104,7 +105,7 @@ internal static class BlockCommands
         var open = known.Commands.Values.Count(one => one.IsOpen);
         if (refusal is null && open + ranges.Count > CommandBook.OpenMax)
             refusal = $"there are {open} commands, so {ranges.Count} more would exceed the limit of {CommandBook.OpenMax}";
-        if (refusal is not null) session.Say($"Refused, and nothing is ordered: {refusal}.");
+        if (refusal is not null) session.Say($"Rejected; nothing was changed: {refusal}.");
         return refusal is not null;
     }
 
@@ -134,7 +135,7 @@ internal static class BlockCommands
             isRight = false;
         }
 
-        if (isRight && ranges.Count == 0) error.WriteLine("Give an address, or --file.");
+        if (isRight && ranges.Count == 0) error.WriteLine("Specify an address or --file.");
         return isRight ? ranges : null;
     }
 }

@@ -44,7 +44,7 @@ internal static class CommandChoice
             if (AddressRange.Parse(id, out _) is { } range)
             {
                 found.AddRange(open[range.ToString()]);
-                if (!open.Contains(range.ToString())) say($"No command for {range} is in force or waits.");
+                if (!open.Contains(range.ToString())) say($"There is no active or pending command for {range}.");
                 continue;
             }
 
@@ -59,7 +59,7 @@ internal static class CommandChoice
 
             say(fitting.Count == 0
                 ? $"There is no command {Output.Printable(id)}. See: massif command ls --all"
-                : $"{id} fits {fitting.Count} commands; give more digits.");
+                : $"{id} matches {fitting.Count} commands; use a longer prefix.");
             return null;
         }
 
@@ -92,7 +92,7 @@ internal static class CommandChoice
     public static async Task<CommandList?> AllAsync(VotingClient client, Action<string> say, CancellationToken cancel)
     {
         if (await client.GetCommandsAsync(null, cancel) is { Answered: true } list) return list;
-        say("f + 1 replicas do not agree on the commands at the moment. See: massif status");
+        say("Fewer than f + 1 cores returned the list of commands. See: massif status");
         return null;
     }
 
@@ -101,6 +101,6 @@ internal static class CommandChoice
     private static void Check(ArgumentResult result, Func<string, bool> isRight)
     {
         foreach (var token in result.Tokens.Where(token => !isRight(token.Value)))
-            result.AddError($"\"{token.Value}\" is no id of a command. massif command ls shows them.");
+            result.AddError($"\"{token.Value}\" is not a command ID. See: massif command ls");
     }
 }

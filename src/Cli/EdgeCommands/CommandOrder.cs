@@ -28,7 +28,7 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         var result = ExitCodes.Ok;
         foreach (var part in parts)
             if (await RunPartAsync(part, cancel) is not ExitCodes.Ok and var code) result = code;
-        if (_ordered < count) session.Say($"Only {_ordered} of {count} were ordered. See: massif command ls");
+        if (_ordered < count) session.Say($"Only {_ordered} of {count} were submitted. See: massif command ls");
         return result;
     }
 
@@ -50,12 +50,15 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         var results = await SettledAsync(client, before, request, cancel);
         // What an edge had refused before does not make an undo fail.
         var isUndo = request.Deed == CommandDeed.Undo;
-        foreach (var one in results) Print(one, place => !isUndo || place.State == CommandStage.Undone);
+        var view = await CommandView.CreateAsync(client, results, cancel);
+        foreach (var one in results) Print(view, one, place => !isUndo || place.State == CommandStage.Undone);
+        if (!isJson && results.Any(IsOnlyListed))
+            session.Say("Traffic is not blocked until a firewall fetches the list. To verify: massif command ls");
         var hasFailed = results.Any(one => one.Edges.Any(place => isUndo
             ? place.IsNotLifted
             : place.State is CommandStage.Failed or CommandStage.Refused || place.Detail == CommandPlace.NeverConfirmed));
         if (results.Count > 0) return hasFailed ? ExitCodes.Failed : ExitCodes.Ok;
-        session.Say("The cores have the command, but do not show it yet. See: massif command ls");
+        session.Say("The cores accepted the command, but do not list it yet. See: massif command ls");
         return ExitCodes.Failed;
     }
 
@@ -77,6 +80,9 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         return found;
     }
 
+    private static bool IsOnlyListed(CommandRecord one) => one.Edges.Any(place => place.Detail == EnforcementDetail.Listed)
+        && !one.Edges.Any(place => EnforcementDetail.IsEnforced(place.Detail));
+
     private static bool IsSettled(CommandRecord one) =>
         one.Edges.All(place => place.State != CommandStage.Sent && !place.IsNotLifted);
 
@@ -87,17 +93,18 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         return known is null && one.Action == request.Deed && names.Contains(one.Target);
     }
 
-    private void Print(CommandRecord one, Func<CommandPlace, bool> isShown)
+    private void Print(CommandView view, CommandRecord one, Func<CommandPlace, bool> isShown)
     {
         var output = parse.InvocationConfiguration.Output;
         if (isJson)
         {
-            output.WriteLine(Output.Json(parse, System.Text.Encoding.UTF8.GetString(one.ToJson())));
+            output.WriteLine(Output.Json(parse, view.ToJson(one)));
             return;
         }
 
-        output.WriteLine(Output.Printable($"{one.Id}  {YamlMap.Word(one.Action)} {one.Target}: {CommandView.StateOf(one)}"));
-        foreach (var place in one.Edges.Where(place => isShown(place) && (place.Detail is not null || place.State != one.State)))
-            output.WriteLine(Output.Printable($"  {place.Id}: {CommandView.StateOf(place)}"));
+        output.WriteLine(Output.Printable($"{one.Id}  {YamlMap.Word(one.Action)} {one.Target}: {view.StateOf(one)}"));
+        var isBlock = BlockEnforcement.AppliesTo(one);
+        foreach (var place in one.Edges.Where(place => isShown(place) && (isBlock || place.Detail is not null || place.State != one.State)))
+            output.WriteLine(Output.Printable($"  {place.Id}: {view.StateOf(one, place)}"));
     }
 }

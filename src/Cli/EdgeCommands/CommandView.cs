@@ -1,43 +1,77 @@
 using System.Globalization;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Massif.Client;
 using Massif.Domain;
 
 namespace Massif.Cli.EdgeCommands;
 
-/// <summary>Shows commands to people.</summary>
-internal static class CommandView
+/// <summary>Formats commands for output.</summary>
+/// <param name="connected">The edges that are connected to the cores.</param>
+internal sealed class CommandView(IReadOnlySet<string> connected)
 {
     private const string Unconfirmed = "unconfirmed";
     private const string Lifting = "lifting";
 
-    /// <summary>Returns where a command stands, in words.</summary>
-    public static string StateOf(CommandRecord command) => command.IsNeverConfirmed ? "over, and no edge ever confirmed it"
-        : IsLifting(command) ? $"{Words(command.State)}, but may still take effect"
-        : Words(command.State);
+    private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>Returns where a command stands in one word.</summary>
+    /// <summary>Creates a view for some commands. It requests the status of the cores only if a block among them needs it.</summary>
+    public static async Task<CommandView> CreateAsync(VotingClient client, IEnumerable<CommandRecord> commands, CancellationToken cancel)
+    {
+        if (!commands.Any(BlockEnforcement.AppliesTo)) return new(new HashSet<string>());
+        var status = await client.GetStatusAsync(cancel);
+        return new(BlockEnforcement.ConnectedEdges(status.Replicas, status.Faults));
+    }
+
+    /// <summary>Returns the state of a command in one word.</summary>
     public static string WordOf(CommandRecord command) =>
         command.IsNeverConfirmed ? Unconfirmed : IsLifting(command) ? Lifting : YamlMap.Word(command.State);
 
-    /// <summary>Returns where a command stands at an edge in one word.</summary>
+    /// <summary>Returns the state of a command at an edge in one word.</summary>
     public static string WordOf(CommandPlace place) =>
         place.Detail == CommandPlace.NeverConfirmed ? Unconfirmed : place.IsNotLifted ? Lifting : YamlMap.Word(place.State);
 
-    /// <summary>Returns where a command stands at an edge, and why.</summary>
-    public static string StateOf(CommandPlace place) => place.Detail switch
-    {
-        null => Words(place.State),
-        CommandPlace.NeverConfirmed => $"over: {place.Detail}",
-        _ => $"{Words(place.State)}: {place.Detail}",
-    };
-
-    /// <summary>Returns a time as people read it.</summary>
+    /// <summary>Formats a time.</summary>
     public static string Time(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+
+    /// <summary>Returns the enforcement of a block; null for other commands.</summary>
+    public BlockEnforcement? EnforcementOf(CommandRecord command) => BlockEnforcement.Of(command, connected);
+
+    /// <summary>Returns the state of a command as a phrase.</summary>
+    public string StateOf(CommandRecord command) => command.IsNeverConfirmed ? "expired without being confirmed by any edge"
+        : IsLifting(command) ? $"{Words(command.State)}, but may still be in effect"
+        : command.State == CommandStage.Active && EnforcementOf(command) is { } block ? $"active, {block.Summary}"
+        : Words(command.State);
+
+    /// <summary>Returns the state of a command at an edge, with its reason.</summary>
+    public string StateOf(CommandRecord command, CommandPlace place) =>
+        place.State == CommandStage.Active && EnforcementOf(command)?.At(place.Id) is { } edge
+            ? $"{BlockEnforcement.Describe(edge.State)}: {edge.Detail}"
+            : place.Detail is null ? Words(place.State) : $"{Words(place.State)}: {place.Detail}";
+
+    /// <summary>Returns the record of a command as JSON, with the enforcement of a block in additional fields.</summary>
+    public string ToJson(CommandRecord command)
+    {
+        var bytes = command.ToJson();
+        if (EnforcementOf(command) is not { } block) return System.Text.Encoding.UTF8.GetString(bytes);
+        var json = JsonNode.Parse(bytes)!;
+        json["enforcement"] = BlockEnforcement.NameOf(block.State);
+        foreach (var (place, node) in command.Edges.Zip(json["edges"]!.AsArray()))
+        {
+            if (block.At(place.Id) is not { } edge) continue;
+            node!["enforcement"] = BlockEnforcement.NameOf(edge.State);
+            node["enforcement_detail"] = edge.Detail;
+        }
+
+        return json.ToJsonString(Readable);
+    }
 
     private static bool IsLifting(CommandRecord command) => command.IsNotLiftedAt(TimeProvider.System.GetUtcNow());
 
     private static string Words(CommandStage stage) => stage switch
     {
-        CommandStage.Proposed => "proposed, waits for approval",
+        CommandStage.Proposed => "proposed, awaiting approval",
         CommandStage.Simulated => "simulated, has no effect",
         CommandStage.Sent => "sent, not confirmed yet",
         _ => YamlMap.Word(stage),

@@ -24,7 +24,7 @@ internal static class EdgeCommandGroup
             PolicyCommand.Create(),
         };
         return command.WithExamples(
-            "massif command deny 198.51.100.7 --for 1h --reason \"tries passwords\"",
+            "massif command deny 198.51.100.7 --for 1h --reason \"brute force\"",
             "massif command ls",
             "massif command undo 5f0c2a91");
     }

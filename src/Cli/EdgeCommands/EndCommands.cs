@@ -35,7 +35,7 @@ internal static class EndCommands
             if (CommandChoice.WordsOf(parse, parse.GetValue(ids), parse.GetValue(file)) is not { } words) return ExitCodes.Usage;
             if (words.Count == 0)
             {
-                await parse.InvocationConfiguration.Error.WriteLineAsync("Give an id, an address, or --file.");
+                await parse.InvocationConfiguration.Error.WriteLineAsync("Specify an ID, an address, or --file.");
                 return ExitCodes.Usage;
             }
 

@@ -1,8 +1,9 @@
 using System.CommandLine;
-using System.Text;
 using Massif.Cli.Changes;
 using Massif.Cli.Commands;
+using Massif.Client;
 using Massif.Domain;
+using Spectre.Console;
 
 namespace Massif.Cli.EdgeCommands;
 
@@ -16,7 +17,9 @@ internal static class ListCommands
         var json = new Option<bool>("--json") { Description = "Print one JSON object per command." };
         var all = new Option<bool>("--all") { Description = "Include the last 2,000 commands that have ended." };
         var command = new Command(
-            "ls", "List active and pending commands. Each is shown with the alarm or user that caused it, as confirmed by f + 1 cores.")
+            "ls",
+            "List active and pending commands. Each is shown with the alarm or user that caused it, as confirmed by f + 1 cores. A block " +
+            "is shown as enforced once an enforcer has applied it or a firewall has fetched it.")
         {
             all, json, domain,
         };
@@ -28,20 +31,21 @@ internal static class ListCommands
             var now = TimeProvider.System.GetUtcNow();
             var shown = list.Commands.Values.Where(one => parse.GetValue(all) || one.IsPresentAt(now))
                 .OrderBy(one => one.From).ThenBy(one => one.Target, StringComparer.Ordinal).ToList();
+            var view = await CommandView.CreateAsync(client, shown, cancel);
             if (parse.GetValue(json))
             {
                 foreach (var one in shown)
-                    await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, Encoding.UTF8.GetString(one.ToJson())));
+                    await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, view.ToJson(one)));
                 return ExitCodes.Ok;
             }
 
             if (shown.Count == 0)
             {
-                await parse.InvocationConfiguration.Output.WriteLineAsync("No command is in force.");
+                await parse.InvocationConfiguration.Output.WriteLineAsync("There are no active commands.");
                 return ExitCodes.Ok;
             }
 
-            var table = new TextTable("ID", "ACTION", "TARGET", "STATE", "UNTIL", "EDGES", "BY", "ALARM", "REASON");
+            var table = new TextTable("ID", "ACTION", "TARGET", "STATE", "ENFORCEMENT", "UNTIL", "EDGES", "BY", "ALARM", "REASON");
             foreach (var one in shown)
             {
                 table.Row(
@@ -49,6 +53,7 @@ internal static class ListCommands
                     YamlMap.Word(one.Action),
                     one.Value is null ? one.Target : $"{one.Target}={one.Value}",
                     CommandView.WordOf(one),
+                    EnforcementCell(view.EnforcementOf(one)),
                     CommandView.Time(one.Until),
                     string.Join(" ", one.Edges.Select(place =>
                         CommandView.WordOf(place) == CommandView.WordOf(one) ? place.Id : $"{place.Id}:{CommandView.WordOf(place)}")),
@@ -75,24 +80,34 @@ internal static class ListCommands
             using var client = session.Connect();
             var found = await CommandChoice.FindAsync(client, [parse.GetValue(ids)!], session.Say, cancel);
             if (found is not [var one]) return ExitCodes.Failed;
+            var view = await CommandView.CreateAsync(client, found, cancel);
             if (parse.GetValue(json))
-                await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, Encoding.UTF8.GetString(one.ToJson())));
-            else Print(parse, one);
+                await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, view.ToJson(one)));
+            else Print(parse, view, one);
             return ExitCodes.Ok;
         });
         return command.WithExamples("massif command show 5f0c2a91");
     }
 
-    private static void Print(ParseResult parse, CommandRecord one)
+    private static Cell EnforcementCell(BlockEnforcement? block) => block?.State switch
+    {
+        null => "",
+        Enforcement.Enforced => new Cell("enforced", Color.Green),
+        Enforcement.Partial => new Cell("partial", Color.Yellow),
+        Enforcement.Unknown => new Cell("unknown", Color.Yellow),
+        _ => new Cell("not enforced", Color.Yellow),
+    };
+
+    private static void Print(ParseResult parse, CommandView view, CommandRecord one)
     {
         void Line(string text) => parse.InvocationConfiguration.Output.WriteLine(Output.Printable(text));
         Line($"{one.Id}  {YamlMap.Word(one.Action)} {one.Target}{(one.Value is null ? "" : $" = {one.Value}")}");
-        Line($"state   {CommandView.StateOf(one)}");
+        Line($"state   {view.StateOf(one)}");
         Line($"by      {one.By}");
         if (one.Reason is not null) Line($"reason  {one.Reason}");
         if (one.Alarm is not null) Line($"alarm   {one.Alarm}   (massif alarm show {one.Alarm[..8]})");
         Line($"from    {CommandView.Time(one.From)} until {CommandView.Time(one.Until)}");
-        foreach (var place in one.Edges) Line($"{place.Id}   {CommandView.StateOf(place)}, since {CommandView.Time(place.Since)}");
+        foreach (var place in one.Edges) Line($"{place.Id}   {view.StateOf(one, place)}, since {CommandView.Time(place.Since)}");
         Line("");
         foreach (var step in one.Steps)
         {

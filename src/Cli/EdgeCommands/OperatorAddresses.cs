@@ -18,7 +18,7 @@ internal static class OperatorAddresses
     public static string? RefusalOf(IReadOnlyList<AddressRange> blocks, string? ssh, IEnumerable<IPAddress> machine)
     {
         var own = machine.Select(address => (Range: AddressRange.Of(address), What: "an address of this machine")).ToList();
-        if (IPAddress.TryParse(ssh?.Split(' ')[0], out var client)) own.Add((AddressRange.Of(client), "where you log in from"));
+        if (IPAddress.TryParse(ssh?.Split(' ')[0], out var client)) own.Add((AddressRange.Of(client), "your SSH client address"));
         return (from one in own
                 from block in blocks
                 where block.Hits(one.Range)

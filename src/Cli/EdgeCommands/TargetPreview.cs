@@ -32,7 +32,11 @@ internal static class TargetPreview
         foreach (var note in notes.Take(AddressesMax)) await output.WriteLineAsync(Output.Printable($"Note: {note.Text}."));
         if (notes.Count > AddressesMax) await output.WriteLineAsync($"... and {notes.Count - AddressesMax} more notes");
         if (request.Deed == CommandDeed.Deny)
-            await output.WriteLineAsync("Each edge can still refuse it, by limits of its own. See: massif command query limits");
+        {
+            await output.WriteLineAsync("Traffic is blocked only where an enforcer applies the block or a firewall fetches it.");
+            await output.WriteLineAsync("An edge can still reject it because of its local limits. See: massif command query limits");
+        }
+
         return !notes.Any(note => note.IsInVain);
     }
 
@@ -76,7 +80,7 @@ internal static class TargetPreview
         var events = EventsOf(range);
         if (await CountAsync(client, range, cancel) is not { } count)
         {
-            await output.WriteLineAsync($"{range}: the cores could not be searched, so it is not known whom this would hit.");
+            await output.WriteLineAsync($"{range}: the search failed, so it is unknown who would be affected.");
             return;
         }
 

@@ -14,10 +14,12 @@ internal static class CommandAnswers
     /// <summary>Returns what is blocked, and until when.</summary>
     /// <param name="blocks">The blocks.</param>
     /// <param name="failed">The ids of commands that are not in force everywhere.</param>
+    /// <param name="isEnforced">Returns whether an enforcer applies a block, or a firewall has fetched it.</param>
     /// <param name="isStopped">Whether the operator of the edge has stopped all commands.</param>
-    public static string OfBlocks(IReadOnlyCollection<Block> blocks, IReadOnlySet<string> failed, bool isStopped) => blocks.Count == 0
+    public static string OfBlocks(
+        IReadOnlyCollection<Block> blocks, IReadOnlySet<string> failed, Func<Block, bool> isEnforced, bool isStopped) => blocks.Count == 0
         ? $"nothing is blocked{(isStopped ? ": all commands are stopped at this edge" : "")}"
-        : Join("blocked: ", blocks.Select(one => OfBlock(one, failed.Contains(one.Command))), blocks.Count);
+        : Join("block list: ", blocks.Select(one => OfBlock(one, failed.Contains(one.Command), isEnforced(one))), blocks.Count);
 
     /// <summary>Returns the limits of an edge.</summary>
     public static string OfLimits(CommandOptions options, EdgeSurroundings surroundings)
@@ -37,10 +39,11 @@ internal static class CommandAnswers
     /// <param name="names">The names of the sources.</param>
     /// <param name="count">How many there are.</param>
     public static string OfSources(IEnumerable<string> names, int count) =>
-        count == 0 ? "no source has sent anything yet" : Join("the most events come from: ", names, count);
+        count == 0 ? "no source has sent anything yet" : Join("busiest sources: ", names, count);
 
-    private static string OfBlock(Block block, bool hasFailed) =>
-        $"{block.Range} until {block.Until.UtcDateTime:yyyy-MM-dd HH:mm:ss'Z'}{(hasFailed ? " (not in force everywhere)" : "")}";
+    private static string OfBlock(Block block, bool hasFailed, bool isEnforced) =>
+        $"{block.Range} until {block.Until.UtcDateTime:yyyy-MM-dd HH:mm:ss'Z'}"
+        + (hasFailed ? " (an enforcer has not applied it)" : isEnforced ? "" : " (not enforced)");
 
     /// <summary>Lists as many items as a report has room for, and says how many are left out.</summary>
     private static string Join(string start, IEnumerable<string> items, int count)

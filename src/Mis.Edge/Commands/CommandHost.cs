@@ -32,6 +32,7 @@ internal sealed class CommandHost : ICommandEffects
     private readonly Queue<(long Ticket, uint Epoch, long Index)> _syncs = [];
     private readonly Queue<CommandNews> _news = [];
     private readonly Queue<object> _inbox = []; // Results and surroundings, which come between the turns.
+    private readonly EnforcementTracker _tracker = new();
     private readonly Counters.Counter _inForce, _refused;
     private readonly VerdictCounters _onOffer;
     private SourceParts _parts;
@@ -79,7 +80,7 @@ internal sealed class CommandHost : ICommandEffects
 
     /// <summary>Gets why this edge does not block what it should, as far as single commands are not the reason; null if it does.</summary>
     public string? Trouble => _surroundings.IsStopped
-        ? $"all commands are stopped, so nothing is blocked; delete {_surroundings.StopFile} to let them take effect"
+        ? $"all commands are stopped, so nothing is blocked; delete {_surroundings.StopFile} to resume them"
         : _result?.Trouble;
 
     /// <summary>Takes <see cref="Trouble"/> if it must be reported, empty if there is none any more; null if there is no news.</summary>
@@ -101,8 +102,11 @@ internal sealed class CommandHost : ICommandEffects
     }
 
     /// <summary>Returns what is blocked, as the answer to a question.</summary>
-    public string DescribeBlocks() => CommandAnswers.OfBlocks(
-        _blocks, (_result?.Failures.Keys ?? []).Concat(_result?.Unfinished.Keys ?? []).ToHashSet(), _surroundings.IsStopped);
+    public string DescribeBlocks()
+    {
+        var failed = (_result?.Failures.Keys ?? []).Concat(_result?.Unfinished.Keys ?? []).ToHashSet();
+        return CommandAnswers.OfBlocks(_blocks, failed, _tracker.IsEnforced, _surroundings.IsStopped);
+    }
 
     /// <summary>Returns the limits of this edge, as the answer to a question.</summary>
     public string DescribeLimits() => CommandAnswers.OfLimits(_options, _surroundings);
@@ -141,13 +145,19 @@ internal sealed class CommandHost : ICommandEffects
         if (Math.Abs(offset - _clockOffset) > SecondNanoseconds) (_clockOffset, _mustEnforce) = (offset, true);
         if (_isUnsynced) _syncs.Enqueue((_source.RequestSync(), _follower.State.Epoch, _follower.State.Index));
         _isUnsynced = false;
-        if (!_mustEnforce) return;
+        if (_mustEnforce) EnforceList(now);
+        _tracker.ReportChanges(_follower, _news);
+    }
+
+    private void EnforceList(in ClockReading now)
+    {
         _mustEnforce = false;
         Settings.Apply(_follower.InForce);
         var before = _blocks;
         var (inForce, never) = (_follower.InForce.ToList(), _surroundings.Never.Keys.Concat(_options.Never).ToList());
         _blocks = BlockPlan.Of(inForce, never, _clockOffset);
         _withoutEffect = BlockPlan.WithoutEffect(inForce, never);
+        _tracker.OnList(_blocks, inForce);
         _follower.OnGrown(BlockPlan.Grown(before, _blocks));
         _inForce.Value = _blocks.Count;
         _follower.OnGiven(++_number);
@@ -170,7 +180,8 @@ internal sealed class CommandHost : ICommandEffects
 
     void ICommandEffects.Enforce() => _mustEnforce = true;
 
-    void ICommandEffects.Report(EdgeCommand command, CommandOutcome outcome, string detail) => _news.Enqueue(new(command, outcome, detail));
+    void ICommandEffects.Report(EdgeCommand command, CommandOutcome outcome, string detail) =>
+        _news.Enqueue(_tracker.Annotate(new(command, outcome, detail)));
 
     void ICommandEffects.Ask(ulong question) => _source.SendToReplicas(
         EnvelopeContent.CommandQuestion,
@@ -183,25 +194,25 @@ internal sealed class CommandHost : ICommandEffects
         {
             return _options.Settings.Contains(command.Target) || !EdgeSetting.Names.Contains(command.Target)
                 ? Settings.Refusal(command)
-                : $"this edge lets no command change its {command.Target} (settings in its node.yaml)";
+                : $"this edge does not allow commands to change {command.Target} (see 'settings' in its node.yaml)";
         }
 
         if (command.Kind == CommandKind.Query)
-            return EdgeQuestion.Names.Contains(command.Target) ? null : $"this edge does not know the question \"{command.Target}\"";
+            return EdgeQuestion.Names.Contains(command.Target) ? null : $"this edge does not support the query \"{command.Target}\"";
         if (AddressRange.Parse(command.Target, out var mistake) is not { } range) return mistake;
         if (command.Kind == CommandKind.Allow) return null;
         if (range.Prefix < (range.IsIPv6 ? _options.PrefixMinIPv6 : _options.PrefixMinIPv4))
             return $"{range} is larger than this edge allows";
         if (CommandLimits.RefusalOf(range, _parts.Domain) is { } refusal) return refusal;
         if (_time is { } time && command.Until - time > (_options.Longest + ClocksApart).Ticks * 100)
-            return $"this edge blocks for at most {CommandRequest.Shown(_options.Longest)} (longest in its node.yaml)";
+            return $"this edge blocks for at most {CommandRequest.Shown(_options.Longest)} (see 'longest' in its node.yaml)";
         foreach (var never in _options.Never)
-            if (range.Hits(never)) return $"this edge never blocks {never} (never in its node.yaml)";
+            if (range.Hits(never)) return $"this edge never blocks {never} (see 'never' in its node.yaml)";
         foreach (var (never, what) in _surroundings.Never)
         {
             if (!range.Hits(never)) continue;
             _mustName |= _surroundings.Own.Contains(never); // The cores do not know it, or they would not have asked.
-            return $"{range} {(range == never ? "is" : $"has {never},")} {what}, which this edge never blocks";
+            return $"{range} {(range == never ? "is" : $"contains {never},")} {what}, which this edge never blocks";
         }
 
         return _follower.Blocks > _options.Most // This one is among them.
@@ -240,7 +251,7 @@ internal sealed class CommandHost : ICommandEffects
         switch (message)
         {
             case EnforcementResult result:
-                _result = result;
+                (_result, _tracker.AppliedBy) = (result, result.AppliedBy);
                 var failures = ById(result.Failures);
                 foreach (var (command, why) in BlockPlan.FailedWith(result.Failures, _blocks, _follower.InForce))
                     failures.TryAdd(command, why);
@@ -254,6 +265,7 @@ internal sealed class CommandHost : ICommandEffects
                 _follower.OnEnforced(list, now.Now, this);
                 break;
             case FetchedBlocks fetched: _follower.OnFetched(fetched.Commands.Select(NumberOf), now.Now); break;
+            case DeliveredBlocks delivered: _tracker.OnDelivered(delivered.Firewalls); break;
             case EdgeSurroundings surroundings:
                 var isOther = !surroundings.Never.Keys.ToHashSet().SetEquals(_surroundings.Never.Keys);
                 _mustName |= !surroundings.Own.SequenceEqual(_surroundings.Own);

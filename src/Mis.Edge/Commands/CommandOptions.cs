@@ -67,7 +67,7 @@ public sealed record CommandOptions
         foreach (var item in section.List("settings", 0, EdgeSetting.Names.Count))
         {
             if (item is YamlScalar { Text: var name } && EdgeSetting.Names.Contains(name)) names.Add(name);
-            else section.Error(item, "is no setting that a command can change", string.Join(", ", EdgeSetting.Names));
+            else section.Error(item, "is not a setting that a command can change", string.Join(", ", EdgeSetting.Names));
         }
 
         return names;

@@ -51,9 +51,9 @@ internal sealed class CommandSettings(SourceWatch sources, Counters counters)
         var begun = next.Values.Where(one => _commands.GetValueOrDefault(one.Target)?.Id != one.Id).ToList();
         if (ended.Count + begun.Count == 0) return; // A new pipeline would count the events of each source from 0.
         foreach (var one in ended.Where(one => !next.ContainsKey(one.Target)))
-            _news.Enqueue($"the setting {one.Target} of node.yaml holds again: command {IdOf(one)} is not in force any more");
+            _news.Enqueue($"the setting {one.Target} reverted to node.yaml: command {IdOf(one)} is no longer active");
         foreach (var one in begun)
-            _news.Enqueue($"the setting {one.Target} is \"{one.Value}\" while command {IdOf(one)} is in force");
+            _news.Enqueue($"the setting {one.Target} is \"{one.Value}\" while command {IdOf(one)} is active");
 
         _commands = next;
         _failures.Clear();

@@ -9,7 +9,7 @@ namespace Massif.Mis.Edge.Commands;
 internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
 {
     private const string NotFinished = ": not finished yet";
-    private const string NoEnforcer = "the node.yaml of this edge names no enforcer under edge.commands";
+    private const string NoEnforcer = "no enforcer is configured under edge.commands in the edge's node.yaml";
 
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(30);
@@ -19,6 +19,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
     private readonly Action<EnforcementResult> _answer;
     private readonly ILogger _logger;
     private readonly TimeProvider _time;
+    private readonly string? _appliedBy;
     private readonly Lock _lock = new();
     private long _late; // The number of the newest list whose time is over.
 
@@ -41,11 +42,17 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         _runners = [.. options.Select(one => new Runner(one, new(Path.Combine(directory, one.Name), counters, logger)
         {
             Fetched = commands => Fetched?.Invoke(new(commands)),
+            Delivered = firewalls => Delivered?.Invoke(new(firewalls)),
         }))];
+        var direct = _runners.Where(runner => !runner.IsPolled).Select(runner => runner.Name).ToList();
+        _appliedBy = direct.Count == 0 ? null : string.Join(", ", direct);
     }
 
     /// <summary>Gets who is told when a firewall has fetched blocks.</summary>
     public Action<FetchedBlocks>? Fetched { get; init; }
+
+    /// <summary>Gets the callback for changes in the set of blocks that firewalls have received.</summary>
+    public Action<DeliveredBlocks>? Delivered { get; init; }
 
     /// <summary>Gets the services that run the enforcers, one for each.</summary>
     public IEnumerable<Service> Services => _runners.Select(runner =>
@@ -160,6 +167,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         _answer(new(all.Min(one => one.Progress.Number), Join(all.SelectMany(one => one.Progress.Failures), "; "))
         {
             Unfinished = Join(unfinished, ", ", NotFinished),
+            AppliedBy = _appliedBy,
             LateNumber = _late,
             Late = string.Join(", ", late) + NotFinished,
             Trouble = troubles.Count == 0 ? null : string.Join("; ", troubles),
@@ -173,10 +181,10 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
     [LoggerMessage(
         Level = LogLevel.Error,
         EventName = "enforcer_failed",
-        Message = "{Enforcer} does not block what it should: {Reason}; it is tried again")]
+        Message = "enforcer {Enforcer} failed: {Reason}; retrying")]
     private static partial void LogFailed(ILogger logger, string enforcer, string reason);
 
-    [LoggerMessage(Level = LogLevel.Information, EventName = "enforcer_works", Message = "{Enforcer} blocks again what it should")]
+    [LoggerMessage(Level = LogLevel.Information, EventName = "enforcer_works", Message = "enforcer {Enforcer} has recovered")]
     private static partial void LogWorks(ILogger logger, string enforcer);
 
     /// <summary>What a call of an enforcer has achieved.</summary>
@@ -210,6 +218,8 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         private volatile BlockList? _newest;
 
         public string Name => options.Name;
+
+        public bool IsPolled => options.IsPolled;
 
         /// <summary>Gets the newest list, the only one that counts; null before the first.</summary>
         public BlockList? Newest => _newest;

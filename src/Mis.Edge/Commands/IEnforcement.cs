@@ -29,11 +29,18 @@ public sealed record EnforcementResult(long Number, IReadOnlyDictionary<string, 
 
     /// <summary>Gets why enforcers can do nothing at all; null if none has this.</summary>
     public string? Trouble { get; init; }
+
+    /// <summary>Gets the names of the enforcers that apply blocks themselves, rather than wait to be polled; null if none does.</summary>
+    public string? AppliedBy { get; init; }
 }
 
 /// <summary>A firewall has fetched blocks from an enforcer.</summary>
 /// <param name="Commands">The ids of their commands.</param>
 public sealed record FetchedBlocks(IReadOnlyCollection<string> Commands);
+
+/// <summary>All entries of the block list that firewalls have received. Each message replaces the previous one.</summary>
+/// <param name="Firewalls">For each such entry, the first firewall that fetched it.</param>
+public sealed record DeliveredBlocks(IReadOnlyDictionary<Block, string> Firewalls);
 
 /// <summary>What an edge knows of its surroundings, for its own limits.</summary>
 /// <param name="Never">Addresses that must not be blocked, and what they are.</param>

@@ -14,6 +14,12 @@ public sealed record EnforcerContext(string Directory, Counters Counters, ILogge
     /// Gets what an enforcer calls, with the ids of the commands, when a firewall has fetched blocks: they take effect only then.
     /// </summary>
     public Action<IReadOnlyCollection<string>> Fetched { get; init; } = _ => { };
+
+    /// <summary>
+    /// Gets the callback with which a polled enforcer publishes an immutable snapshot of the blocks that firewalls have received, each with
+    /// the first firewall that fetched it.
+    /// </summary>
+    public Action<IReadOnlyDictionary<Block, string>> Delivered { get; init; } = _ => { };
 }
 
 /// <summary>The settings of one enforcer: an entry in <c>edge.commands</c> of <c>node.yaml</c>.</summary>
@@ -22,6 +28,9 @@ public abstract record EnforcerOptions(string Name)
 {
     /// <summary>Gets the address on which it listens; null if it does not.</summary>
     public virtual ListenAddress? Listens => null;
+
+    /// <summary>Gets whether the enforcer only serves a list, so that a block has no effect until a firewall fetches it.</summary>
+    public virtual bool IsPolled => false;
 
     /// <summary>Opens the enforcer.</summary>
     /// <exception cref="IOException">An address or a file is not available.</exception>

@@ -45,7 +45,7 @@ internal static class LimitedRun
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw new TimeoutException($"did not end in {limit.TotalSeconds:0} s and was stopped");
+            throw new TimeoutException($"timed out after {limit.TotalSeconds:0} s and was killed");
         }
         finally
         {

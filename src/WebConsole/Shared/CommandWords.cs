@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Client;
 using Massif.Domain;
 
 namespace Massif.WebConsole.Shared;
@@ -14,28 +15,38 @@ internal static class CommandWords
         CommandDeed.Deny => $"Deny {one.Target}",
         CommandDeed.Allow => $"Allow {one.Target}",
         CommandDeed.Set => $"Set {one.Target} to {one.Value}",
-        _ => $"Ask for {one.Target}",
+        _ => $"Query {one.Target}",
     };
 
     /// <summary>Returns the kind of mark and the words for a state.</summary>
     public static (string Kind, string Text) Of(CommandStage state) => state switch
     {
-        CommandStage.Proposed => ("warn", "waits for approval"),
-        CommandStage.Simulated => ("none", "simulated, without effect"),
+        CommandStage.Proposed => ("warn", "awaiting approval"),
+        CommandStage.Simulated => ("none", "simulated, no effect"),
         CommandStage.Sent => ("none", "sent, not confirmed yet"),
-        CommandStage.Active => ("good", "in force"),
+        CommandStage.Active => ("good", "active"),
         CommandStage.Failed => ("bad", "failed"),
-        CommandStage.Refused => ("bad", "refused"),
+        CommandStage.Refused => ("bad", "rejected"),
         CommandStage.Answered => ("good", "answered"),
-        CommandStage.Expired => ("none", "ended at its time"),
+        CommandStage.Expired => ("none", "expired"),
         _ => ("none", "undone"),
     };
 
     /// <summary>Returns the kind of mark and the words for where a command stands.</summary>
-    public static (string Kind, string Text) Of(CommandRecord one, DateTimeOffset now) =>
-        one.IsNeverConfirmed ? ("none", "over, and no edge ever confirmed it")
-        : one.IsNotLiftedAt(now) ? ("warn", $"{Of(one.State).Text}, but may still take effect")
+    public static (string Kind, string Text) Of(CommandRecord one, BlockEnforcement? block, DateTimeOffset now) =>
+        one.State == CommandStage.Active && block is not null ? (KindOf(block.State), block.Summary)
+        : one.IsNeverConfirmed ? ("none", "expired without being confirmed by any edge")
+        : one.IsNotLiftedAt(now) ? ("warn", $"{Of(one.State).Text}, but may still be in effect")
         : Of(one.State);
+
+    /// <summary>Returns the kind of mark, the label and the detail for the state of a command at an edge.</summary>
+    public static (string Kind, string Text, string? Detail) Of(CommandPlace place, BlockEnforcement? block)
+    {
+        if (place.State == CommandStage.Active && block?.At(place.Id) is { } edge)
+            return (KindOf(edge.State), BlockEnforcement.Describe(edge.State), edge.Detail);
+        var (kind, text) = Of(place.State);
+        return (kind, text, place.Detail);
+    }
 
     /// <summary>Returns what happened in a step. Edges tell a state, and people did something.</summary>
     public static string Of(CommandStep step)
@@ -64,8 +75,8 @@ internal static class CommandWords
             EdgeSetting.Verbosity => (
                 string.Create(CultureInfo.InvariantCulture, $"{NotOwn} and log.syslog.severity.code > {EdgeSetting.SeverityOf(value)}"),
                 $"below {value}"),
-            EdgeSetting.Filter => ($"{NotOwn} and ({value})", "that meet the condition"),
-            EdgeSetting.Parser => (SearchLink.Equal("massif.parser.name", value), $"read by {value}"),
+            EdgeSetting.Filter => ($"{NotOwn} and ({value})", "that match the condition"),
+            EdgeSetting.Parser => (SearchLink.Equal("massif.parser.name", value), $"parsed by {value}"),
             _ => null,
         },
         _ => null,
@@ -77,4 +88,6 @@ internal static class CommandWords
         var colon = answer.IndexOf(": ", StringComparison.Ordinal);
         return colon < 0 ? (answer, []) : (answer[..(colon + 1)], answer[(colon + 2)..].Split(", "));
     }
+
+    private static string KindOf(Enforcement state) => state == Enforcement.Enforced ? "good" : "warn";
 }

@@ -1,3 +1,4 @@
+using Massif.Client;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 
@@ -5,7 +6,7 @@ namespace Massif.WebConsole.Shared;
 
 /// <summary>What a visitor may see of the commands to edges, and order.</summary>
 /// <remarks>A command names an address of events, of whatever channel. So who is limited to channels sees none.</remarks>
-internal sealed class VisitorCommands(KnownCommands known, Decisions decisions, Visitor visitor)
+internal sealed class VisitorCommands(KnownCommands known, Decisions decisions, Visitor visitor, DomainWatch watch)
 {
     private const int LooksMax = 20;
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
@@ -22,6 +23,10 @@ internal sealed class VisitorCommands(KnownCommands known, Decisions decisions, 
 
     /// <summary>Returns a command; null if it is not known, or the visitor may not see it.</summary>
     public CommandRecord? Find(string id) => MaySee ? known.Now?.Commands.GetValueOrDefault(id) : null;
+
+    /// <summary>Returns the enforcement of a block; null for other commands.</summary>
+    public BlockEnforcement? EnforcementOf(CommandRecord command) =>
+        BlockEnforcement.Of(command, BlockEnforcement.ConnectedEdges(watch.Now.Replicas, watch.Faults));
 
     /// <summary>Returns whether the visitor may order something, or propose it.</summary>
     public bool MayOrder(CommandDeed deed) => visitor.MayOrder(deed);

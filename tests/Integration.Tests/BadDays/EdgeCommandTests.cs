@@ -47,9 +47,9 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         var listed = Assert.Single(await shared.ListAsync(), one => one.Id == id);
         Assert.Equal((CommandDeed.Deny, address, CommandStage.Active, "operator"), (listed.Action, listed.Target, listed.State, listed.By));
         Assert.Equal(TimeSpan.FromMinutes(10), listed.Until - listed.From);
-        Assert.Matches($@"\n{id} +deny +{address} +active ", await shared.ReadAsync("command", "ls"));
+        Assert.Matches($@"\n{id} +deny +{address} +active +not enforced ", await shared.ReadAsync("command", "ls"));
         var shown = await shared.ReadAsync("command", "show", id[..8]);
-        Assert.StartsWith($"{id}  deny {address}\nstate   active\nby      operator\n", shown, StringComparison.Ordinal);
+        Assert.StartsWith($"{id}  deny {address}\nstate   active, not enforced\nby      operator\n", shown, StringComparison.Ordinal);
         Assert.Contains("ordered by operator", shown, StringComparison.Ordinal);
         Assert.Contains($"{address} denied at all edges for 10 min", await shared.ReadAsync("history"), StringComparison.Ordinal);
 
@@ -61,6 +61,10 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
             Assert.Contains(id, Text(block, "scenario"), StringComparison.Ordinal);
         }
 
+        await Wait.UntilAsync(
+            async () => (shown = await shared.ReadAsync("command", "show", id)).Contains("active, enforced\n", StringComparison.Ordinal),
+            () => shown);
+        Assert.Contains("edge2   enforced: fetched by bouncer 'first' at ", shown, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Forbidden, (await shared.AskAsync("edge1", key: "guessed")).Status);
     }
 
@@ -228,7 +232,7 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         string[] deny = ["command", "deny", "198.51.100.88/29", "--yes", "--domain", _domain.Home];
         var result = await Shell.RunAsync("env", ["SSH_CONNECTION=198.51.100.90 40000 192.0.2.1 22", .. SelfCommand.Line, .. deny]);
         Assert.Equal(1, result.Code);
-        Assert.Contains("could lock you out: 198.51.100.90 is where you log in from", result.Error, StringComparison.Ordinal);
+        Assert.Contains("could lock you out: 198.51.100.90 is your SSH client address", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]

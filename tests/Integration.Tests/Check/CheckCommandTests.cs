@@ -103,7 +103,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
 
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
-        Assert.Matches("(?m)^blocking +PROBLEM +edge1 does not block what it should: cannot start nft\n +-> repair this at edge1", output);
+        Assert.Matches("(?m)^blocking +PROBLEM +edge1 cannot enforce blocks: cannot start nft\n +-> fix this at edge1", output);
     }
 
     [Fact]

@@ -23,6 +23,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     private readonly Counters _counters = new();
     private readonly ConcurrentQueue<EnforcementResult> _results = [];
     private readonly ConcurrentQueue<FetchedBlocks> _fetched = [];
+    private readonly ConcurrentQueue<DeliveredBlocks> _delivered = [];
     private readonly CancellationTokenSource _stop = new();
     private readonly TestEnforcer _fast = new("fast");
     private readonly TestEnforcer _slow = new("slow") { IsOpen = false };
@@ -47,6 +48,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         _slow.Open();
         await Wait.UntilAsync(() => Last.Number == 2);
         Assert.Empty(Last.Failures);
+        Assert.Equal("fast, slow", Last.AppliedBy);
     }
 
     [Fact]
@@ -99,7 +101,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     {
         await StartAsync();
         _runner!.Enforce(1, [Bad]);
-        Assert.Contains("names no enforcer", Last.Failures[Bad.Command], StringComparison.Ordinal);
+        Assert.Contains("no enforcer is configured", Last.Failures[Bad.Command], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -116,6 +118,33 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         await client.GetStringAsync(new Uri($"http://{watched.EndPoint}/v1/decisions/stream"));
         await Wait.UntilAsync(() => !_fetched.IsEmpty);
         Assert.Equal([Bad.Command], Assert.Single(_fetched).Commands);
+    }
+
+    [Theory]
+    [InlineData("/v1/decisions/stream?startup=true")]
+    [InlineData("/v1/decisions")]
+    [InlineData("/v1/decisions?ip=192.0.2.7")]
+    public async Task A_block_is_delivered_once_a_response_contains_it_and_until_it_leaves_the_list(string path)
+    {
+        var options = new DecisionsOptions(OwnAddress.AnyPort, Path.Combine(_directory, "keys"));
+        RunningDecisions.WriteKeys(options.KeyFile, $"other {RunningDecisions.Key}0\nfw {RunningDecisions.Key}\n");
+        var watched = new WatchedOptions(options);
+        await StartAsync(watched);
+        _runner!.Enforce(1, [Bad]);
+        await Wait.UntilAsync(() => !_results.IsEmpty && Last.Number == 1);
+        Assert.Null(Last.AppliedBy);
+
+        using var other = new HttpClient { DefaultRequestHeaders = { { "X-Api-Key", $"{RunningDecisions.Key}0" } } };
+        foreach (var filtered in (string[])["?ip=192.0.2.8", "/stream?origins=cscli", "/stream?startup=true&scopes=range", "?type=captcha"])
+            await other.GetStringAsync(new Uri($"http://{watched.EndPoint}/v1/decisions{filtered}"));
+        using var client = new HttpClient { DefaultRequestHeaders = { { "X-Api-Key", RunningDecisions.Key } } };
+        for (var i = 0; i < 2; i++) await client.GetStringAsync(new Uri($"http://{watched.EndPoint}{path}"));
+        await Wait.UntilAsync(() => !_delivered.IsEmpty);
+        Assert.StartsWith("bouncer 'fw' at 127.", Assert.Single(_delivered).Firewalls[Bad], StringComparison.Ordinal);
+
+        _runner.Enforce(2, []);
+        await Wait.UntilAsync(() => Last.Number == 2);
+        Assert.Empty(_delivered.Last().Firewalls);
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -136,7 +165,11 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
 
     private async Task StartAsync(params EnforcerOptions[] options)
     {
-        _runner = new(options, _directory, _counters, _results.Enqueue, NullLogger.Instance, _time) { Fetched = _fetched.Enqueue };
+        _runner = new(options, _directory, _counters, _results.Enqueue, NullLogger.Instance, _time)
+        {
+            Fetched = _fetched.Enqueue,
+            Delivered = _delivered.Enqueue,
+        };
         await _runner.OpenAsync();
         _services = Task.WhenAll(_runner.Services.Select(service => service.RunAsync(_stop.Token)));
     }
@@ -145,6 +178,8 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     private sealed record WatchedOptions(DecisionsOptions Real) : EnforcerOptions(Real.Name)
     {
         public IPEndPoint? EndPoint { get; private set; }
+
+        public override bool IsPolled => Real.IsPolled;
 
         public override async Task<IEnforcer> OpenAsync(EnforcerContext context)
         {

@@ -27,13 +27,15 @@ internal sealed class OrderedEdge : IDisposable
     private readonly FakeLinks _links = new FakeLinks().With([TestDomain.Index("core1")]);
     private readonly HashSet<ulong> _read = [];
     private readonly EdgeOptions _options;
+    private readonly IEnforcement? _enforcement;
     private HostDisk _disk = new();
     private CommandState _state = CommandState.Empty;
     private ulong _envelope;
     private ulong _id;
 
-    public OrderedEdge(string pipeline = "pipeline: []", CommandOptions? limits = null)
+    public OrderedEdge(string pipeline = "pipeline: []", CommandOptions? limits = null, IEnforcement? enforcement = null)
     {
+        _enforcement = enforcement;
         _domain = _test.Describe();
         _keys = new(_domain, TestDomain.Index("edge1"), _test.KeysOf("edge1").Agreement);
         var errors = new ConfigErrors();
@@ -142,7 +144,7 @@ internal sealed class OrderedEdge : IDisposable
         Counters = new();
         var parts = new SourceParts(
             _domain, TestDomain.Index("edge1"), 0, _keys, _links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, Counters);
-        var host = new EdgeHost(_options, parts, Now);
+        var host = new EdgeHost(_options, parts, null, Now, _enforcement);
         host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("core1"))), Now);
         return host;
     }

@@ -14,7 +14,7 @@ public sealed partial class QuestionTests
         using var edge = new OrderedEdge();
         Assert.Equal("nothing is blocked", Ask(edge, EdgeQuestion.Blocks));
         edge.Order(CommandKind.Deny, "198.51.100.7", "attack");
-        Assert.Equal("blocked: 198.51.100.7 until 2023-11-14 23:13:20Z", Ask(edge, EdgeQuestion.Blocks));
+        Assert.Equal("block list: 198.51.100.7 until 2023-11-14 23:13:20Z (not enforced)", Ask(edge, EdgeQuestion.Blocks));
         for (var i = 0; i < 100; i++) edge.Order(CommandKind.Deny, $"203.0.113.{i}");
         var answer = Ask(edge, EdgeQuestion.Blocks);
         Assert.InRange(answer.Length, 900, 1_000);
@@ -60,7 +60,7 @@ public sealed partial class QuestionTests
         edge.Pass(0);
         edge.Host.Post(new EnforcementResult(1, new Dictionary<string, string>()));
         edge.Pass(0);
-        Assert.Equal(["commands take effect", "nftables: cannot start nft", "commands take effect"], edge.Messages());
+        Assert.Equal(["blocking has resumed", "nftables: cannot start nft", "blocking has resumed"], edge.Messages());
         Assert.Null(edge.Host.BlockingTrouble);
     }
 
@@ -72,7 +72,7 @@ public sealed partial class QuestionTests
         edge.Send("<13>Nov 14 22:13:20 web1 cron: text");
         for (var i = 0; i < 3; i++) edge.Send("<13>Nov 14 22:13:20 web1 app: text", "192.0.2.8");
         Assert.Equal(
-            "the most events come from: app on web1 (192.0.2.8): 3 events, cron on web1 (192.0.2.7): 1 event",
+            "busiest sources: app on web1 (192.0.2.8): 3 events, cron on web1 (192.0.2.7): 1 event",
             Ask(edge, EdgeQuestion.Sources));
     }
 
@@ -81,7 +81,7 @@ public sealed partial class QuestionTests
     {
         using var edge = new OrderedEdge("pipeline:\n  - anonymise: {fields: [host.name, log.source.address], how: mask}");
         edge.Send("<13>Nov 14 22:13:20 web1 cron: text");
-        Assert.Equal("the most events come from: cron on *** (192.0.2.0): 1 event", Ask(edge, EdgeQuestion.Sources));
+        Assert.Equal("busiest sources: cron on *** (192.0.2.0): 1 event", Ask(edge, EdgeQuestion.Sources));
     }
 
     private static string Ask(OrderedEdge edge, string question)

@@ -20,7 +20,7 @@ public sealed class SettingTests : IDisposable
             ["severity 0", "severity 1", "severity 2", "severity 3", "severity 4"],
             events.Where(one => one.Dataset != "massif").Select(one => one.Message));
         var change = Assert.Single(events, one => one.Action == "configuration_changed");
-        Assert.Equal($"the setting verbosity is \"warning\" while command {id} is in force", change.Message);
+        Assert.Equal($"the setting verbosity is \"warning\" while command {id} is active", change.Message);
         Assert.Equal("active", Assert.Single(events, one => one.Report is not null).Report!.Value.State);
         Assert.Equal(3, _edge.DroppedBy("verbosity"));
         Assert.Equal(3, Assert.Single(_edge.Host.Sources.All).Dropped);
@@ -29,7 +29,7 @@ public sealed class SettingTests : IDisposable
         _edge.Send("<15>Nov 14 22:13:20 web1 app: debug again");
         events = _edge.Events();
         Assert.Contains("debug again", events.Select(one => one.Message));
-        Assert.Contains("the setting verbosity of node.yaml holds again", events.Single(
+        Assert.Contains("the setting verbosity reverted to node.yaml", events.Single(
             one => one.Action == "configuration_changed").Message, StringComparison.Ordinal);
     }
 

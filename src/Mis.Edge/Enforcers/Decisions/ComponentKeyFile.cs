@@ -12,7 +12,7 @@ public static partial class ComponentKeyFile
 
     private const int BytesMax = 64 * 1024;
     private const string LineForm =
-        "NAME KEY: a name of up to 64 of A-Z a-z 0-9 . _ -, a space, and a key of 16 to 256 letters, digits and signs";
+        "NAME KEY: a name of up to 64 of A-Z a-z 0-9 . _ -, a space, and a key of 16 to 256 printable ASCII characters";
 
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
@@ -55,7 +55,7 @@ public static partial class ComponentKeyFile
         {
             return new FileInfo(path).Length <= BytesMax
                 ? File.ReadAllText(path)
-                : throw new IOException($"{path} is too large: it may have at most {BytesMax} bytes");
+                : throw new IOException($"{path} exceeds the limit of {BytesMax} bytes");
         }
         catch (UnauthorizedAccessException denied)
         {

@@ -68,12 +68,12 @@ internal sealed partial class ComponentKeys
         return file.Exists ? (file.LastWriteTimeUtc, file.Length) : default;
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "made {File} with a key for a remediation component")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "created {File} with an API key for a bouncer")]
     private static partial void LogMade(ILogger logger, string file);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{File} has changed: {Count} remediation components have a key")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "reloaded {File}: {Count} bouncer keys")]
     private static partial void LogChanged(ILogger logger, string file, int count);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "the old keys of remediation components stay valid: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "keeping the previous bouncer keys: {Reason}")]
     private static partial void LogKept(ILogger logger, string reason);
 }

@@ -40,7 +40,7 @@ internal sealed class DecisionFilter
         if (mustContain is null) mistake = "contains is not true or false";
         var text = First(query, "ip") ?? First(query, "range");
         var range = text is null ? null : RangeOf(text);
-        if (text is not null && range is null) mistake = "ip or range is no address or network";
+        if (text is not null && range is null) mistake = "ip or range is not an address or network";
         return mistake.Length > 0 ? null : new(query, range, mustContain == true);
     }
 

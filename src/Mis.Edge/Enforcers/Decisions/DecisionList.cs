@@ -58,8 +58,7 @@ internal sealed class DecisionList(DecisionState? saved = null)
             var entries = Decision.EntriesOf(block.Range);
             if (entries > room)
             {
-                refused.Add(new(block.Command, $"the list for remediation components has no room for {block.Range}: it has at most "
-                    + $"{EntriesMax} addresses"));
+                refused.Add(new(block.Command, $"{block.Range} would exceed the block list's limit of {EntriesMax} addresses"));
                 continue;
             }
 

@@ -25,15 +25,22 @@ internal sealed class DecisionWriter(HttpResponse response, DecisionFilter filte
     public Utf8JsonWriter Json => _json;
 
     /// <summary>Writes a list; null if it is empty.</summary>
-    public async Task WriteAsync(IEnumerable<Decision> decisions, CancellationToken cancel)
+    /// <returns>The decisions that were written in full.</returns>
+    public async Task<IReadOnlyList<Decision>> WriteAsync(IEnumerable<Decision> decisions, CancellationToken cancel)
     {
-        var isEmpty = true;
+        var (isEmpty, written) = (true, new List<Decision>());
         foreach (var decision in decisions.Where(filter.Allows))
         {
             var (duration, scenario) = (Decision.DurationText(decision.Block.Until - now), decision.Scenario);
+            var isComplete = true;
             foreach (var (scope, value) in EntriesOf(decision.Block.Range))
             {
-                if (!filter.Allows(scope, value)) continue;
+                if (!filter.Allows(scope, value))
+                {
+                    isComplete = false;
+                    continue;
+                }
+
                 if (isEmpty) _json.WriteStartArray();
                 isEmpty = false;
                 _json.WriteStartObject();
@@ -47,10 +54,13 @@ internal sealed class DecisionWriter(HttpResponse response, DecisionFilter filte
                 _json.WriteEndObject();
                 if (++_entries % EntriesPerPiece == 0) await SendAsync(cancel);
             }
+
+            if (isComplete) written.Add(decision);
         }
 
         if (isEmpty) _json.WriteNullValue();
         else _json.WriteEndArray();
+        return written;
     }
 
     /// <summary>Sends what is written, and waits while the component does not read.</summary>

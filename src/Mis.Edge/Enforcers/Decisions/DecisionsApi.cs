@@ -15,6 +15,7 @@ namespace Massif.Mis.Edge.Enforcers.Decisions;
 /// <param name="keys">The keys of the components.</param>
 /// <param name="look">Returns the present list.</param>
 /// <param name="fetched">Is told the commands whose blocks a component has got for the first time.</param>
+/// <param name="delivered">Receives the decisions of each completed response, and a description of the bouncer.</param>
 /// <param name="time">The clock.</param>
 /// <param name="counters">The counters.</param>
 /// <param name="logger">The log.</param>
@@ -22,6 +23,7 @@ internal sealed partial class DecisionsApi(
     ComponentKeys keys,
     Func<DecisionState> look,
     Action<IReadOnlyCollection<string>> fetched,
+    Action<IReadOnlyList<Decision>, string> delivered,
     TimeProvider time,
     ComponentCounters counters,
     ILogger logger)
@@ -85,14 +87,15 @@ internal sealed partial class DecisionsApi(
         http.Response.ContentType = isHead ? "text/plain; charset=utf-8" : "application/json; charset=utf-8";
         if (isHead) return;
         if (request.Path.Value == StreamPath) await WriteChangesAsync(http, filter, key, cancel);
-        else await WriteListAsync(http, filter, cancel);
+        else await WriteListAsync(http, filter, key, cancel);
     }
 
-    private async Task WriteListAsync(HttpContext http, DecisionFilter filter, CancellationToken cancel)
+    private async Task WriteListAsync(HttpContext http, DecisionFilter filter, ComponentKey key, CancellationToken cancel)
     {
         await using var writer = new DecisionWriter(http.Response, filter, time.GetUtcNow(), addressByAddress: false);
-        await writer.WriteAsync(look().InForce.Values, cancel);
+        var written = await writer.WriteAsync(look().InForce.Values, cancel);
         await writer.SendAsync(cancel);
+        delivered(written, BouncerOf(http, key));
     }
 
     private async Task WriteChangesAsync(HttpContext http, DecisionFilter filter, ComponentKey key, CancellationToken cancel)
@@ -114,13 +117,14 @@ internal sealed partial class DecisionsApi(
         writer.Json.WritePropertyName("deleted"u8);
         await writer.WriteAsync(ended, cancel);
         writer.Json.WritePropertyName("new"u8);
-        await writer.WriteAsync(state.NewSince(known).Where(one => one.Block.Until - now >= ShortestBlock), cancel);
+        var written = await writer.WriteAsync(state.NewSince(known).Where(one => one.Block.Until - now >= ShortestBlock), cancel);
         writer.Json.WriteEndObject();
         await writer.SendAsync(cancel);
         await http.Response.CompleteAsync();
         cancel.ThrowIfCancellationRequested();
         _memory.Note(component, state.Version);
         if (state.NewSince(last).Select(one => one.Block.Command).ToHashSet() is { Count: > 0 } commands) fetched(commands);
+        delivered(written, BouncerOf(http, key));
     }
 
     private async Task RefuseStrangerAsync(HttpContext http, CancellationToken cancel)
@@ -143,20 +147,22 @@ internal sealed partial class DecisionsApi(
         json.WriteEndObject();
     }
 
+    private static string BouncerOf(HttpContext http, ComponentKey key) => $"bouncer '{key.Name}' at {AddressOf(http)}";
+
     private static IPAddress AddressOf(HttpContext http)
     {
         var address = http.Connection.RemoteIpAddress ?? IPAddress.None;
         return address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "remediation component {Name} ({Program}) at {Address} gets all blocks")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "sending the full block list to bouncer {Name} ({Program}) at {Address}")]
     private static partial void LogComponent(ILogger logger, string name, string program, IPAddress address);
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "remediation component {Name} gets networks of IPv6; a firewall component blocks them only with mode: iptables")]
+        Message = "sending IPv6 networks to bouncer {Name}; the firewall bouncer blocks them only with mode: iptables")]
     private static partial void LogNetworks(ILogger logger, string name);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "refused remediation components without the right key: {Addresses}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "rejected bouncers with an invalid API key: {Addresses}")]
     private static partial void LogStrangers(ILogger logger, string addresses);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
@@ -38,16 +39,19 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
     private readonly TlsServer? _tls;
     private readonly Socket _socket;
     private readonly WebApplication _web;
+    private readonly Action<IReadOnlyDictionary<Block, string>> _publish;
+    private ImmutableDictionary<Block, string> _firewalls = ImmutableDictionary<Block, string>.Empty; // Listed blocks that were fetched.
     private DecisionState _saved;
 
     private DecisionsEnforcer(DecisionsOptions options, EnforcerContext context, TimeProvider time)
     {
-        _time = time;
+        (_time, _publish) = (time, context.Delivered);
         _counters = new(context.Counters, _limiter);
         _file = new(context.Directory, "decisions.json");
         _list = new(Restored(context.Logger));
         _saved = _list.State;
-        var api = new DecisionsApi(new(options.KeyFile, context.Logger), Look, context.Fetched, time, _counters, context.Logger);
+        var api = new DecisionsApi(
+            new(options.KeyFile, context.Logger), Look, context.Fetched, OnDelivered, time, _counters, context.Logger);
         _tls = options.Tls is { } files ? new(options.Name, files, context.Logger) : null;
         _socket = TcpListenerCollector.Listen(options.Address);
         EndPoint = (IPEndPoint)_socket.LocalEndPoint!;
@@ -83,6 +87,7 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
         {
             failures = _list.Replace(blocks, _time.GetUtcNow());
             state = _list.State;
+            Publish(_firewalls.RemoveRange(_firewalls.Keys.Where(block => state.InForce.GetValueOrDefault(block.Range)?.Block != block)));
         }
 
         _counters.InForce(state.InForce.Count);
@@ -121,6 +126,23 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
             _list.Expire(_time.GetUtcNow());
             return _list.State;
         }
+    }
+
+    private void OnDelivered(IReadOnlyList<Decision> decisions, string firewall)
+    {
+        lock (_gate)
+        {
+            // The list may have changed while the response was being sent.
+            var first = decisions.Where(one => !_firewalls.ContainsKey(one.Block))
+                .Where(one => _list.State.InForce.GetValueOrDefault(one.Block.Range) == one);
+            Publish(_firewalls.AddRange(first.Select(one => KeyValuePair.Create(one.Block, firewall))));
+        }
+    }
+
+    /// <summary>Publishes a snapshot with added or removed entries. The caller holds the lock, which keeps snapshots in order.</summary>
+    private void Publish(ImmutableDictionary<Block, string> firewalls)
+    {
+        if (firewalls.Count != _firewalls.Count) _publish(_firewalls = firewalls);
     }
 
     private WebApplication Build(DecisionsApi api)
@@ -165,6 +187,6 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
         });
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{File} is damaged and is written anew: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{File} is corrupt and will be rewritten: {Reason}")]
     private static partial void LogDamage(ILogger logger, string file, string reason);
 }

@@ -18,6 +18,9 @@ public sealed record DecisionsOptions(IPEndPoint Address, string KeyFile) : Enfo
     /// <inheritdoc />
     public override ListenAddress Listens => new("edge.commands.decisions", IsUdp: false, Address);
 
+    /// <inheritdoc />
+    public override bool IsPolled => true;
+
     /// <summary>Reads the map, and checks the files that exist.</summary>
     public static DecisionsOptions Read(YamlMap map)
     {

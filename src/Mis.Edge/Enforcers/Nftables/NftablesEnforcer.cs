@@ -17,7 +17,7 @@ internal sealed partial class NftablesEnforcer(
     NftablesOptions options, EnforcerContext context, IReadOnlyList<string> command, TimeProvider time) : IEnforcer
 {
     private const string NoPermission =
-        "nft may not change the firewall. The edge needs the capability CAP_NET_ADMIN and sockets of the family AF_NETLINK; "
+        "nft is not permitted to change the firewall. The edge needs the capability CAP_NET_ADMIN and sockets of the family AF_NETLINK; "
         + "docs/respond/enforcers/nftables.md has the lines for its systemd unit";
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
@@ -69,7 +69,7 @@ internal sealed partial class NftablesEnforcer(
         if (await RunAsync(script, cancel) is not { } refusal) return;
         // Somebody has put something else into the table that is in the way, for example a chain of the same name at another hook.
         if (await RunAsync(NftablesScript.Delete(options.Table) + script, cancel) is { } other)
-            throw new IOException($"nft refuses: {other}");
+            throw new IOException($"nft failed: {other}");
         LogReplaced(context.Logger, options.Name, options.Table, refusal);
     }
 
@@ -85,7 +85,7 @@ internal sealed partial class NftablesEnforcer(
             var error = EventText.Printable(end.FirstError);
             if (error.Contains("Operation not permitted", StringComparison.Ordinal)
                 || error.Contains("initialize Netlink socket", StringComparison.Ordinal))
-                throw new IOException($"{NoPermission}. It says: {error}");
+                throw new IOException($"{NoPermission}. nft reported: {error}");
             return error;
         }
         catch (Win32Exception missing)
@@ -100,6 +100,6 @@ internal sealed partial class NftablesEnforcer(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Enforcer}: somebody had changed the table {Table} so that nft refused new blocks. The table was replaced. nft said: {Refusal}")]
+        Message = "{Enforcer}: replaced the table {Table}, because an external change made nft reject new blocks. nft reported: {Refusal}")]
     private static partial void LogReplaced(ILogger logger, string enforcer, string table, string refusal);
 }

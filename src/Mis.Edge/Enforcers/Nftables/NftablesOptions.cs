@@ -16,7 +16,7 @@ public enum NftablesHook
 /// <summary>The settings of the enforcer that blocks addresses with nftables.</summary>
 public sealed partial record NftablesOptions() : EnforcerOptions("nftables")
 {
-    private const string TableForm = "massif, or massif_ and small letters, digits or _";
+    private const string TableForm = "massif, or massif_ followed by lowercase letters, digits or _";
 
     /// <summary>Gets the table. Everything in it belongs to this enforcer.</summary>
     public string Table { get; init; } = "massif";

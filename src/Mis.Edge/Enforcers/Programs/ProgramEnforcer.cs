@@ -132,7 +132,7 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         var before = runs.GetValueOrDefault(run.Range);
         try
         {
-            Note(runs, run with { Problem = $"the edge stopped while {options.Run} ran, so it is unknown whether it took effect" });
+            Note(runs, run with { Problem = $"the edge stopped while {options.Run} was running, so it is unknown whether it took effect" });
         }
         catch
         {
@@ -182,7 +182,7 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         {
             var end = await LimitedRun.RunAsync(start, input: "", options.Timeout, cancel);
             if (end.Code == 0) return "";
-            return $"{options.Run} ended with code {end.Code}{(end.LastError.Length > 0 ? ": " : "")}{EventText.Printable(end.LastError)}";
+            return $"{options.Run} exited with code {end.Code}{(end.LastError.Length > 0 ? ": " : "")}{EventText.Printable(end.LastError)}";
         }
         catch (TimeoutException late)
         {

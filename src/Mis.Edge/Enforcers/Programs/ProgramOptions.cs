@@ -11,7 +11,7 @@ namespace Massif.Mis.Edge.Enforcers.Programs;
 public sealed partial record ProgramOptions(string Name, string Run, string Sha256) : EnforcerOptions(Name)
 {
     private const int ArgumentsMax = 64;
-    private const string ArgumentForm = "a text, in which {address}, {seconds}, {command} and {reason} are replaced";
+    private const string ArgumentForm = "a string in which {address}, {seconds}, {command} and {reason} are replaced";
 
     /// <summary>Gets the arguments when a block begins.</summary>
     public IReadOnlyList<string> Block { get; init; } = [];
@@ -57,7 +57,7 @@ public sealed partial record ProgramOptions(string Name, string Run, string Sha2
         {
             if (item is not YamlScalar { Text: var text }) map.Error(item, $"is {item.Kind}", ArgumentForm);
             else if (AnyPlace().Matches(text).FirstOrDefault(place => !Place().IsMatch(place.Value)) is { } unknown)
-                map.Error(item, $"has {unknown.Value}, which is no value", ArgumentForm);
+                map.Error(item, $"contains the unknown placeholder {unknown.Value}", ArgumentForm);
             else arguments.Add(text);
         }
 

@@ -19,7 +19,7 @@ internal sealed class RunFiles(string directory)
         foreach (var path in Directory.EnumerateFiles(directory, "*" + Ending))
         {
             var run = ProgramRun.Read(File.ReadAllText(path))
-                ?? throw new IOException($"{path} is damaged. Delete it; then the program runs again if its block is in force");
+                ?? throw new IOException($"{path} is corrupt. Delete it; the program then runs again if its block is still active");
             runs.Add(run.Range, run);
         }
 

@@ -42,7 +42,7 @@ internal sealed class SealedProgram : IDisposable
             content.Position = 0;
             var found = Convert.ToHexStringLower(SHA256.HashData(content));
             if (found != sha256)
-                throw new IOException($"{path} was not run, because its SHA-256 is {found} and not the one in the settings");
+                throw new IOException($"{path} was not run, because its SHA-256 is {found} and does not match the configured digest");
             return new(file);
         }
         catch
@@ -69,7 +69,7 @@ internal sealed class SealedProgram : IDisposable
         try
         {
             using var source = File.OpenRead(path);
-            if (source.Length > BytesMax) throw new IOException($"{path} has more than {BytesMax / 1024 / 1024} MiB");
+            if (source.Length > BytesMax) throw new IOException($"{path} is larger than {BytesMax / 1024 / 1024} MiB");
             var bytes = new byte[source.Length];
             source.ReadExactly(bytes);
             RandomAccess.Write(file, bytes, fileOffset: 0);

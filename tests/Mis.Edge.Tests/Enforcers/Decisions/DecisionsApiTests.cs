@@ -148,7 +148,7 @@ public sealed class DecisionsApiTests
         Assert.Equal(forbidden, await list.AskAsync("/v1/decisions/stream?startup=true", key: RunningDecisions.Key + "0"));
         Assert.Equal((404, """{"message":"Page or Method not found"}"""), await list.AskAsync("/v1/alerts"));
         Assert.Equal(404, (await list.AskAsync("/v1/decisions", method: "DELETE")).Status);
-        Assert.Equal((500, """{"message":"ip or range is no address or network"}"""), await list.AskAsync("/v1/decisions?ip=example.org"));
+        Assert.Equal((500, """{"message":"ip or range is not an address or network"}"""), await list.AskAsync("/v1/decisions?ip=example.org"));
         Assert.Equal(500, (await list.AskAsync("/v1/decisions?ip=192.0.2.1&contains=maybe")).Status);
         Assert.Equal(2, list.Count("massif_component_refused_total{reason=\"wrong_key\"}"));
         Assert.Equal(2, list.Count("massif_component_refused_total{reason=\"unknown_path\"}"));
@@ -190,8 +190,7 @@ public sealed class DecisionsApiTests
         var networks = Enumerable.Range(0, 200).Select(i => Block($"10.0.{i}.0/24", Hour));
         var refused = await list.ApplyAsync([.. networks, .. many]); // Those in force stay, whatever the order.
         Assert.Equal(200 - ((65_536 - 20_000) / 256), refused.Count);
-        Assert.Equal(
-            "the list for remediation components has no room for 10.0.177.0/24: it has at most 65536 addresses", refused[0].Reason);
+        Assert.Equal("10.0.177.0/24 would exceed the block list's limit of 65536 addresses", refused[0].Reason);
         Assert.Equal(20_177, list.Count("massif_component_blocks"));
     }
 

@@ -186,7 +186,7 @@ public sealed class NftablesEnforcerTests : IDisposable
         var inside = _network.Nft.SkipLast(1).ToArray();
         var error = await ErrorAsync([.. inside, "setpriv", "--reuid=65534", "--clear-groups", "nft"]);
         Assert.Contains("CAP_NET_ADMIN", error, StringComparison.Ordinal);
-        Assert.StartsWith("nft refuses: ", await ErrorAsync([.. _network.Nft, "--wrong"]), StringComparison.Ordinal);
+        Assert.StartsWith("nft failed: ", await ErrorAsync([.. _network.Nft, "--wrong"]), StringComparison.Ordinal);
         Assert.Equal(3, _counters.Of("massif_enforcer_failures_total{enforcer=\"nftables\"}").Value);
     }
 

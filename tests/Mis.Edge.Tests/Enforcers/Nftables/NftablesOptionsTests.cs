@@ -23,7 +23,7 @@ public sealed class NftablesOptionsTests
     }
 
     [Theory]
-    [InlineData("table: filter", "node.yaml:1: table: is \"filter\" (allowed: massif, or massif_ and small letters, digits or _)")]
+    [InlineData("table: filter", "node.yaml:1: table: is \"filter\" (allowed: massif, or massif_ followed by lowercase letters, digits or _)")]
     [InlineData("table: massif\nhooks: [output]", "node.yaml:2: hooks[0]: is \"output\" (allowed: input, forward)")]
     [InlineData("hooks: []", "node.yaml:1: hooks: has 0 items (allowed: a list of 1 to 2 items)")]
     [InlineData("hook: input", "node.yaml:1: hook: unknown key (allowed: hooks, table)")]

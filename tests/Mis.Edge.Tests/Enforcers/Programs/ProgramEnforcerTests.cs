@@ -60,7 +60,7 @@ public sealed class ProgramEnforcerTests : IDisposable
     {
         Write($"echo \"$1\" >>{Said}; echo first >&2; echo \"no such device\" >&2; exit 3");
         await using var enforcer = Open();
-        var wrong = new EnforcerFailure(First, $"{Program} ended with code 3: no such device");
+        var wrong = new EnforcerFailure(First, $"{Program} exited with code 3: no such device");
         Assert.Equal([wrong], await ApplyAsync(enforcer, Block("192.0.2.7", First)));
         Assert.Equal([wrong], await ApplyAsync(enforcer, Block("192.0.2.7", First)));
         Assert.Null(enforcer.CallAgainAfter);
@@ -74,7 +74,7 @@ public sealed class ProgramEnforcerTests : IDisposable
     {
         var repaired = Path.Combine(_directory, "repaired");
         Write($"echo \"$1\" >>{Said}; [ $1 = add ] || [ -e {repaired} ]");
-        EnforcerFailure[] Attempt(int number) => [new(First, $"attempt {number}: {Program} ended with code 1")];
+        EnforcerFailure[] Attempt(int number) => [new(First, $"attempt {number}: {Program} exited with code 1")];
         await using (var enforcer = Open())
         {
             Assert.Empty(await ApplyAsync(enforcer, Block("192.0.2.7", First)));
@@ -162,7 +162,7 @@ public sealed class ProgramEnforcerTests : IDisposable
         Write("sleep 1000 & wait");
         await using var enforcer = Open(TimeSpan.FromSeconds(1));
         var failure = Assert.Single(await ApplyAsync(enforcer, Block("192.0.2.7", First)));
-        Assert.Equal($"{Program} did not end in 1 s and was stopped, so it is unknown whether it took effect", failure.Reason);
+        Assert.Equal($"{Program} timed out after 1 s and was killed, so it is unknown whether it took effect", failure.Reason);
     }
 
     [Fact]
@@ -173,7 +173,7 @@ public sealed class ProgramEnforcerTests : IDisposable
         await using var enforcer = Open();
         Write($"echo wrong >>{Said}");
         var error = await Assert.ThrowsAsync<IOException>(() => ApplyAsync(enforcer, Block("192.0.2.7", First)));
-        Assert.Contains("not the one in the settings", error.Message, StringComparison.Ordinal);
+        Assert.Contains("does not match the configured digest", error.Message, StringComparison.Ordinal);
         File.Delete(Program);
         await Assert.ThrowsAsync<FileNotFoundException>(() => ApplyAsync(enforcer, Block("192.0.2.7", First)));
         Write(right);
