@@ -2,9 +2,10 @@
 rules:
   - id: login-after-guessing
     version: 1
-    title: A password was accepted after many wrong ones for the same account from the same address
+    title: Successful login after brute force from the same IP address
     description: >-
-      Somebody has probably found a password. Lock the account, end its sessions, and look at what they did since.
+      A password was accepted after repeated failures for the same account, so the account is probably compromised. Lock it, terminate its
+      sessions, and review its activity since the login.
     severity: critical
     attack: [T1110.001, T1078]
     where: event.category == authentication and event.action == login and not tags has same_attempt and not labels.method == publickey
@@ -41,10 +42,10 @@ rules:
 
   - id: password-spraying
     version: 3
-    title: One address tried to log in to many existing accounts
+    title: Password spraying from one IP address
     description: >-
-      Somebody tries a few common passwords at many accounts, so that none is locked. Look for a login from this address that succeeded, then
-      block the address.
+      One address tried to log in to many existing accounts, a technique that avoids account lockouts. Check whether any login from this
+      address succeeded, then block it.
     severity: high
     attack: [T1110.003]
     where: >-
@@ -90,10 +91,10 @@ rules:
 
   - id: guessing-at-nginx
     version: 1
-    title: The error log of nginx has five or more failed logins from one address within a minute
+    title: Brute force against nginx HTTP authentication
     description: >-
-      A program guesses passwords of HTTP authentication. But any visitor can forge such lines with line breaks in a URL. So look for answers
-      401 to this address in the access log before you block it.
+      The nginx error log has five or more failed logins from one address within a minute. Any client can forge these lines by injecting
+      line breaks into a URL, so confirm the 401 responses in the access log before you block the address.
     severity: medium
     attack: [T1110.001]
     where: event.dataset == nginx.error and event.action == login and event.outcome == failure
@@ -113,10 +114,10 @@ rules:
   # Some logs have the name of the client in place of its address. Names cannot be blocked, so these three rules have no reaction.
   - id: guessing-from-name
     version: 1
-    title: Five or more failed logins from one host name within a minute
+    title: Brute-force login attempts from one hostname
     description: >-
-      A program guesses passwords, and the log has only the name of its host. Look for a login from this name that succeeded. The client may
-      have chosen the name, so find its address before you block it.
+      Five or more logins failed within a minute, and the log has only the client's hostname. Check whether any login from it succeeded. The
+      client may control its reverse DNS name, so determine its IP address before you block it.
     severity: high
     attack: [T1110.001]
     where: >-
@@ -147,9 +148,10 @@ rules:
 
   - id: login-after-guessing-from-name
     version: 1
-    title: A password was accepted after many wrong ones for the same account from the same host name
+    title: Successful login after brute force from the same hostname
     description: >-
-      Somebody has probably found a password. Lock the account, end its sessions, and look at what they did since.
+      A password was accepted after repeated failures for the same account, so the account is probably compromised. Lock it, terminate its
+      sessions, and review its activity since the login.
     severity: critical
     attack: [T1110.001, T1078]
     where: >-
@@ -177,10 +179,10 @@ rules:
 
   - id: password-spraying-from-name
     version: 1
-    title: One host name tried to log in to many existing accounts
+    title: Password spraying from one hostname
     description: >-
-      Somebody tries a few common passwords at many accounts, so that none is locked. Look for a login from this name that succeeded. The
-      client may have chosen the name, so find its address before you block it.
+      One host tried to log in to many existing accounts, a technique that avoids account lockouts. Check whether any login from it
+      succeeded. The client may control its reverse DNS name, so determine its IP address before you block it.
     severity: high
     attack: [T1110.003]
     where: >-
@@ -204,10 +206,10 @@ rules:
 
   - id: accounts-locked
     version: 1
-    title: Several accounts were locked within minutes
+    title: Multiple Windows account lockouts
     description: >-
-      Windows locks an account after too many wrong passwords, so somebody guesses at many accounts at once. Event 4740 names the computer
-      from which the attempts came.
+      Several accounts were locked out within minutes, which suggests password spraying or a brute-force attack. Event 4740 identifies the
+      computer from which the attempts came.
     severity: high
     attack: [T1110.003, T1531]
     where: event.action == user_locked and event.dataset == windows.security
@@ -231,9 +233,9 @@ rules:
 
   - id: root-password-from-internet
     version: 1
-    title: Root logged in with a password from the internet
+    title: SSH root login with a password from the internet
     description: >-
-      A password is all that protects this machine, and it is known outside. Ask who it was; then set PermitRootLogin to prohibit-password.
+      Root logged in with a password from a public address. Verify who it was, then set PermitRootLogin to prohibit-password.
     severity: high
     attack: [T1078.003, T1021.004]
     where: >-
@@ -254,9 +256,10 @@ rules:
 
   - id: root-from-new-address
     version: 1
-    title: Root logged in from an address that this host did not know
+    title: SSH root login from a new IP address
     description: >-
-      Administrators mostly come from the same few addresses. Ask the owner of the key, which the line of sshd names by its fingerprint.
+      Root logged in from an address that this host has not seen before. Confirm the login with the owner of the key, whose fingerprint is
+      in the sshd log line.
     severity: low
     attack: [T1078.003]
     where: event.dataset == sshd and event.action == login and event.outcome == success and user.name == root
@@ -279,9 +282,10 @@ rules:
 
   - id: password-used-at-many-hosts
     version: 1
-    title: One address logged in with passwords at many hosts within minutes
+    title: Lateral movement with SSH password logins to many hosts
     description: >-
-      An intruder tries a stolen password everywhere. Programs that manage hosts use keys; if this one uses passwords, add it to the condition.
+      One address logged in to many hosts with the same account within minutes, which suggests stolen credentials. If this is a management
+      tool that uses passwords instead of keys, exclude it in the rule's condition.
     severity: high
     attack: [T1021.004, T1078]
     where: event.dataset == sshd and event.action == login and event.outcome == success and labels.method in (password, keyboard-interactive/pam)
@@ -305,10 +309,10 @@ rules:
 
   - id: session-without-login
     version: 1
-    title: A session of sshd was opened, but nobody had logged in
+    title: SSH session opened without authentication
     description: >-
-      Something calls itself sshd, or the program was changed so that it lets somebody in. Compare the program with the one of its package
-      (dpkg --verify openssh-server, rpm -V openssh-server).
+      A process may be impersonating sshd, or sshd may have been backdoored. Verify the binary against its package with dpkg --verify
+      openssh-server or rpm -V openssh-server.
     severity: high
     attack: [T1554, T1556.003]
     where: event.dataset == massif.probe and event.action == session_without_login
@@ -325,10 +329,10 @@ rules:
 
   - id: service-tickets-of-many-accounts
     version: 1
-    title: One account asked for the tickets of very many services
+    title: Possible Kerberoasting
     description: >-
-      The tickets are encrypted with the passwords of the services, and can be guessed elsewhere. Change the passwords of services that are
-      short, and ask what runs on the computer of this account.
+      One account requested Kerberos tickets for many services. The tickets can be cracked offline to recover the passwords of the service
+      accounts. Rotate weak service account passwords, and investigate the computer that this account uses.
     severity: medium
     attack: [T1558.003]
     where: event.action == ticket_requested and not service.name like ("krbtgt*", "*$")
@@ -351,9 +355,10 @@ rules:
 
   - id: mail-account-abused
     version: 1
-    title: One mail account was used from many addresses on the internet within an hour
+    title: Mail account used from many public IP addresses
     description: >-
-      Somebody who knows the password sends spam through your server. Change the password, and empty the queue of this sender.
+      The account authenticated from many addresses within an hour, so it is probably compromised and sending spam. Reset its password, and
+      purge its messages from the mail queue.
     severity: high
     attack: [T1078, T1534]
     where: >-

@@ -2,9 +2,10 @@
 rules:
   - id: device-login-from-internet
     version: 1
-    title: Somebody logged in to a network device from the internet
+    title: Network device login from the internet
     description: >-
-      The login page of a router or switch should not be reachable from outside. Ask who it was, and limit the addresses that may log in.
+      The management interface of a router or switch should not be exposed to the internet. Verify who logged in, and restrict management
+      access by source address.
     severity: high
     attack: [T1133, T1078]
     where: >-
@@ -24,9 +25,10 @@ rules:
 
   - id: device-changed-by-new-account
     version: 1
-    title: An account changed the settings of a network device for the first time
+    title: Network device configuration changed by a new user
     description: >-
-      Few people change firewalls and routers. Ask this one; the next lines of the device say what was changed.
+      This account has not changed the device's configuration before. Confirm the change with its owner. The device's next log lines show
+      what was changed.
     severity: medium
     attack: [T1562.004, T1601]
     where: >-
@@ -54,10 +56,10 @@ rules:
 
   - id: device-logging-disabled
     version: 1
-    title: Somebody told a network device to stop its logs
+    title: Logging disabled on a network device
     description: >-
-      The device will report nothing from now on. Ask the account in the line, switch the logs on again, and compare the configuration with a
-      saved one.
+      The device may stop sending logs. Confirm the change with the user named in the event, re-enable logging, and compare the
+      configuration with a backup.
     severity: high
     attack: [T1562.008]
     where: >-

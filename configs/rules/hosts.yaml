@@ -2,9 +2,10 @@
 rules:
   - id: log-cleared
     version: 1
-    title: A log of Windows was cleared
+    title: Windows event log cleared
     description: >-
-      Nobody clears a log by accident. The events up to now are here: look at what happened on this computer in the last hours.
+      Clearing an event log is a common way to destroy evidence. Review the events that Massif received from this computer in the preceding
+      hours.
     severity: high
     attack: [T1070.001]
     where: event.action == log_cleared
@@ -21,9 +22,10 @@ rules:
 
   - id: log-deleted
     version: 1
-    title: A log of logins was deleted or emptied by hand
+    title: System or authentication log deleted or truncated
     description: >-
-      These files say who logged in. The lines up to now are here: look at the logins of this host before this command.
+      A log file such as auth.log, wtmp or audit.log was deleted or overwritten through sudo. Review the logins that Massif recorded for
+      this host before the command.
     severity: high
     attack: [T1070.002]
     where: >-
@@ -42,9 +44,10 @@ rules:
 
   - id: protection-stopped
     version: 1
-    title: A service that protects or watches a host was stopped and not started again
+    title: Security or monitoring service stopped
     description: >-
-      Without the service the host reports less than before. Start it again, and ask who stopped it; a host that is switched off is harmless.
+      The service was stopped and not restarted, which reduces the protection or visibility of this host. Restart it, and find out who
+      stopped it. A host shutdown can also trigger this alarm.
     severity: high
     attack: [T1562.001]
     where: event.dataset == massif.probe and event.action == service_stayed_stopped
@@ -62,9 +65,10 @@ rules:
 
   - id: temporary-access-left-open
     version: 1
-    title: A service for debugging or for temporary access has run for hours
+    title: Debug or temporary access service left running
     description: >-
-      Such a service lets somebody in without the usual login. Ask who started it, and stop it; also disable it if it starts with the host.
+      The service has been running for hours and may allow access without normal authentication. Find out who started it, stop it, and
+      disable it if it starts at boot.
     severity: medium
     attack: [T1219, T1543.002]
     where: event.dataset == massif.probe and event.action == service_left_running
@@ -82,10 +86,10 @@ rules:
 
   - id: audit-changed
     version: 1
-    title: Somebody changed what the host records
+    title: Audit rule removed or audit policy changed
     description: >-
-      A rule of the audit system was removed, or the audit policy of Windows was changed, so some actions leave no trace now. Ask the account
-      in the line, and put the rule back.
+      An auditd rule was removed or the Windows audit policy was changed, so some activity may no longer be logged. Confirm the change with
+      the user named in the event, and restore the configuration.
     severity: medium
     attack: [T1562.002, T1562.012]
     where: >-
@@ -106,9 +110,9 @@ rules:
 
   - id: kernel-module-new
     version: 1
-    title: A kernel module from outside of the distribution was loaded for the first time
+    title: New out-of-tree kernel module loaded
     description: >-
-      A module can hide files, processes and connections. If no driver was installed, compare the host from outside, with a rescue system.
+      A kernel rootkit can hide files, processes and connections. If no driver was installed, examine the host offline from a rescue system.
     severity: medium
     attack: [T1547.006, T1014]
     where: event.dataset == kernel and event.action == module_loaded
@@ -130,9 +134,10 @@ rules:
 
   - id: network-sniffed
     version: 1
-    title: A network card listens to the traffic of others
+    title: Network interface entered promiscuous mode
     description: >-
-      Somebody records what passes on the network, with tcpdump or to find passwords. Bridges of containers and virtual machines do not count.
+      A process such as tcpdump is capturing traffic, possibly to sniff credentials. Interfaces and bridges of containers and virtual
+      machines are excluded.
     severity: low
     attack: [T1040]
     where: >-
@@ -152,9 +157,9 @@ rules:
 
   - id: job-from-internet
     version: 1
-    title: A job of cron runs a program from the internet or from a temporary directory
+    title: Cron job runs code from the internet or a temporary directory
     description: >-
-      Intruders come back in this way after every restart. Look at the crontab of the account (crontab -l -u NAME) and at the program.
+      This is a common persistence technique. Review the user's crontab with crontab -l -u NAME, and examine the program that it runs.
     severity: high
     attack: [T1053.003]
     where: >-
@@ -176,9 +181,9 @@ rules:
 
   - id: reboot-without-return
     version: 1
-    title: A host was restarted and has not come back
+    title: Host did not come back after a reboot
     description: >-
-      Nothing was started on the host within 15 minutes after its restart. Look at its console; an intruder may have damaged its disk.
+      No service started on the host within 15 minutes of the reboot. Check its console; the disk may have been damaged or wiped.
     severity: medium
     attack: [T1529]
     where: event.action == host_rebooted and event.dataset == systemd
@@ -198,10 +203,10 @@ rules:
 
   - id: program-crashes-again-and-again
     version: 1
-    title: The same program crashed many times within minutes
+    title: Repeated crashes of the same process
     description: >-
-      Somebody may be trying out how to take over the program through an error in its memory. If it listens on the network, look at who
-      connected at these times, and update it.
+      Repeated crashes can indicate attempts to exploit a memory corruption vulnerability. If the process listens on the network, check who
+      connected at those times, and update it.
     severity: medium
     attack: [T1203, T1499.004]
     where: event.dataset == kernel and event.action == process_crashed
@@ -221,9 +226,10 @@ rules:
 
   - id: service-of-intruder
     version: 1
-    title: Windows got a service that starts a command line or comes over the network
+    title: Suspicious Windows service installed
     description: >-
-      Tools such as PsExec install a service to run commands on other computers. Event 4624 of the same minute says from where it came.
+      The service runs a shell or comes from a network share or a user-writable directory. Tools such as PsExec install services like this
+      for remote execution. Event 4624 from the same minute shows the source.
     severity: high
     attack: [T1543.003, T1569.002]
     where: >-
@@ -245,9 +251,9 @@ rules:
 
   - id: backups-deleted
     version: 1
-    title: The copies from which Windows can be restored are deleted
+    title: Windows shadow copies or backups deleted
     description: >-
-      Ransomware does this minutes before it encrypts the disks. Take the computer off the network now.
+      Ransomware deletes shadow copies and disables recovery minutes before it encrypts the disks. Isolate the computer immediately.
     severity: critical
     attack: [T1490]
     where: >-
@@ -267,10 +273,10 @@ rules:
 
   - id: passwords-dumped
     version: 1
-    title: A program copies the passwords of Windows
+    title: Windows credential dumping (LSASS, SAM or ntds.dit)
     description: >-
-      The memory of lsass and the files SAM and ntds.dit hold the passwords of everybody who is logged in, or of the whole domain. Take the
-      computer off the network, and change the passwords of all who used it.
+      LSASS memory, the SAM hive and ntds.dit contain the credentials of logged-on users, local accounts or the whole domain. Isolate the
+      computer, and reset the passwords of everyone who has used it.
     severity: critical
     attack: [T1003.001, T1003.002, T1003.003]
     where: >-
@@ -291,10 +297,10 @@ rules:
 
   - id: document-starts-shell
     version: 1
-    title: A document or mail started a command line
+    title: Office application spawned a shell or script host
     description: >-
-      Word, Excel or Outlook ran a script, which is how most malware arrives. Take the computer off the network, and find the same document in
-      other mailboxes.
+      An Office application such as Word, Excel or Outlook started a command interpreter, which is typical of a malicious document. Isolate
+      the computer, and search other mailboxes for the same document.
     severity: high
     attack: [T1204.002, T1059]
     where: >-
@@ -315,10 +321,10 @@ rules:
 
   - id: padded-command
     version: 2
-    title: A program was started with values that are too long for the other rules to read
+    title: Process started with an oversized command line or field
     description: >-
-      Padding can push the telling part of a command line out of the event. Read the line in event.original, or on the host if the event
-      has the tag truncated. Some build tools have such command lines; make an exception for their hosts.
+      Padding can evade detection by pushing the significant part of a command line out of the event. Read the full line in event.original,
+      or on the host if the event has the tag truncated. Some build tools have very long command lines; add an exception for their hosts.
     severity: medium
     attack: [T1027.010]
     where: event.action == process_started and (tags has field_over_limit or tags has truncated)
@@ -338,10 +344,10 @@ rules:
 
   - id: cut-windows-event
     version: 2
-    title: An event of Windows was cut, so the other rules cannot read all of it
+    title: Truncated Windows event
     description: >-
-      Padding can hide what happened, even that a program was started. Read the whole event on its host. If ordinary events are this long,
-      raise max_message_bytes of the input.
+      Other rules cannot inspect all of this event, and padding can hide even that a process was started. Read the full event on the host.
+      If legitimate events are this long, increase the input's max_message_bytes.
     severity: medium
     attack: [T1027.010]
     where: >-
@@ -371,9 +377,10 @@ rules:
 
   - id: script-loads-program
     version: 1
-    title: A script of PowerShell loads a program from the internet and runs it
+    title: PowerShell download cradle
     description: >-
-      The program is never a file, so no scanner sees it. Find out which address it came from, and who else asked for it.
+      PowerShell downloaded code and executed it in memory, which evades file-based scanners. Identify the URL, and check which other hosts
+      have contacted it.
     severity: high
     attack: [T1059.001, T1105]
     where: >-

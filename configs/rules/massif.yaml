@@ -2,9 +2,10 @@
 rules:
   - id: source-silent
     version: 1
-    title: A source of log lines has been silent for unusually long
+    title: Log source stopped sending
     description: >-
-      The machine is off, its network is broken, or somebody stopped its logs. Look whether it runs: massif get sources shows its last line.
+      The source has been silent for unusually long. The host may be down or unreachable, or logging may have been disabled. massif get
+      sources shows when it last sent an event.
     severity: medium
     attack: [T1562.006]
     where: event.dataset == massif and event.action == source_silent
@@ -19,10 +20,11 @@ rules:
 
   - id: events-lost
     version: 2
-    title: An edge lost log lines
+    title: Event loss at an edge
     description: >-
-      Lines came faster than the edge could take them, its disk is full, or a log was deleted before it was read to its end. An attacker can
-      hide in such a gap: the message of the event says what was lost or may be lost, and massif status shows the edge.
+      Events arrived faster than the edge could accept them, its disk is full, or a log file was deleted before it was fully read. An
+      attacker can hide in such a gap. The event's message describes what was or may have been lost, and massif status shows the state of
+      the edge.
     severity: high
     attack: [T1562.006]
     where: event.dataset == massif and event.action == loss and not exists labels.agent
@@ -38,10 +40,10 @@ rules:
 
   - id: agent-events-lost
     version: 1
-    title: An agent lost log lines
+    title: Event loss at an agent
     description: >-
-      Lines came faster than the agent could take them, a log was deleted before it was read to its end, or the queue on its disk was
-      damaged. An attacker can hide in such a gap: the message of the event says which of these it was.
+      Events arrived faster than the agent could accept them, a log file was deleted before it was fully read, or the agent's disk queue was
+      corrupted. An attacker can hide in such a gap. The event's message gives the cause.
     severity: high
     attack: [T1562.006]
     where: event.dataset == massif and event.action == loss and exists labels.agent
@@ -56,9 +58,9 @@ rules:
 
   - id: clock-changed
     version: 1
-    title: The clock of an edge was set by more than a minute
+    title: Edge clock stepped by more than a minute
     description: >-
-      Times in logs are evidence, and a wrong clock makes them useless. Look whether the edge still asks its time servers.
+      An incorrect clock makes event timestamps unreliable as evidence. Check that the edge is still synchronized with its NTP servers.
     severity: medium
     attack: [T1070.006]
     where: event.dataset == massif and event.action == clock_stepped and (labels.step_ms > 60000 or labels.step_ms < -60000)

@@ -2,9 +2,10 @@
 rules:
   - id: connection-after-scan
     version: 1
-    title: A firewall let a source through after it had refused it at many ports
+    title: Connection allowed after a port scan
     description: >-
-      Somebody looked for an open door, and has found one. Look at what answers at this port, and whether it should.
+      The firewall allowed a connection from a source that it had just denied on many ports. Check which service listens on the port, and
+      whether it should be exposed.
     severity: medium
     attack: [T1595.001, T1190]
     where: event.dataset == massif.probe and event.action == connected_after_scan
@@ -24,9 +25,10 @@ rules:
 
   - id: port-scan-inside
     version: 1
-    title: A machine of your own network tried many ports of another one
+    title: Port scan from an internal host
     description: >-
-      An intruder looks for the next machine, or somebody makes an inventory. Ask the owner of the source; if nobody scans, isolate it.
+      An internal host probed many ports on one target, which indicates reconnaissance or an asset inventory. Contact the owner of the
+      source, and isolate it if the scan is not authorized.
     severity: high
     attack: [T1046]
     # A firewall that has forgotten a connection refuses its answers. They go from the port of a service to a high one.
@@ -54,9 +56,10 @@ rules:
 
   - id: network-scan-inside
     version: 1
-    title: A machine of your own network tried to reach very many others
+    title: Network sweep from an internal host
     description: >-
-      Worms and ransomware spread in this way. If the source is not a scanner of your own, take it off the network now.
+      An internal host probed the same port on many targets, as worms and ransomware do when they spread. Unless the source is an authorized
+      scanner, isolate it immediately.
     severity: high
     attack: [T1018, T1046, T1210]
     where: >-
@@ -80,10 +83,10 @@ rules:
 
   - id: beaconing
     version: 1
-    title: A machine reports to the same address on the internet all day, with next to no data
+    title: Possible command-and-control (C2) beaconing
     description: >-
-      Malware asks its master for orders in this way, and so do some updates and monitoring programs. Find out whose address it is, and which
-      program connects to it.
+      A host made hundreds of small connections to the same public address within 12 hours. Malware does this, but so do some update and
+      monitoring agents. Identify the owner of the address and the process that connects to it.
     severity: low
     attack: [T1071.001, T1571]
     where: >-
@@ -112,9 +115,10 @@ rules:
 
   - id: data-volume
     version: 1
-    title: A machine sent more than 10 GB to one address on the internet
+    title: Possible data exfiltration (over 10 GB to one public address)
     description: >-
-      A backup, or somebody who takes your data away. Find out whose address it is; add the destinations of your backups to the condition.
+      A large outbound transfer can be a backup or data theft. Identify the owner of the destination address, and exclude your backup
+      destinations in the rule's condition.
     severity: medium
     attack: [T1048, T1567.002]
     where: >-
@@ -143,9 +147,10 @@ rules:
 
   - id: dns-tunnel
     version: 1
-    title: A machine asked for very many long names
+    title: Possible DNS tunneling
     description: >-
-      Data can leave a network in the names of questions to name servers, past every firewall. Look at the domain that the names have in common.
+      A host queried many distinct names with long labels. DNS queries can carry data through a firewall. Investigate the parent domain that
+      the names share.
     severity: medium
     attack: [T1071.004, T1048.003]
     where: >-
@@ -171,9 +176,10 @@ rules:
 
   - id: zone-transfer-new
     version: 1
-    title: A name server gave all names of a zone to an address for the first time
+    title: DNS zone transfer to a new IP address
     description: >-
-      The list shows an attacker every machine that has a name. If the address is not a new name server of yours, limit allow-transfer.
+      A zone transfer discloses every hostname in the zone. If the address is not one of your secondary name servers, restrict
+      allow-transfer.
     severity: medium
     attack: [T1590.002]
     where: event.action == dns_zone_transfer and event.outcome == success
@@ -195,9 +201,9 @@ rules:
 
   - id: malware-not-blocked
     version: 1
-    title: A firewall saw malware and let it through
+    title: Malware detected but not blocked by the firewall
     description: >-
-      The firewall only reports here, it does not block. Look at the computer that received the file, and change the policy.
+      The firewall's policy only alerts on this traffic. Examine the computer that received the file, and change the policy to block.
     severity: high
     attack: [T1204.002, T1105]
     where: event.category == malware and event.action == malware_detected and event.outcome == success
@@ -212,9 +218,9 @@ rules:
 
   - id: malware-talks-to-internet
     version: 1
-    title: A sensor recognised malware that talks to the internet
+    title: IDS alert for malware or C2 traffic from an internal host
     description: >-
-      The machine inside is infected and takes orders. Take it off the network, and look for others that talk to the same address.
+      The host is probably infected. Isolate it, and search for other hosts that communicate with the same address.
     severity: high
     attack: [T1071, T1095]
     where: >-
@@ -234,9 +240,10 @@ rules:
 
   - id: remote-control-from-internet
     version: 1
-    title: A machine accepts remote desktops or file shares from the internet
+    title: RDP, SMB, VNC, WinRM or Telnet exposed to the internet
     description: >-
-      Ransomware arrives at these ports more often than anywhere else. Close the port at the firewall, and let people use a VPN.
+      A host accepted a connection from a public address on a remote access or file sharing port. These are common entry points for
+      ransomware. Close the port on the firewall, and require a VPN.
     severity: medium
     attack: [T1133, T1021.001]
     where: >-

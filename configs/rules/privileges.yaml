@@ -2,9 +2,10 @@
 rules:
   - id: new-administrator
     version: 1
-    title: An account became a member of a group of administrators
+    title: User added to a privileged group
     description: >-
-      The account can do everything now. Ask who added it, and why; if nobody knows, remove it and look at what it did.
+      The account has gained administrative privileges. Find out who added it and why. If the change is not authorized, revert it and review
+      the account's activity.
     severity: high
     attack: [T1098.007]
     where: >-
@@ -29,9 +30,9 @@ rules:
 
   - id: second-root-account
     version: 2
-    title: An account with the rights of root was made
+    title: Account created with or changed to UID 0
     description: >-
-      An account with the number 0 is root under another name, which is a common back door. Lock the account, then find out who made it.
+      An account with UID 0 has full root privileges and is a common backdoor. Lock the account, then find out who created or changed it.
     severity: critical
     attack: [T1136.001, T1098]
     where: >-
@@ -50,9 +51,10 @@ rules:
 
   - id: short-lived-account
     version: 1
-    title: An account of the domain was made and removed within an hour
+    title: Windows account created and deleted within an hour
     description: >-
-      Intruders remove the accounts that they used. Event 4720 says who made it; look at the logins of both accounts in this hour.
+      Attackers delete temporary accounts to cover their tracks. Event 4720 shows who created the account. Review the logons of both
+      accounts during that hour.
     severity: medium
     attack: [T1136.002, T1070]
     where: event.dataset == windows.security
@@ -77,9 +79,10 @@ rules:
 
   - id: sudo-not-allowed
     version: 1
-    title: Somebody without the right to it used sudo
+    title: Unauthorized sudo attempt
     description: >-
-      The account is not in the sudoers file, so either its owner is new here, or somebody else uses it. Ask the owner.
+      The user is not in sudoers or is not allowed to run this command. This can be a mistake or a sign that the account is compromised.
+      Confirm with its owner.
     severity: medium
     attack: [T1548.003]
     where: event.dataset == sudo and event.outcome == failure and event.reason like ("*not in sudoers*", "*command not allowed*")
@@ -97,9 +100,10 @@ rules:
 
   - id: sudo-password-guessing
     version: 1
-    title: Somebody guesses the password of an account that may use sudo
+    title: Repeated sudo authentication failures
     description: >-
-      Who sits at this session does not know the password of its own account. End the session and ask the owner.
+      Whoever controls this session does not know the account's password and may be guessing it. Terminate the session, and contact the
+      account's owner.
     severity: high
     attack: [T1110.001, T1548.003]
     where: event.dataset == sudo and event.outcome == failure and event.reason == "3 incorrect password attempts"
@@ -120,10 +124,10 @@ rules:
 
   - id: sudo-shell-escape
     version: 1
-    title: A shell was started out of a program that sudo allows
+    title: Privilege escalation through a sudo shell escape
     description: >-
-      Editors, find, tar and others can start a shell, which then has the rights of root without the rules of sudo. Look at what this session
-      did next, and take the program out of the sudoers file.
+      Programs such as editors, find and tar can spawn a root shell that bypasses the restrictions in sudoers. Review what the session did
+      next, and remove the program from sudoers.
     severity: high
     attack: [T1548.003]
     where: >-
@@ -146,9 +150,9 @@ rules:
 
   - id: passwords-read
     version: 1
-    title: The file with the hashes of all passwords was read or copied
+    title: /etc/shadow read or copied
     description: >-
-      Whoever has /etc/shadow can guess the passwords elsewhere, without limit. If it was not you, change all passwords of this host.
+      The password hashes in /etc/shadow can be cracked offline. If the access was not authorized, change all passwords on this host.
     severity: high
     attack: [T1003.008]
     where: >-
@@ -167,9 +171,10 @@ rules:
 
   - id: sudoers-written
     version: 1
-    title: The rules of sudo were changed without visudo
+    title: sudoers modified without visudo
     description: >-
-      A line in sudoers makes an account administrator, without a change of groups. Look into /etc/sudoers.d for new files.
+      An entry in sudoers grants root privileges without a change in group membership. Review /etc/sudoers, and check /etc/sudoers.d for new
+      files.
     severity: medium
     attack: [T1548.003]
     where: >-
@@ -187,9 +192,9 @@ rules:
 
   - id: root-program-made
     version: 1
-    title: A program was marked to run with the rights of root for everybody
+    title: Setuid or setgid bit, or cap_setuid, set on a file
     description: >-
-      With such a program any account can become root again later. Find it with: find / -perm -4000 -newermt yesterday
+      Such a file can let any user regain elevated privileges later. To list recent setuid files, run find / -perm -4000 -newermt yesterday
     severity: high
     attack: [T1548.001]
     where: >-
@@ -209,9 +214,9 @@ rules:
 
   - id: first-sudo
     version: 1
-    title: An account used sudo on this host for the first time
+    title: First use of sudo by a user on this host
     description: >-
-      The same few people administer a host. A new name is a new colleague, or an account that somebody else uses.
+      This account has not used sudo on the host before. It may belong to a new administrator, or it may be compromised.
     severity: low
     attack: [T1078.003]
     where: event.dataset == sudo and event.action == command and event.outcome == success and destination.user.name == root
@@ -233,9 +238,9 @@ rules:
 
   - id: root-password-guessing
     version: 1
-    title: Somebody on the host guesses the password of root
+    title: Brute force of the root password with su
     description: >-
-      An account on this host tries to become root with su. End its session, and ask its owner.
+      A local account repeatedly failed to switch to root. Terminate its session, and contact its owner.
     severity: high
     attack: [T1110.001]
     where: event.action == switch_user and event.outcome == failure and destination.user.name == root

@@ -3,10 +3,10 @@ rules:
   - id: ssh-bruteforce
     # Increase it when the meaning changes, because it is part of an alarm's identity.
     version: 2
-    title: Five or more failed logins from one address within a minute
+    title: Brute-force login attempts from one IP address
     description: >-
-      A program guesses passwords, as on every machine that the internet can reach. Look for a login from this address that succeeded; if there
-      is none, block the address and switch passwords off for sshd.
+      Five or more logins from this address failed within a minute. Check whether any login from it succeeded. If none did, block the
+      address and disable password authentication in sshd.
     severity: high
     attack: [T1110.001]
     # same_attempt marks lines about an attempt that another line already reports (for example PAM in addition to sshd).

@@ -2,10 +2,10 @@
 rules:
   - id: web-file-read
     version: 1
-    title: A web server answered a request for a file outside of the site
+    title: Path traversal or local file inclusion (LFI) request succeeded
     description: >-
-      The request asked for a file such as /etc/passwd, and the server did not refuse it. Send the same request yourself: if you see the file,
-      take the application off the network.
+      The web server returned a success status for a request for a file such as /etc/passwd. Repeat the request yourself, and take the
+      application offline if the response contains the file.
     severity: high
     attack: [T1190, T1083]
     where: >-
@@ -25,10 +25,10 @@ rules:
 
   - id: web-sql-injection
     version: 1
-    title: A web application answered several requests with parts of SQL
+    title: SQL injection attempts
     description: >-
-      Somebody tries to read the database through a form or an address. Find the application in the path, and look at its log for errors of the
-      database.
+      Several requests with SQL injection patterns received status 200 or 500. Identify the application from the URL path, and check its log
+      for database errors.
     severity: high
     attack: [T1190]
     where: >-
@@ -52,10 +52,10 @@ rules:
 
   - id: web-command-injection
     version: 1
-    title: A web server answered a request with a command for its shell
+    title: OS command injection attempt
     description: >-
-      The request tries to run a program on the server. Look for processes and files of the account of the web server that are younger than the
-      request.
+      A request that contains a shell command received status 200 or 500. Look for processes and files that the web server's account has
+      created since the request.
     severity: high
     attack: [T1190, T1059.004]
     where: >-
@@ -76,9 +76,10 @@ rules:
 
   - id: web-log4shell
     version: 1
-    title: A web server answered a request that makes Log4j load a program
+    title: Log4Shell (JNDI injection) attempt
     description: >-
-      Old versions of Log4j run what such a text names. Look for connections of this server to the address in the request.
+      The web server accepted a request with a JNDI lookup, which makes vulnerable versions of Log4j execute remote code (CVE-2021-44228).
+      Look for outbound connections from the server to the address in the request.
     severity: high
     attack: [T1190]
     where: >-
@@ -95,10 +96,10 @@ rules:
 
   - id: web-secrets-read
     version: 1
-    title: A web server handed out a file with passwords or source code
+    title: Sensitive file exposed by a web server
     description: >-
-      The file should not be in the directory of the site. Look at it, change every password in it, and remove it. A server that answers every
-      path with a page makes this alarm too.
+      The server returned a file such as .env, .git/config, a private key or a database dump. Remove it from the document root, and rotate
+      all credentials in it. A server that returns status 200 for every path also triggers this alarm.
     severity: high
     attack: [T1552.001, T1190]
     where: >-
@@ -118,10 +119,10 @@ rules:
 
   - id: web-shell
     version: 1
-    title: A program in a directory for uploads was called
+    title: Possible web shell in an upload directory
     description: >-
-      Files that visitors upload must never run. Somebody has probably placed a program there that gives him a shell: look at the file, and who
-      uploaded it.
+      A script in an upload directory was requested successfully. Uploaded files should never be executable. Examine the file, and find out
+      who uploaded it.
     severity: critical
     attack: [T1505.003]
     where: >-
@@ -141,9 +142,10 @@ rules:
 
   - id: web-login-guessing
     version: 1
-    title: One address sent a login form very many times
+    title: Brute force against a web login form
     description: >-
-      A program guesses passwords of a web application. Look into the log of the application for a login that succeeded, and limit the attempts.
+      One address submitted a login form many times within minutes. Check the application's log for a successful login, and rate-limit login
+      attempts.
     severity: medium
     attack: [T1110.001]
     where: >-
@@ -166,9 +168,10 @@ rules:
 
   - id: web-attack-tool
     version: 1
-    title: A web server answers the requests of a tool that looks for weaknesses
+    title: Web vulnerability scanner activity
     description: >-
-      The tool found many pages that exist, so it is not only passing by. If nobody ordered a test, block the address and look at what it found.
+      A known scanner such as sqlmap or Nikto received many successful responses. If the scan is not authorized, block the address and
+      review what it found.
     severity: low
     attack: [T1595.002]
     where: >-

@@ -223,8 +223,11 @@ public sealed class CorrelationEngine
 
     /// <summary>Replaces the state with one written by <see cref="Snapshot"/>.</summary>
     /// <remarks>The state of a rule that was removed or changed is ignored; its tables start empty.</remarks>
+    /// <param name="snapshot">The bytes.</param>
+    /// <param name="previous">The rules with which they were written, so that a change of title does not count as a change.</param>
     /// <exception cref="FormatException">The bytes are not a snapshot of this version; the state is unchanged.</exception>
-    public void Restore(ReadOnlySpan<byte> snapshot) => _state = EngineSnapshot.Read(snapshot, _rules, _limits);
+    public void Restore(ReadOnlySpan<byte> snapshot, RuleSet? previous = null) =>
+        _state = EngineSnapshot.Read(snapshot, _rules, _limits, previous);
 
     /// <summary>Returns SHA-256 over the output of <see cref="Snapshot"/>.</summary>
     public byte[] StateDigest()

@@ -44,7 +44,7 @@ internal static class EngineSnapshot
         OpenAlarmsForm.Write(destination, state.Open, edges, places);
     }
 
-    public static EngineState Read(ReadOnlySpan<byte> snapshot, RuleSet rules, CorrelationLimits limits)
+    public static EngineState Read(ReadOnlySpan<byte> snapshot, RuleSet rules, CorrelationLimits limits, RuleSet? previous)
     {
         if (snapshot.Length < 5 || !snapshot[..4].SequenceEqual(Magic)) throw new FormatException("This is not a snapshot of correlation.");
         if (snapshot[4] != Version)
@@ -64,16 +64,17 @@ internal static class EngineSnapshot
             streams[i] = new(stream, channel);
         }
 
+        var digests = StoredDigests(rules, previous);
         var state = new EngineState(rules, limits, new(streams), edges);
         for (var tables = reader.ReadCount(itemBytes: 44); tables > 0; tables--)
         {
-            var rule = IndexOf(rules, reader.ReadBytes());
+            var rule = IndexOf(digests, reader.ReadBytes());
             var edge = reader.ReadInt32();
             var replaying = edge == LiveEvents ? null : edges[ReadPlace(edge, edges.Length)];
             ReadKeys(ref reader, rule < 0 ? null : state.TableOf(rule, replaying), streams.Length);
         }
 
-        OpenAlarmsForm.Read(ref reader, rules, state, edges, streams.Length);
+        OpenAlarmsForm.Read(ref reader, digests, state, edges, streams.Length);
 
         return reader.AtEnd ? state : throw new FormatException("There are extra bytes after the snapshot.");
     }
@@ -205,13 +206,24 @@ internal static class EngineSnapshot
         place >= 0 && place < count ? (int)place : throw new FormatException("The snapshot refers to an unknown edge or stream.");
 
     /// <summary>Returns the index of the rule with a digest; -1 if there is none.</summary>
-    internal static int IndexOf(RuleSet rules, ReadOnlySpan<byte> digest)
+    internal static int IndexOf(byte[][] digests, ReadOnlySpan<byte> digest)
     {
-        for (var i = 0; i < rules.Rules.Length; i++)
+        for (var i = 0; i < digests.Length; i++)
         {
-            if (rules.Rules[i].Digest.AsSpan().SequenceEqual(digest)) return i;
+            if (digests[i].AsSpan().SequenceEqual(digest)) return i;
         }
 
         return -1;
+    }
+
+    /// <summary>Returns, for each rule, the digest under which the snapshot stores its state. A digest covers the title.</summary>
+    private static byte[][] StoredDigests(RuleSet rules, RuleSet? previous)
+    {
+        var titles = (previous?.Rules ?? []).ToDictionary(rule => rule.Definition.Id, rule => rule.Definition.Title);
+        return
+        [
+            .. rules.Rules.Select(rule =>
+                titles.TryGetValue(rule.Definition.Id, out var title) ? rule.DigestWithTitle(title) : rule.Digest.ToArray()),
+        ];
     }
 }

@@ -33,12 +33,12 @@ internal static class OpenAlarmsForm
         }
     }
 
-    public static void Read(ref BinaryFormReader reader, RuleSet rules, EngineState state, EdgeState[] edges, int streams)
+    public static void Read(ref BinaryFormReader reader, byte[][] digests, EngineState state, EdgeState[] edges, int streams)
     {
         var items = new List<Occurrence>();
         for (var left = reader.ReadCount(ItemBytes); left > 0; left--)
         {
-            var rule = EngineSnapshot.IndexOf(rules, reader.ReadBytes());
+            var rule = EngineSnapshot.IndexOf(digests, reader.ReadBytes());
             var edge = reader.ReadInt32();
             var replaying = edge == EngineSnapshot.LiveEvents ? null : edges[EngineSnapshot.ReadPlace(edge, edges.Length)];
             var (key, id) = (reader.ReadBytes().ToArray(), ReadId(ref reader));

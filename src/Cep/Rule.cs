@@ -95,6 +95,9 @@ public sealed class Rule
     internal int OccurrencesPerKey(CorrelationLimits limits) =>
         Kind == RuleKind.Sum ? limits.OccurrencesPerKey : Math.Min(limits.OccurrencesPerKey, CorrelationLimits.TestedPerKey);
 
+    /// <summary>Returns the digest that the rule would have with another title.</summary>
+    internal byte[] DigestWithTitle(string title) => DigestOf(Definition with { Title = title });
+
     private static byte[] DigestOf(RuleDefinition definition)
     {
         var bytes = new ArrayBufferWriter<byte>();

@@ -37,6 +37,37 @@ public static class RuleFileEdit
         return $"{string.Join('\n', file.Lines).TrimEnd('\n')}\n{Moved(added, indent - Indent)}";
     }
 
+    /// <summary>
+    /// Copies rules from another file. Each replaces the rule with the same ID in place, or is appended. Returns null on error.
+    /// </summary>
+    /// <param name="text">The file to change. Comments above its rules are kept.</param>
+    /// <param name="source">The file to copy from.</param>
+    /// <param name="ids">The IDs of the rules to copy.</param>
+    /// <param name="errors">Receives the errors.</param>
+    public static string? Copy(string text, string source, IReadOnlySet<string> ids, ConfigErrors errors)
+    {
+        ArgumentNullException.ThrowIfNull(ids);
+        if (ReadItems("rules", text, errors) is not { } file || ReadItems("source", source, errors) is not { } from) return null;
+        var copies = from.Items.FindAll(item => ids.Contains(item.Id));
+        var added = copies.FindAll(copy => !file.Items.Exists(item => item.Id == copy.Id));
+        foreach (var copy in added) file.Lines.AddRange(["", .. LinesOf(copy)]);
+        foreach (var item in Enumerable.Reverse(file.Items))
+        {
+            if (copies.FindIndex(copy => copy.Id == item.Id) is not (>= 0 and var index)) continue;
+            var (start, count) = BodyOf(file.Lines, item);
+            file.Lines.RemoveRange(start, count);
+            file.Lines.InsertRange(start, LinesOf(copies[index]));
+        }
+
+        return $"{string.Join('\n', file.Lines)}\n";
+
+        string[] LinesOf(Item copy)
+        {
+            var (start, count) = BodyOf(from.Lines, copy);
+            return Moved(string.Join('\n', from.Lines.GetRange(start, count)), file.Indent - from.Indent).Split('\n');
+        }
+    }
+
     /// <summary>Returns the rules of a file with their comments, as items of a list after two spaces; null after a mistake.</summary>
     /// <param name="file">The name of the file, for messages.</param>
     /// <param name="text">The file.</param>
@@ -72,6 +103,15 @@ public static class RuleFileEdit
         }
 
         return (lines, items, items.Count > 0 ? SpacesOf(lines[rules[0].Line - 1]) : Indent);
+    }
+
+    // The lines of a rule, without the comments and blank lines around it.
+    private static (int Start, int Count) BodyOf(List<string> lines, Item item)
+    {
+        var start = lines.FindIndex(item.Start, IsContent);
+        return (start, lines.FindLastIndex(item.End - 1, IsContent) + 1 - start);
+
+        static bool IsContent(string line) => line.TrimStart() is [not '#', ..];
     }
 
     private static string IdOf(YamlMap rule) => (rule.Entries.GetValueOrDefault("id") as YamlScalar)?.Text ?? "";

@@ -44,7 +44,7 @@ internal sealed class DomainChange(DomainSession session, ParseResult parse, boo
 
         var decision = SignedText.Sign(
             session.Domain, DecisionKind.Domain, id, signature, TimeProvider.System.GetUtcNow(), DomainText.Of(next));
-        session.Directory.Prepare(next, decision, made, session.Directory.Rules() ?? ShippedRules.Text);
+        session.Directory.Prepare(next, decision, made, await KnownRules.OwnAsync(session.Directory, session.Client, cancel));
         if (!await (Send ?? SendAsync)(decision, cancel)) return ExitCodes.Failed;
         parse.InvocationConfiguration.Output.WriteLine(
             string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun.{(note.Length > 0 ? " " + note : "")}"));

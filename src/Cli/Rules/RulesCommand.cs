@@ -21,6 +21,7 @@ internal static class RulesCommand
             RemoveCommand.Create(),
             ExportCommand.Create(),
             ApplyCommand.Create(),
+            UpgradeCommand.Create(),
             RuleHistoryCommand.Create(),
             RollbackCommand.Create(),
         };

@@ -1,30 +1,55 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Massif.Cli;
 
 /// <summary>The rules that are included in Massif (<c>configs/rules</c>). Every new domain gets a copy of them in one file.</summary>
-internal static class ShippedRules
+internal static partial class ShippedRules
 {
     private const string Prefix = "rules/";
     private const string Head = "rules:\n";
 
+    // Without this comment in a domain's rules, an upgrade could not tell a rule that the user removed from one that is new.
+    private const string Offered = "# Built-in rules that \"massif rules upgrade\" does not offer again:";
+
     /// <summary>Gets the files with their texts, in the order of their names.</summary>
     public static IReadOnlyList<(string Name, string Text)> Files { get; } = Read();
+
+    /// <summary>Gets the rules of release 0.1.0 as one file.</summary>
+    public static string FirstRelease { get; } = ReadResource("rules-0.1.0.yaml");
 
     /// <summary>Gets all rules as one file.</summary>
     public static string Text { get; } = Join();
 
-    private static List<(string Name, string Text)> Read()
-    {
-        var assembly = typeof(ShippedRules).Assembly;
-        var files = new List<(string Name, string Text)>();
-        foreach (var name in assembly.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Order())
-        {
-            using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
-            files.Add((name[Prefix.Length..], reader.ReadToEnd()));
-        }
+    /// <summary>Returns the IDs of the built-in rules that a rule file has had at some time, including those of release 0.1.0.</summary>
+    public static HashSet<string> OfferedTo(string rules) =>
+    [
+        .. IdsOf(FirstRelease),
+        .. rules.Split('\n').Where(IsOfferedLine).SelectMany(line => line[Offered.Length..].Trim().Split(' ')),
+    ];
 
-        return files;
+    /// <summary>Returns a rule file with a comment that records that it has had the given built-in rules.</summary>
+    public static string WithOffered(string rules, string shipped)
+    {
+        var ids = OfferedTo(rules).Union(IdsOf(shipped)).Except(IdsOf(FirstRelease)).Order(StringComparer.Ordinal).ToList();
+        var others = string.Join('\n', rules.Split('\n').Where(line => !IsOfferedLine(line)));
+        return ids.Count == 0 ? rules : $"{Offered} {string.Join(' ', ids)}\n{others}";
+    }
+
+    private static bool IsOfferedLine(string line) => line.StartsWith(Offered, StringComparison.Ordinal);
+
+    private static IEnumerable<string> IdsOf(string shipped) => IdLine().Matches(shipped).Select(match => match.Groups[1].Value);
+
+    private static List<(string Name, string Text)> Read() =>
+    [
+        .. typeof(ShippedRules).Assembly.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+            .Order().Select(name => (name[Prefix.Length..], ReadResource(name))),
+    ];
+
+    private static string ReadResource(string name)
+    {
+        using var reader = new StreamReader(typeof(ShippedRules).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd();
     }
 
     private static string Join()
@@ -38,6 +63,10 @@ internal static class ShippedRules
             text.Append("\n  # ").Append(name).Append('\n').Append(own.AsSpan(start + Head.Length));
         }
 
-        return text.ToString();
+        var rules = text.ToString();
+        return WithOffered(rules, rules);
     }
+
+    [GeneratedRegex("^  - id: ([a-z0-9-]+)", RegexOptions.Multiline)]
+    private static partial Regex IdLine();
 }

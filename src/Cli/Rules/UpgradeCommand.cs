@@ -1,0 +1,69 @@
+using System.CommandLine;
+using Massif.Cep;
+using Massif.Cli.Changes;
+using Massif.Cli.Commands;
+using Massif.Domain;
+
+namespace Massif.Cli.Rules;
+
+/// <summary><c>massif rules upgrade</c>: brings the built-in rules of a domain up to date.</summary>
+internal static class UpgradeCommand
+{
+    /// <summary>Creates the command.</summary>
+    public static Command Create()
+    {
+        var (domain, yes) = (OperatorAccess.DomainOption(), RuleChange.YesOption());
+        var dryRun = new Option<bool>("--dry-run") { Description = "Show the changes without applying them." };
+        var command = new Command(
+            "upgrade",
+            "Add new built-in rules and update unedited ones. Installing a new release never changes the rules of a domain. This " +
+            "command shows the changes, asks for confirmation, and signs them. Rules that you have edited, added, or removed stay as " +
+            "they are.")
+        {
+            yes, dryRun, domain,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            if (!await KnownRules.AreInUseAsync(present, session.Client, cancel))
+            {
+                session.Say("Nothing was changed: the cores use rules from their own files, and this directory has no matching copy.");
+                session.Say("Deploy the rules.yaml of a core first: massif rules apply FILE");
+                return ExitCodes.Failed;
+            }
+
+            var (upgrade, output) = (new RuleUpgrade(present, ShippedRules.Text), parse.InvocationConfiguration.Output);
+            Print(parse, upgrade);
+            if (!upgrade.IsAvailable)
+            {
+                await output.WriteLineAsync("There are no built-in rules to add or update.");
+                return ExitCodes.Ok;
+            }
+
+            if (upgrade.Updated.Count > 0) await output.WriteLineAsync(StateNote(session.Domain));
+            var errors = new ConfigErrors();
+            var next = upgrade.Apply(errors);
+            if (Report.Errors(errors.Items, parse) is not null) return ExitCodes.Failed;
+            if (parse.GetValue(dryRun)) return ExitCodes.Ok;
+            return await RuleChange.MakeAsync(session, present, next!, null, parse.GetValue(yes), cancel);
+        });
+        return command.WithExamples("massif rules upgrade --dry-run", "massif rules upgrade --yes");
+    }
+
+    private static string StateNote(DomainDescription domain) => domain.FeatureLevel >= FeatureLevels.Level2
+        ? "Reworded rules keep their counts, learned values, and open alarms."
+        : "Warning: at feature level 1, a new title resets a rule's counts and learned values, and an ongoing attack raises a new " +
+            "alarm. To avoid this, first run: massif domain upgrade";
+
+    private static void Print(ParseResult parse, RuleUpgrade upgrade)
+    {
+        (string Action, List<RuleDefinition> Rules)[] groups =
+            [("add", upgrade.Added), ("update", upgrade.Updated), ("skip (edited)", upgrade.Edited), ("skip (removed)", upgrade.Removed)];
+        if (groups.All(group => group.Rules.Count == 0)) return;
+        var table = new TextTable("ACTION", "RULE", "TITLE");
+        foreach (var (action, rules) in groups)
+            foreach (var rule in rules) table.Row(action, rule.Id, rule.Title);
+        table.Print(parse);
+    }
+}
