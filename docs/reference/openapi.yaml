@@ -322,7 +322,7 @@ paths:
       summary: Submit a decision signed by an operator
       description: |
         Once f + 1 replicas have received the decision, it takes effect at the same position in the total order on all replicas. `massif
-        domain`, `massif rules`, `massif output` and `massif people` sign and submit decisions. A team console does so on behalf of its
+        domain`, `massif rules`, `massif output` and `massif user` sign and submit decisions. A team console does so on behalf of its
         users.
       requestBody:
         required: true

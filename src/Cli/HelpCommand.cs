@@ -23,7 +23,7 @@ internal static class HelpCommand
             if (directory is "") return Usage.Reject(command, ["--man is empty."], error);
             foreach (var word in path)
             {
-                if (target.Subcommands.FirstOrDefault(child => child.Name == word) is not { } next)
+                if (UnknownArguments.SubcommandOf(target, word) is not { } next)
                     return Usage.Reject(target, [UnknownArguments.UnknownCommand(target, word)], error);
                 target = next;
             }

@@ -188,7 +188,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
     {
         if (session.Domain.Operators.Any(known => known.Id == name)) return true;
         if (await client.GetPeopleAsync(cancel) is not { People.Count: > 0 } people || people.Find(name) is not null) return true;
-        session.Say($"\"{name}\" has no role in this domain. See: massif people ls");
+        session.Say($"\"{name}\" has no role in this domain. See: massif user ls");
         return false;
     }
 }

@@ -9,32 +9,36 @@ namespace Massif.Cli.Completion;
 /// </remarks>
 internal sealed class CompletionTable(CommandPage root)
 {
-    private readonly CommandPage[] _pages = [.. root.Tree];
+    private readonly (string Path, CommandPage Page)[] _routes = [.. RoutesOf(root.Path, root)];
 
     /// <summary>
     /// Gets, per command, its subcommands and options with their summaries, and the kinds of its arguments. The last kind applies to all
     /// further arguments.
     /// </summary>
-    public IEnumerable<(string Path, Candidate[] Commands, Candidate[] Options, string[] Kinds)> Commands => _pages.Select(page => (
-        page.Path,
-        page.Children.Select(child => new Candidate(child.Name, child.Summary)).ToArray(),
-        page.Options.Concat(root.Options.Where(option => option.Names.Contains("--help")))
+    public IEnumerable<(string Path, Candidate[] Commands, Candidate[] Options, string[] Kinds)> Commands => _routes.Select(route => (
+        route.Path,
+        route.Page.Children.SelectMany(child => child.Names.Select(name => new Candidate(name, child.Summary))).ToArray(),
+        route.Page.Options.Concat(root.Options.Where(option => option.Names.Contains("--help")))
             .SelectMany(option => option.Names.Select(name => new Candidate(name, CommandPage.FirstSentence(option.Text))))
             .Distinct().ToArray(),
-        page.Arguments.Select(KindOf).Concat(page.Arguments is [.., { IsList: true }] ? [] : ["text"]).ToArray()));
+        route.Page.Arguments.Select(KindOf).Concat(route.Page.Arguments is [.., { IsList: true }] ? [] : ["text"]).ToArray()));
 
     /// <summary>
     /// Gets, per option with a value, "COMMAND OPTION", the kind of its first value, and the kind of further values (empty if it has none).
     /// </summary>
     public IEnumerable<(string Key, string First, string Further)> Values =>
-        from page in _pages
-        from option in page.Options
+        from route in _routes
+        from option in route.Page.Options
         where option.Placeholder.Length > 0
         from name in option.Names
-        select ($"{page.Path} {name}", KindOf(option), RestOf(option));
+        select ($"{route.Path} {name}", KindOf(option), RestOf(option));
 
     /// <summary>Quotes a word for bash and zsh.</summary>
     public static string Quote(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    // A command with an alias is reachable by several paths.
+    private static IEnumerable<(string Path, CommandPage Page)> RoutesOf(string path, CommandPage page) =>
+        page.Children.SelectMany(child => child.Names.SelectMany(name => RoutesOf($"{path} {name}", child))).Prepend((path, page));
 
     private static string KindOf(Parameter parameter) => parameter switch
     {

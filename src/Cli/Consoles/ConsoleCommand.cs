@@ -44,7 +44,7 @@ internal static class ConsoleCommand
 
     private static Command Link()
     {
-        var name = new Argument<string>("NAME") { Description = "User name, as shown by \"massif people ls\"." };
+        var name = new Argument<string>("NAME") { Description = "User name, as shown by \"massif user ls\"." };
         var team = Settings(required: true);
         var command = new Command(
             "link",

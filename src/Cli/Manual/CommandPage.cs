@@ -15,6 +15,9 @@ internal sealed class CommandPage(Command command)
     /// <summary>Gets the name of the command.</summary>
     public string Name => command.Name;
 
+    /// <summary>Gets its name and its aliases.</summary>
+    public IEnumerable<string> Names => command.Aliases.Prepend(command.Name);
+
     /// <summary>Gets the words that invoke it, such as <c>massif domain add</c>.</summary>
     public string Path => PathOf(command);
 

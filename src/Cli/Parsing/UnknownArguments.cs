@@ -19,7 +19,7 @@ internal static class UnknownArguments
         {
             var (text, owner) = (token.Value, pending);
             pending = token.Type == TokenType.Option ? command.Options.FirstOrDefault(option => NamesOf(option).Contains(text)) : null;
-            if (token.Type == TokenType.Command) command = command.Subcommands.FirstOrDefault(child => child.Name == text) ?? command;
+            if (token.Type == TokenType.Command) command = SubcommandOf(command, text) ?? command;
             if (token.Type != TokenType.Argument || IsValueOf(owner, text, typed)) continue;
 
             var isUnmatched = parse.UnmatchedTokens.Contains(text);
@@ -30,6 +30,10 @@ internal static class UnknownArguments
 
         return null;
     }
+
+    /// <summary>Returns the subcommand with a name or alias; null if there is none.</summary>
+    public static Command? SubcommandOf(Command parent, string word) =>
+        parent.Subcommands.FirstOrDefault(child => child.Name == word || child.Aliases.Contains(word));
 
     /// <summary>Returns the error for a word that is not a subcommand of <paramref name="parent"/>.</summary>
     public static string UnknownCommand(Command parent, string word)

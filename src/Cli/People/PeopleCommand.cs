@@ -6,7 +6,7 @@ using Massif.Domain;
 
 namespace Massif.Cli.People;
 
-/// <summary><c>massif people</c>: who may do what in the consoles of the domain.</summary>
+/// <summary><c>massif user</c>: who may do what in the consoles of the domain.</summary>
 internal static class PeopleCommand
 {
     private static readonly string[] Roles = [.. Enum.GetValues<PersonRole>().Select(YamlMap.Word)];
@@ -15,13 +15,14 @@ internal static class PeopleCommand
     public static Command Create()
     {
         var command = new Command(
-            "people",
+            "user",
             "Manage the users and roles of team consoles. The cores store the list and check it for every decision that a console " +
-            "signs. Authentication is configured in each console.")
+            "signs. Authentication is configured in each console. \"massif people\" is an alias of this command.")
         {
             List(), Set(), Remove(),
         };
-        return command.WithExamples("massif people ls", "massif people set alice administrator", "massif people rm bob");
+        command.Aliases.Add("people");
+        return command.WithExamples("massif user ls", "massif user set alice administrator", "massif user rm bob");
     }
 
     private static Command List()
@@ -37,7 +38,7 @@ internal static class PeopleCommand
             else PrintTable(parse, present);
             return ExitCodes.Ok;
         });
-        return command.WithExamples("massif people ls", "massif people ls --json | jq .role");
+        return command.WithExamples("massif user ls", "massif user ls --json | jq .role");
     }
 
     private static Command Set()
@@ -62,10 +63,10 @@ internal static class PeopleCommand
                 Channels = [.. (parse.GetValue(channels) ?? []).Distinct()],
             };
             if (Person.IsName(person.Name)) return present.With(person);
-            session.Say($"\"{person.Name}\" is not a name. Allowed: {Person.NameForm}.");
+            session.Say($"\"{person.Name}\" is not a valid user name. Allowed: {Person.NameForm}.");
             return null;
         }, cancel));
-        return command.WithExamples("massif people set alice administrator", "massif people set bob viewer --channel events");
+        return command.WithExamples("massif user set alice administrator", "massif user set bob viewer --channel events");
     }
 
     private static Command Remove()
@@ -76,10 +77,10 @@ internal static class PeopleCommand
         {
             var id = parse.GetValue(name)!;
             if (present.Find(id) is not null) return present.Without(id);
-            session.Say($"\"{id}\" has no role in this domain. See: massif people ls");
+            session.Say($"\"{id}\" has no role in this domain. See: massif user ls");
             return null;
         }, cancel));
-        return command.WithExamples("massif people rm bob");
+        return command.WithExamples("massif user rm bob");
     }
 
     private static Argument<string> Name() => new("NAME") { Description = "The user's name in the consoles." };
@@ -88,7 +89,7 @@ internal static class PeopleCommand
     {
         using var client = session.Connect();
         if (await client.GetPeopleAsync(cancel) is { } present) return present;
-        session.Say("f + 1 replicas do not agree on the people at the moment. See: massif status");
+        session.Say("Fewer than f + 1 cores returned the same list of users. See: massif status");
         return null;
     }
 
@@ -115,7 +116,7 @@ internal static class PeopleCommand
     {
         if (present.People.Count == 0)
         {
-            parse.InvocationConfiguration.Output.WriteLine("Nobody has a role yet. Add the first: massif people set NAME administrator");
+            parse.InvocationConfiguration.Output.WriteLine("There are no users yet. To add one: massif user set NAME administrator");
             return;
         }
 

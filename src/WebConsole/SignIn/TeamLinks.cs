@@ -19,7 +19,7 @@ public static class TeamLinks
         if (!File.Exists(address) || PeopleWatch.ReadKept(directory) is not { } people)
             return (null, $"No console for a team has run in {directory} yet.");
         if (people.Find(person) is null)
-            return (null, $"The domain has no person {person}. See: massif people ls");
+            return (null, $"The domain has no user {person}. See: massif user ls");
         return (Of(new(File.ReadAllText(address)), new OneTimeLinks(directory, TimeProvider.System).Make(person)), null);
     }
 

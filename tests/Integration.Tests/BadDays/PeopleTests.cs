@@ -35,7 +35,7 @@ public sealed class PeopleTests : IAsyncLifetime
         Assert.Empty(await DecideAsync(client, "alice", DecisionKind.People, people.With(new("alice", PersonRole.Administrator))));
         await AtEveryCoreAsync(list => list.HasAdministrator);
         Assert.Matches(@"\n\d\S+ \S+ +console1/alice +2 +alice is an administrator", await RunAsync("history"));
-        Assert.Matches(@"\nalice +administrator +all", await RunAsync("people", "ls"));
+        Assert.Matches(@"\nalice +administrator +all", await RunAsync("user", "ls"));
 
         var refusals = await DecideAsync(client, "bob", DecisionKind.Outputs, "outputs: []");
         Assert.Equal(4, refusals.Count);

@@ -33,6 +33,10 @@ public sealed class HelpTests
     }
 
     [Fact]
+    public async Task An_alias_has_the_help_of_its_command() =>
+        Assert.Equal(await Run("help", "user", "set"), await Run("help", "people", "set"));
+
+    [Fact]
     public void Every_option_and_argument_is_described() =>
         Assert.All(Pages.SelectMany(page => page.Options.Concat(page.Arguments)), one => Assert.Matches(@"^[A-Z].*\.$", one.Text));
 

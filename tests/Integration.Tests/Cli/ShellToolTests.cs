@@ -30,6 +30,7 @@ public sealed class ShellToolTests : IDisposable
         ("domain add --address a=b:1 gat", "domain add --address a=b:1 gateway"),
         ("domain add channel c --class=ur", "domain add channel c --class=urgent"),
         ("alarm ls --severity high cri", "alarm ls --severity high critical"),
+        ("user set alice vie", "user set alice viewer"),
         ("people set alice vie", "people set alice viewer"),
         ("rules add sig", "rules add sigma"),
         ("core -c one", "core -c one.yaml"),

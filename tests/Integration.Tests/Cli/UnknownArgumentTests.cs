@@ -46,6 +46,7 @@ public sealed class UnknownArgumentTests
     [InlineData("search --cuont", "Unrecognized option '--cuont'. Did you mean --count?", "massif search")]
     [InlineData("search x --dom=y", "Unrecognized option '--dom'. Did you mean --domain?", "massif search")]
     [InlineData("status -json", "Unrecognized option '-json'. Did you mean --json?", "massif status")]
+    [InlineData("people ls --jsn", "Unrecognized option '--jsn'. Did you mean --json?", "massif user ls")]
     [InlineData("check-config --hlep", "Unrecognized option '--hlep'. Did you mean --help?", "massif check-config")]
     [InlineData("output add a --to file path=x --bogus", "Unrecognized option '--bogus'.", "massif output add")]
     public async Task A_misspelling_is_an_error_with_a_suggestion(string line, string message, string command) =>
