@@ -44,7 +44,8 @@ internal sealed class DomainChange(DomainSession session, ParseResult parse, boo
 
         var decision = SignedText.Sign(
             session.Domain, DecisionKind.Domain, id, signature, TimeProvider.System.GetUtcNow(), DomainText.Of(next));
-        session.Directory.Prepare(next, decision, made, await KnownRules.OwnAsync(session.Directory, session.Client, cancel));
+        var rules = await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
+        session.Directory.Prepare(next, decision, made, rules);
         if (!await (Send ?? SendAsync)(decision, cancel)) return ExitCodes.Failed;
         parse.InvocationConfiguration.Output.WriteLine(
             string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun.{(note.Length > 0 ? " " + note : "")}"));

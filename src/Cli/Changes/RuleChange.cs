@@ -25,7 +25,7 @@ internal static class RuleChange
         }
 
         session.RulesRead = decided;
-        var signed = decided.Length > 0 ? decided : await KnownRules.OwnAsync(session.Directory, session.Client, cancel);
+        var signed = decided.Length > 0 ? decided : await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
         return PackedText.Unpack(signed, out _) ?? signed;
     }
 

@@ -66,7 +66,7 @@ internal static class RollbackCommand
             return ExitCodes.Failed;
         }
 
-        var text = KnownRules.OrOwn(session.Directory, earlier);
+        var text = earlier.Length > 0 ? earlier : await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
         if (LoadedRules.Parse(present, parse) is not { } before) return ExitCodes.Failed;
         if (LoadedRules.Parse(text, parse) is not { } after) return ExitCodes.Failed;
         DiffCommand.Print(parse.InvocationConfiguration.Output, RuleChanges.Between(before, after));

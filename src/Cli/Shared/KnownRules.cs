@@ -22,10 +22,12 @@ internal static class KnownRules
     /// Returns the rules of the cores' own files. Without a copy in the directory, these are the built-in rules of the release that created
     /// the domain, which may be older than this program.
     /// </summary>
-    public static async Task<string> OwnAsync(DomainDirectory directory, ClientOptions cores, CancellationToken cancel)
+    public static async Task<string> OwnAsync(
+        DomainDirectory directory, DomainDescription domain, ClientOptions cores, CancellationToken cancel)
     {
         if (directory.Rules() is { } own) return own;
-        return await AreInUseAsync(ShippedRules.FirstRelease, cores, cancel) ? ShippedRules.FirstRelease : ShippedRules.Text;
+        var isFirst = domain.FeatureLevel == FeatureLevels.Level1 || await AreInUseAsync(ShippedRules.FirstRelease, cores, cancel);
+        return isFirst ? ShippedRules.FirstRelease : ShippedRules.Text;
     }
 
     /// <summary>Returns whether f + 1 cores report the digest of these rules.</summary>
