@@ -1,6 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli.Rules;

@@ -1,6 +1,6 @@
 using Massif.Client;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 
 namespace Massif.Cli;
 

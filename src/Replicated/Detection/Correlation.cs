@@ -138,8 +138,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         (_rulesText, _rulesSigned) = (text, version);
         var state = new ArrayBufferWriter<byte>();
         _engine.Snapshot(state);
+        var previous = _domain.FeatureLevel >= FeatureLevels.Level2 ? Rules : null; // At level 1, a new title resets a rule.
         Use(rules);
-        _engine.Restore(state.WrittenSpan);
+        _engine.Restore(state.WrittenSpan, previous);
     }
 
     /// <inheritdoc />

@@ -2,7 +2,7 @@ using Massif.Cep;
 using Massif.Cli;
 using Massif.Cli.Rules;
 using Massif.Domain;
-using Massif.Mis.Core.Rules;
+using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
 namespace Massif.Integration.Tests.Cli;

@@ -41,6 +41,14 @@ public sealed class DecisionMutants
             Find: "_replays.Record(context, null, rejection);",
             Replace: "",
             Replicas: 4, KilledBy: "ReplayTests.A_rejected_decision_stays_rejected"),
+        new("A new title resets a rule at level 2", "src/Replicated/Detection/Correlation.cs",
+            Find: "FeatureLevels.Level2 ? Rules : null",
+            Replace: "FeatureLevels.Level2 ? RuleSet.Empty : null",
+            Replicas: 4, KilledBy: "RewordedRuleTests.Counts_and_open_alarms_survive_only_a_new_title_at_level_2 2 Two 2 True"),
+        new("A new title keeps the state of a rule at level 1", "src/Replicated/Detection/Correlation.cs",
+            Find: "FeatureLevels.Level2 ? Rules : null",
+            Replace: "FeatureLevels.Level1 ? Rules : null",
+            Replicas: 4, KilledBy: "RewordedRuleTests.Counts_and_open_alarms_survive_only_a_new_title_at_level_2 1 Two 2 False"),
     ];
 
     public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];

@@ -148,7 +148,8 @@ public sealed class DecisionsApiTests
         Assert.Equal(forbidden, await list.AskAsync("/v1/decisions/stream?startup=true", key: RunningDecisions.Key + "0"));
         Assert.Equal((404, """{"message":"Page or Method not found"}"""), await list.AskAsync("/v1/alerts"));
         Assert.Equal(404, (await list.AskAsync("/v1/decisions", method: "DELETE")).Status);
-        Assert.Equal((500, """{"message":"ip or range is not an address or network"}"""), await list.AskAsync("/v1/decisions?ip=example.org"));
+        Assert.Equal(
+            (500, """{"message":"ip or range is not an address or network"}"""), await list.AskAsync("/v1/decisions?ip=example.org"));
         Assert.Equal(500, (await list.AskAsync("/v1/decisions?ip=192.0.2.1&contains=maybe")).Status);
         Assert.Equal(2, list.Count("massif_component_refused_total{reason=\"wrong_key\"}"));
         Assert.Equal(2, list.Count("massif_component_refused_total{reason=\"unknown_path\"}"));

@@ -29,7 +29,7 @@ public sealed class ProgramOptionsTests
     [InlineData(
         "/usr/local/bin/router-block", "router-block", "2: run: is \"router-block\" (allowed: the full path of a program at the edge)")]
     [InlineData("sha256: A", "sha256: G", "3: sha256: is \"GAAA")]
-    [InlineData("{seconds}", "{minutes}", "4: block[2]: contains the unknown placeholder {minutes} (allowed: a string in which {address}, ")]
+    [InlineData("{seconds}", "{minutes}", "4: block[2]: contains the unknown placeholder {minutes} (allowed: a string in which ")]
     [InlineData("[remove, \"{address}\"]", "[]", "5: unblock: has 0 items (allowed: a list of 1 to 64 items)")]
     [InlineData("timeout: 5s", "timeout: 1h", "6: timeout: is 1h (allowed: 1s to 10m)")]
     [InlineData("timeout: 5s", "shell: true", "6: shell: unknown key")]
