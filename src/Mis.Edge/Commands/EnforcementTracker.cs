@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Massif.Domain;
 using Massif.Mis.Edge.Enforcers;
@@ -11,7 +12,7 @@ internal sealed class EnforcementTracker
     private readonly Dictionary<ulong, string> _reported = []; // For each block whose last report was "active".
     private ILookup<string, Block> _byCommand = Array.Empty<Block>().ToLookup(block => block.Command);
     private List<Block> _networkParts = [];
-    private IReadOnlyDictionary<Block, string> _firewalls = new Dictionary<Block, string>();
+    private ImmutableDictionary<Block, string> _firewalls = ImmutableDictionary<Block, string>.Empty;
     private bool _hasChanged;
 
     /// <summary>Gets or sets the enforcers that apply blocks themselves; null if there are none.</summary>
@@ -27,7 +28,7 @@ internal sealed class EnforcementTracker
     }
 
     /// <summary>Records which firewall has fetched each block, replacing all earlier information.</summary>
-    public void OnDelivered(IReadOnlyDictionary<Block, string> firewalls) => (_firewalls, _hasChanged) = (firewalls, true);
+    public void OnDelivered(ImmutableDictionary<Block, string> firewalls) => (_firewalls, _hasChanged) = (firewalls, true);
 
     /// <summary>Returns whether an entry of the list is enforced, provided that no enforcer has failed to apply it.</summary>
     public bool IsEnforced(Block block) => AppliedBy is not null || _firewalls.ContainsKey(block);

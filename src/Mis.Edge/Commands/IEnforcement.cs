@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Massif.Domain;
 using Massif.Mis.Edge.Enforcers;
 
@@ -40,7 +41,7 @@ public sealed record FetchedBlocks(IReadOnlyCollection<string> Commands);
 
 /// <summary>All entries of the block list that firewalls have received. Each message replaces the previous one.</summary>
 /// <param name="Firewalls">For each such entry, the first firewall that fetched it.</param>
-public sealed record DeliveredBlocks(IReadOnlyDictionary<Block, string> Firewalls);
+public sealed record DeliveredBlocks(ImmutableDictionary<Block, string> Firewalls);
 
 /// <summary>What an edge knows of its surroundings, for its own limits.</summary>
 /// <param name="Never">Addresses that must not be blocked, and what they are.</param>

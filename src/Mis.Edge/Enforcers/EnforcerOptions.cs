@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Massif.Domain;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -19,7 +20,7 @@ public sealed record EnforcerContext(string Directory, Counters Counters, ILogge
     /// Gets the callback with which a polled enforcer publishes an immutable snapshot of the blocks that firewalls have received, each with
     /// the first firewall that fetched it.
     /// </summary>
-    public Action<IReadOnlyDictionary<Block, string>> Delivered { get; init; } = _ => { };
+    public Action<ImmutableDictionary<Block, string>> Delivered { get; init; } = _ => { };
 }
 
 /// <summary>The settings of one enforcer: an entry in <c>edge.commands</c> of <c>node.yaml</c>.</summary>

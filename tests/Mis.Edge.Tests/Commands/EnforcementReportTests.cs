@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Massif.Domain;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Enforcers;
@@ -88,7 +89,7 @@ public sealed class EnforcementReportTests : IEnforcement, IDisposable
 
     private void Fetch(IEnumerable<Block> blocks)
     {
-        _edge.Host.Post(new DeliveredBlocks(blocks.ToDictionary(block => block, _ => "fw")));
+        _edge.Host.Post(new DeliveredBlocks(blocks.ToImmutableDictionary(block => block, _ => "fw")));
         _edge.Pass(0);
     }
 }

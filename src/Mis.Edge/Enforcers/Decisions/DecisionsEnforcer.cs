@@ -39,7 +39,7 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
     private readonly TlsServer? _tls;
     private readonly Socket _socket;
     private readonly WebApplication _web;
-    private readonly Action<IReadOnlyDictionary<Block, string>> _publish;
+    private readonly Action<ImmutableDictionary<Block, string>> _publish;
     private ImmutableDictionary<Block, string> _firewalls = ImmutableDictionary<Block, string>.Empty; // Listed blocks that were fetched.
     private DecisionState _saved;
 
