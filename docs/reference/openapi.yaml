@@ -181,6 +181,18 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Status" }
         "503": { $ref: "#/components/responses/Busy" }
+  /v1/features:
+    get:
+      operationId: getFeatures
+      summary: Get the feature levels and state digests of this core
+      description: The response differs from core to core. Release 0.1.0 returns 404, which means that the core supports only level 1.
+      responses:
+        "200":
+          description: The feature levels and state digests as reported by the core itself.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Features" }
+        "503": { $ref: "#/components/responses/Busy" }
   /v1/streams:
     get:
       operationId: getStreams
@@ -1007,6 +1019,38 @@ components:
             properties:
               seq: { type: integer }
               digest: { type: string }
+    Features:
+      type: object
+      required: [supported_level, feature_level, epoch, peers, states]
+      properties:
+        supported_level: { type: integer, minimum: 2, description: The highest feature level that the core's program supports. }
+        feature_level: { type: integer, minimum: 1, description: The active feature level in the core's current epoch. }
+        epoch: { type: integer, minimum: 1 }
+        peers:
+          description: The nodes that are connected to this core.
+          type: array
+          items:
+            type: object
+            required: [id, supported_level]
+            properties:
+              id: { type: string }
+              supported_level:
+                type: integer
+                minimum: 1
+                description: The highest level that both support. For a paired edge, the lower level of its two machines.
+              missing_machine: { type: integer, enum: [1, 2], description: The machine of a paired edge that is not connected. }
+        states:
+          description: |
+            Digests of the replicated state in this epoch, oldest first: the last 8 checkpoints, and the last 8 states that the core
+            hashed because it was idle during a request. Correct cores report the same `digest` for the same `epoch` and `chain`.
+          type: array
+          items:
+            type: object
+            required: [batches, chain, digest]
+            properties:
+              batches: { type: integer, description: "The number of ordered batches; for a checkpoint, rounded down to its interval." }
+              chain: { type: string, description: "The chained digest of the total order in hex, which identifies the cut." }
+              digest: { type: string, description: The SHA-256 of the state in hex. }
     Status:
       type: object
       required: [node_id, version, process_id, start_counter, epoch, vote_log, rules_digest, alarms, alarms_changing, events_delivered, journal_bytes,

@@ -57,6 +57,9 @@ public sealed record DomainStatus(
     /// <summary>Gets why it would not, or why an output stands still, and what helps; null if nothing is wrong.</summary>
     public string? Trouble { get; init; }
 
+    /// <summary>Gets the active feature level. Null if fewer than f + 1 cores confirm one, or if it was not requested.</summary>
+    public int? FeatureLevel { get; init; }
+
     /// <summary>Gets the outputs that f+1 replicas know.</summary>
     public IReadOnlyList<OutputReport> Outputs { get; init; } = [];
 

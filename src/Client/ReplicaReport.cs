@@ -256,6 +256,7 @@ public sealed partial record ReasonReport(string Reason, long Count)
     RespectRequiredConstructorParameters = true,
     Converters = [typeof(ShortText)])]
 [JsonSerializable(typeof(ReplicaReport))]
+[JsonSerializable(typeof(CoreFeatures))]
 [JsonSerializable(typeof(DomainStatus))]
 internal sealed partial class ClientJsonContext : JsonSerializerContext
 {

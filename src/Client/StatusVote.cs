@@ -11,7 +11,9 @@ internal static class StatusVote
 {
     /// <summary>Compares the reports. A null report means that the replica did not answer, for the given reason.</summary>
     public static DomainStatus Count(
-        ClientOptions options, IReadOnlyList<(ReplicaReport? Report, ReplicaState State, string? Trouble)> answers)
+        ClientOptions options,
+        IReadOnlyList<(ReplicaReport? Report, ReplicaState State, string? Trouble)> answers,
+        DomainFeatures? features = null)
     {
         var judged = answers
             .Select((answer, i) => new ReplicaStatus(options.Replicas[i].Id, answer.State, answer.Trouble, answer.Report))
@@ -25,6 +27,7 @@ internal static class StatusVote
         }
 
         CompareRules(judged, options.OneCorrect);
+        if (features is not null) CompareStates(judged, features);
         var trouble = TroubleOf(options, judged, streams);
         var outputs = OutputVote.Count(judged, options.OneCorrect);
         var edges = SaidByOneCorrect(judged, options.OneCorrect, report => report.EdgeTroubles);
@@ -38,6 +41,7 @@ internal static class StatusVote
                 .. edges.Select(one => $"{one.Edge} does not block what it should: {one.Reason}"),
             ],
             EdgeTroubles = edges,
+            FeatureLevel = features?.ActiveLevel,
         };
     }
 
@@ -127,6 +131,17 @@ internal static class StatusVote
         if (delivered >= agreement.Seq)
             return replica with { State = ReplicaState.Differs, Note = $"shows no digest of {name.Edge} at seq {agreement.Seq}" };
         return replica with { State = ReplicaState.Behind, Note = $"{agreement.Seq - delivered} batches of {name.Edge} behind" };
+    }
+
+    private static void CompareStates(ReplicaStatus[] replicas, DomainFeatures features)
+    {
+        for (var i = 0; i < replicas.Length; i++)
+        {
+            if (replicas[i].State is ReplicaState.Silent or ReplicaState.Differs) continue;
+            if (features.Divergence(replicas[i].Id) is not { } state) continue;
+            var note = $"its replicated state has diverged by batch {state.Batches}";
+            replicas[i] = replicas[i] with { State = ReplicaState.Differs, Note = note };
+        }
     }
 
     // Replicas with different rules raise different alarms. This is not a Byzantine fault, but the operator must know it.

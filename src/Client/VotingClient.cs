@@ -39,7 +39,21 @@ public sealed class VotingClient : IDisposable
     }
 
     /// <summary>Returns the state of the domain and of each replica.</summary>
-    public async Task<DomainStatus> GetStatusAsync(CancellationToken cancel)
+    public Task<DomainStatus> GetStatusAsync(CancellationToken cancel) => StatusAsync(null, cancel);
+
+    /// <summary>Returns the status with the feature level, and compares the cores' state digests. Too costly for polling.</summary>
+    public Task<DomainStatus> GetFullStatusAsync(CancellationToken cancel) => StatusAsync(GetFeaturesAsync(cancel), cancel);
+
+    /// <summary>Returns what the cores report about feature levels and their state.</summary>
+    public async Task<DomainFeatures> GetFeaturesAsync(CancellationToken cancel)
+    {
+        var timeout = new QuorumTimeout(_options with { OnSlow = null });
+        var responses = await Task.WhenAll(_replicas.Select(async replica =>
+            FeatureResponse.Read(replica.Address.Id, await replica.GetAsync("/v1/features", timeout, cancel))));
+        return new(responses, _options.OneCorrect);
+    }
+
+    private async Task<DomainStatus> StatusAsync(Task<DomainFeatures>? features, CancellationToken cancel)
     {
         var patience = new QuorumTimeout(_options);
         var answers = await Task.WhenAll(_replicas.Select(async replica =>
@@ -56,7 +70,7 @@ public sealed class VotingClient : IDisposable
                     : ((ReplicaReport?)null, ReplicaState.Differs, "its status cannot be read");
             }
         }));
-        return StatusVote.Count(_options, answers);
+        return StatusVote.Count(_options, answers, features is null ? null : await features);
     }
 
     /// <summary>Returns the alarms of the domain.</summary>

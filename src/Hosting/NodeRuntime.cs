@@ -304,6 +304,9 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     [LoggerMessage(Level = LogLevel.Information, Message = "disk: writable again")]
     private static partial void LogDiskWell(ILogger logger);
 
+    [LoggerMessage(Level = LogLevel.Error, Message = "this node cannot follow {Peer} into the next epoch: {Error}")]
+    private static partial void LogUnsupportedLevel(ILogger logger, string peer, string error);
+
     [LoggerMessage(Level = LogLevel.Information, Message = "link to {Peer}: up")]
     private static partial void LogUp(ILogger logger, string peer);
 
@@ -327,6 +330,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         private LogRateLimiter _news = new(0, NewsAtOnce);
         private DomainDescription? _domain;
         private DescriptionVotes? _shown;
+        private volatile bool _levelErrorLogged;
 
         public LinkInputs(NodeRuntime<TInput> node) => _node = node;
 
@@ -361,6 +365,10 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
             ShownDescription? shown;
             lock (_node) shown = _shown!.Add(from, description.Span); // Several links may show it at once.
             if (shown is not null) _node.OnShown(shown);
+            if (shown is not null || _levelErrorLogged || !SignedText.TryParse(description.Span, out var next)) return;
+            if (NextDomain.LevelError(_domain!, next) is not { } error) return;
+            _levelErrorLogged = true;
+            LogUnsupportedLevel(_node._logger, _domain![from].Id, error);
         }
 
         public void OnRefused(LinkRefused refused)

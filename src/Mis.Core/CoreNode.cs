@@ -80,6 +80,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                 node._runtime.AskAsync, node._host.Feed.Growth, config.Options.Descriptions, version)
             {
                 Members = () => node._members.Members,
+                Features = node.Features,
             };
             if (config.Options.Core!.Archive is { } settings)
             {
@@ -138,6 +139,17 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
 
     // Only members need the text. The rules themselves were read before.
     private static string ReadOwn(string file) => File.Exists(file) ? File.ReadAllText(file) : "";
+
+    private CoreFeatures Features()
+    {
+        var domain = _runtime.Config.Domain;
+        return new(
+            FeatureLevels.Newest,
+            domain.FeatureLevel,
+            domain.Epoch,
+            [.. domain.Members.Select(_runtime.Links.FeaturesOf).OfType<PeerFeatures>()],
+            _host.Replica.Order.RecentDigests(_runtime.Clock.Read().Now));
+    }
 
     /// <summary>Returns why an event that arrives now would not be agreed on, kept here and correlated; null if it would.</summary>
     private string? Trouble()

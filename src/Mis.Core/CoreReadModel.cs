@@ -35,6 +35,12 @@ public sealed class CoreReadModel(
     /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
     public Func<ImmutableArray<MemberStatus>> Members { get; set; } = static () => [];
 
+    /// <summary>Gets the function that describes the core's features. It is called in a turn of the host.</summary>
+    public required Func<CoreFeatures> Features { get; init; }
+
+    /// <inheritdoc />
+    public Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel) => AskAnyTimeAsync(_ => Features(), cancel);
+
     /// <inheritdoc />
     public IFeedReader OpenFeed(OutputContent content) => new Reader(this, growth, content);
 

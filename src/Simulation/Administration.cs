@@ -15,6 +15,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     private readonly List<SignedText> _pending = []; // Signed for the present epoch.
     private readonly Dictionary<uint, SignedText> _unordered = [];
     private int _left = world.Plan.EpochChanges;
+    private int _levelWithDecisions; // In an upgrade, the last feature level at which decisions were required.
     private (SignedText Restart, ReadOnlyMemory<byte> State)? _givenUp;
 
     /// <summary>Gets who decides the outputs; null where there is no gateway.</summary>
@@ -48,6 +49,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         PlanNext();
         _pending.RemoveAll(signed => signed.Epoch < world.Domain.Epoch);
         Install();
+        if (world.Plan.HasUpgrade) Upgrade();
         if (_pending.Count == 0 && _left > 0 && !world.HasHealed && prng.Chance(40)) Sign();
         if (world.Plan.HasGivenUpRestart) GiveUp();
         foreach (var signed in _pending) Submit(signed);
@@ -60,6 +62,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     public string? Missing()
     {
         if (_pending.Exists(signed => signed.Epoch == world.Domain.Epoch)) return $"epoch {world.Domain.Epoch} does not end";
+        if (world.Plan.HasUpgrade && _levelWithDecisions < FeatureLevels.Newest) return "the domain is not upgraded";
         var isComplete = world.Domain.Replicas.All(node => world.Cores.Any(core => core.Index == node.Index.Value)) && !ToInstall().Any();
         return isComplete ? Outputs?.Missing() ?? Rules?.Missing() ?? People?.Missing() : "a machine has to be installed";
     }
@@ -89,23 +92,38 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs a restart with the state of {order.Core.BatchesHandedOn} batches");
     }
 
-    private void Sign()
+    /// <summary>Requires decisions at each feature level, and signs the upgrade once those of the old level are ordered.</summary>
+    private void Upgrade()
+    {
+        if (_levelWithDecisions < world.Domain.FeatureLevel)
+        {
+            _levelWithDecisions = world.Domain.FeatureLevel;
+            Rules!.RequireAnother();
+            People!.RequireAnother();
+        }
+
+        if (world.Domain.FeatureLevel < FeatureLevels.Newest && _pending.Count == 0 && Rules!.HasRequired && People!.HasRequired)
+            Sign(upgrade: true);
+    }
+
+    private void Sign(bool upgrade = false)
     {
         _left--;
         var present = world.Domain;
         if (world.Plan.HasTheft && world.Stolen is null) world.Steal(prng.Pick(world.Edges));
-        _pending.Add(Signed(present));
+        _pending.Add(Signed(present, upgrade));
         if (prng.OneIn(4)) _pending.Add(Signed(present)); // Two operators at once: one of them comes too late.
         foreach (var signed in _pending) Stale?.Note(signed);
         var unordered = Signed(present);
         if (!_pending.Exists(signed => signed.Text == unordered.Text)) _unordered.Add(present.Epoch, unordered);
     }
 
-    private SignedText Signed(DomainDescription present)
+    private SignedText Signed(DomainDescription present, bool upgrade = false)
     {
         var nodes = Changed(present);
         var next = DomainEdit.Next(present, nodes);
-        var signed = world.Kit.Sign(present, Stale is null ? next : DomainKit.WithoutFormerOperator(next));
+        var level = upgrade ? FeatureLevels.Newest : present.FeatureLevel; // With new cores, which must fetch the old level's state.
+        var signed = world.Kit.Sign(present, Stale is null ? next : DomainKit.WithoutFormerOperator(next, level));
         var changes = string.Join(", ", DomainDifference.Between(present, world.Kit.EpochOf(signed).Domain));
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs epoch {present.Epoch + 1}: {changes}");
         return signed;

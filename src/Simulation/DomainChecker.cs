@@ -32,6 +32,9 @@ internal sealed class DomainChecker(DomainWorld world)
     /// <summary>Gets what is checked when operators decide.</summary>
     public DecisionChecker Decisions { get; } = new(world);
 
+    /// <summary>Gets the comparison of the cores' replicated state.</summary>
+    public StateChecker States { get; } = new();
+
     /// <summary>Gets what was sent to the edges.</summary>
     public LineLedger Lines { get; } = new(world.Plan.HasLines);
 
@@ -190,6 +193,7 @@ internal sealed class DomainChecker(DomainWorld world)
         Decisions.Observe(core);
         world.Commands?.Observe(core);
         Theft.Observe(core);
+        States.Observe(core);
         _tips.Clear();
         var replica = core.Host!.Replica;
         replica.Core.CopyTips(_tips);

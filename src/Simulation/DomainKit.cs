@@ -118,7 +118,7 @@ internal sealed class DomainKit
     /// <summary>Returns the first epoch of one run; the keys do not depend on its constants.</summary>
     public RunEpoch FirstEpoch(RunPlan plan) => WithKeys(new(
         Name, (Replicas - 1) / 3, 0, pathFaults: Math.Min(1, Relays), epoch: 1, demo: true, Nodes,
-        [new("events", StreamClass.Bulk, plan.Paths)], plan.Constants, FeatureLevels.Newest)
+        [new("events", StreamClass.Bulk, plan.Paths)], plan.Constants, plan.FeatureLevel)
     {
         Operators =
         [
@@ -129,10 +129,10 @@ internal sealed class DomainKit
         ],
     });
 
-    /// <summary>Returns a description without the operator who does not stay.</summary>
-    public static DomainDescription WithoutFormerOperator(DomainDescription domain) => new(
+    /// <summary>Returns a description without the operator who does not stay, at the given feature level.</summary>
+    public static DomainDescription WithoutFormerOperator(DomainDescription domain, int level) => new(
         domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo, domain.Nodes,
-        domain.Channels, domain.Protocol, domain.FeatureLevel)
+        domain.Channels, domain.Protocol, level)
     {
         PreviousFaults = domain.PreviousFaults,
         Operators = [.. domain.Operators.Where(one => one.Id != FormerOperator)],

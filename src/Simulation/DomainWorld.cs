@@ -304,6 +304,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
         Checker.CheckEnd();
         Outputs.CheckEnd();
+        Checker.States.CheckEnd();
     }
 
     private string? Missing()

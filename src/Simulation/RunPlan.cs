@@ -63,6 +63,12 @@ internal sealed record RunPlan
     /// <summary>Whether operators order commands to edges.</summary>
     public bool HasCommands { get; init; }
 
+    /// <summary>The feature level of the first epoch.</summary>
+    public int FeatureLevel { get; init; } = FeatureLevels.Newest;
+
+    /// <summary>Whether an operator raises the feature level.</summary>
+    public bool HasUpgrade { get; init; }
+
     /// <summary>Whether an edge is stolen and replaced.</summary>
     public bool HasTheft { get; init; }
 
@@ -85,6 +91,23 @@ internal sealed record RunPlan
     public bool Uses(Tactics tactic) => (Tactics & tactic) != 0;
 
     public static RunPlan Draw(RunSettings settings, Prng prng)
+    {
+        if (settings.Scenario == Scenario.Upgrade)
+            return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
+        // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
+        var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
+        return DrawAtNewestLevel(settings, prng) with { FeatureLevel = isLevel1 ? FeatureLevels.Level1 : FeatureLevels.Newest };
+    }
+
+    private RunPlan WithUpgrade() => this with
+    {
+        FeatureLevel = FeatureLevels.Level1,
+        HasUpgrade = true,
+        Faults = Faults | FaultKinds.Crash | FaultKinds.PowerCut,
+        Trouble = Trouble + (2 * VirtualTime.Second),
+    };
+
+    private static RunPlan DrawAtNewestLevel(RunSettings settings, Prng prng)
     {
         var quorums = Quorums.ForGroupOf(settings.Replicas);
         var scenario = DrawScenario(prng);

@@ -51,6 +51,12 @@ public enum Scenario
 
     /// <summary>As <see cref="Commands"/>, and members and keys change as in <see cref="Epochs"/>.</summary>
     CommandsInEpochs,
+
+    /// <summary>
+    /// As <see cref="OldDecisions"/>, but the domain starts at feature level 1 and is upgraded while nodes crash. Operators make
+    /// decisions before and after the upgrade.
+    /// </summary>
+    Upgrade,
 }
 
 /// <summary>One run of the simulated domain.</summary>

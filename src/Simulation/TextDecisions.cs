@@ -11,6 +11,7 @@ internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
     // By number. The first is what holds before any decision.
     private readonly List<string> _names = [kind == DecisionKind.Rules ? NameOf(DomainKit.Rules) : PeopleList.Empty.Text];
     private int _changes = 1 + prng.Below(4);
+    private int _required; // The number of the last text that must be decided, even after the faults have healed.
     private int _signatures;
     private string _text = "";
     private SignedText? _signed;
@@ -19,12 +20,18 @@ internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
     public int NumberOf(CoreProcess core) =>
         _names.IndexOf(kind == DecisionKind.Rules ? NameOf(core.Host!.Correlation.Rules) : core.Host!.People.List.Text);
 
+    /// <summary>Gets whether the text that <see cref="RequireAnother"/> asked for is decided.</summary>
+    public bool HasRequired => _required == 0 || world.CorrectCores.Any(core => core.Host is not null && NumberOf(core) >= _required);
+
+    /// <summary>Makes sure that a text is decided that has not been signed yet.</summary>
+    public void RequireAnother() => _required = _names.Count;
+
     /// <summary>Returns the decision that the cores have to order; null while there is none.</summary>
     public SignedText? Next()
     {
         if (_signed is null || IsOrdered)
         {
-            if (_changes == 0 || world.HasHealed || prng.OneIn(3)) return null;
+            if (_names.Count > _required && (_changes <= 0 || world.HasHealed || prng.OneIn(3))) return null;
             _changes--;
             _text = Text(kind, _names.Count);
             _names.Add(kind == DecisionKind.Rules ? NameOf(RuleFile.Parse("rules", _text, new())!) : _text);
@@ -41,7 +48,7 @@ internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
     }
 
     /// <summary>Returns what is not decided yet; null if nothing is.</summary>
-    public string? Missing() => _signed is null || IsOrdered ? null : $"{kind} {_names.Count - 1} are not decided";
+    public string? Missing() => HasRequired && (_signed is null || IsOrdered) ? null : $"{kind} {_names.Count - 1} are not decided";
 
     /// <summary>Returns rules or people with a number of their own.</summary>
     public static string Text(string kind, int number) => kind == DecisionKind.Rules

@@ -22,6 +22,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
         _replica.Deliver(1, FakeReplica.Logins(0, 2)).Deliver(2, FakeReplica.Logins(100, 2));
         _replica.Decide(new(1, default, default, "ann", "domain", 2, ["core4 replaced"]));
         DoEverything(_replica.Cases);
+        _replica.Features = new(2, 1, 1, [new("core2", 1), new("edge1", 2, MissingMachine: 1)], [new(4_096, "00", "01")]);
         using var keys = NodeKeys.Create();
         var domain = _domain.With(new DomainOperator("operator", OperatorRole.Admin, keys.Public.Signature));
         _api = await CoreApi.StartAsync(
@@ -72,6 +73,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/search", "?first=1&last=1&order=x", 400)]
     [InlineData("/v1/search", "?first=1&last=99", 409)]
     [InlineData("/v1/status")]
+    [InlineData("/v1/features")]
     [InlineData("/v1/streams")]
     [InlineData("/v1/alarms")]
     [InlineData("/v1/alarms", "?after=x", 400)]

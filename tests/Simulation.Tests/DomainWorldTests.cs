@@ -47,6 +47,8 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Commands, 4, 12)]
     [InlineData(Scenario.Commands, 7, 3)]
     [InlineData(Scenario.CommandsInEpochs, 4, 8)]
+    [InlineData(Scenario.Upgrade, 4, 60)]
+    [InlineData(Scenario.Upgrade, 7, 10)]
     [Trait(Tier.Name, Tier.Deep)]
     public void Every_promise_holds_in_each_scenario(Scenario scenario, int replicas, int seeds)
     {

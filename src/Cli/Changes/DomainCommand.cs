@@ -19,6 +19,7 @@ internal static class DomainCommand
             "starts a new epoch. The other nodes pick it up automatically.")
         {
             Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
+            UpgradeCommand.Create(Yes()),
         };
         return command.WithExamples(
             "massif domain show --domain /root/massif",
@@ -275,7 +276,16 @@ internal static class DomainCommand
     {
         var (wanted, errors) = DomainDescription.Load(file);
         if (Report.Errors(errors, parse) is not null) return null;
-        if (wanted!.Epoch == session.Domain.Epoch) return DomainEdit.Next(session.Domain, wanted);
+        if (wanted!.Epoch == session.Domain.Epoch && wanted.FeatureLevel != session.Domain.FeatureLevel)
+        {
+            session.Say(string.Create(
+                CultureInfo.InvariantCulture,
+                $"{file}: {FeatureLevels.Key} is {wanted.FeatureLevel}, but the domain is at level {session.Domain.FeatureLevel}. " +
+                $"The level cannot be lowered, and only \"massif domain upgrade\" raises it."));
+            return null;
+        }
+
+        if (wanted.Epoch == session.Domain.Epoch) return DomainEdit.Next(session.Domain, wanted);
         session.Say(string.Create(
             CultureInfo.InvariantCulture,
             $"{file} was made from epoch {wanted.Epoch}, and the domain is in epoch {session.Domain.Epoch}. " +

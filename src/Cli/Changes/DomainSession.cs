@@ -37,6 +37,9 @@ internal sealed class DomainSession
     /// <summary>Gets or sets the decided rules as this command read them. Its decision fails if they have changed since.</summary>
     public string? RulesRead { get; set; }
 
+    /// <summary>Gets whether the domain has moved on to a feature level that this program does not support.</summary>
+    public bool IsUnsupported { get; private set; }
+
     private string KeyFile => Path.Combine(_path, "clients", "operator", "key.pem") is var file && File.Exists(file)
         ? file
         : Path.Combine(_path, "key.pem");
@@ -88,6 +91,12 @@ internal sealed class DomainSession
             string? next;
             using (var client = Connect()) next = await client.GetDescriptionAfterAsync(Domain.Epoch, cancel);
             if (next is null || !SignedText.TryParse(next, out var decision)) return moved;
+            if (!IsUnsupported && NextDomain.LevelError(Domain, decision) is { } error)
+            {
+                IsUnsupported = true;
+                Say($"The domain has been upgraded: {error}.");
+            }
+
             if (NextDomain.Read(Domain, decision).Domain is null) return moved;
             Take(decision);
             moved = true;

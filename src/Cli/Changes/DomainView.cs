@@ -45,6 +45,7 @@ internal static class DomainView
     {
         name = domain.Name,
         epoch = domain.Epoch,
+        feature_level = domain.FeatureLevel,
         f = domain.Quorums.Faults,
         t = domain.PathFaults,
         nodes = domain.Members.Select(node => new

@@ -73,7 +73,7 @@ internal static class CheckCommand
         var domain = new CheckedDomain(
             description,
             client,
-            await client.GetStatusAsync(cancel),
+            await client.GetFullStatusAsync(cancel),
             options.Certificate,
             LocalNodes.In(directory),
             named,

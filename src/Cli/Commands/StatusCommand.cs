@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Client;
+using Massif.Domain;
 
 namespace Massif.Cli.Commands;
 
@@ -17,8 +18,8 @@ internal static class StatusCommand
             "status",
             "Show the health of a domain. Asks all replicas whether a new event would be agreed on and stored, and whether the outputs " +
             "are writing. If not, it prints the cause and a command that helps. It also reports each replica that is behind, differs, " +
-            "or is silent. Streams are compared at the highest batch that f + 1 replicas have. Process IDs, counters, and similar " +
-            "values come from a single replica and are not confirmed by the others.\n\n" +
+            "or is silent, and the feature level. Streams and the replicated state are compared at the latest point that f + 1 replicas " +
+            "report. Process IDs, counters, and similar values come from a single replica and are not confirmed by the others.\n\n" +
             "Exit status:\n0: The domain is operational; there may be warnings.\n1: The domain is not operational.\n2: Invalid " +
             "arguments or configuration.")
         {
@@ -33,7 +34,7 @@ internal static class StatusCommand
     {
         if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
         using var client = new VotingClient(options.Within(timeout));
-        var status = await client.GetStatusAsync(cancel);
+        var status = await client.GetFullStatusAsync(cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(status.ToJson());
         else Print(parse, status);
         return status.Trouble is null ? ExitCodes.Ok : ExitCodes.Failed;
@@ -47,6 +48,7 @@ internal static class StatusCommand
         output.WriteLine(Output.Printable($"Domain {status.Domain}: {status.Replicas.Count} replicas, f = {status.Faults}: {verdict}"));
         if (status.Trouble is { } trouble) output.WriteLine(Output.Printable(trouble));
         foreach (var warning in status.Warnings) output.WriteLine(Output.Printable($"WARNING: {warning}"));
+        if (status.FeatureLevel is { } level) output.WriteLine($"Feature level {Number(level)}{LevelHint(level)}");
         output.WriteLine();
         Replicas(status).Print(parse);
         if (status.Streams.Count > 0)
@@ -69,6 +71,13 @@ internal static class StatusCommand
 
         foreach (var line in Troubles(status)) output.WriteLine(Output.Printable(line));
     }
+
+    private static string LevelHint(int level) => level switch
+    {
+        < FeatureLevels.Newest => $"; level {FeatureLevels.Newest} is available. After upgrading all nodes, run: massif domain upgrade",
+        > FeatureLevels.Newest => $"; this version of Massif supports levels up to {FeatureLevels.Newest}. Install a newer version.",
+        _ => "",
+    };
 
     private static TextTable Replicas(DomainStatus status)
     {

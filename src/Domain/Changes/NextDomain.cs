@@ -21,6 +21,12 @@ public static class NextDomain
         return errors.Count == 0 ? (next, []) : (null, errors);
     }
 
+    /// <summary>Returns why this program cannot use the feature level of a validly signed next description, or null.</summary>
+    public static string? LevelError(DomainDescription present, SignedText decision) =>
+        Read(present, decision).Errors.FirstOrDefault(error => error.Key == FeatureLevels.Key) is { } level
+            ? $"{level.Key} {level.Message}"
+            : null;
+
     /// <summary>Returns why one description may not follow another; empty if it may.</summary>
     public static IEnumerable<(string Key, string Message)> Mistakes(DomainDescription present, DomainDescription next)
     {

@@ -180,6 +180,7 @@ internal static class ApiAnswers
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(CoreStatus))]
+[JsonSerializable(typeof(CoreFeatures))]
 [JsonSerializable(typeof(StreamsAnswer))]
 [JsonSerializable(typeof(HistoryAnswer))]
 [JsonSerializable(typeof(Receipt))]

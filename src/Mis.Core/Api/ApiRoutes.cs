@@ -25,6 +25,7 @@ internal sealed class ApiRoutes(ICoreReadModel model, Func<EventArchive?>? archi
     {
         web.Use(ReportFailures);
         Get(web, "/v1/status", StatusAsync);
+        Get(web, "/v1/features", FeaturesAsync);
         Get(web, "/v1/streams", StreamsAsync);
         Get(web, "/v1/alarms", AlarmsAsync);
         Get(web, "/v1/alarms/{id}", AlarmAsync);
@@ -81,6 +82,12 @@ internal sealed class ApiRoutes(ICoreReadModel model, Func<EventArchive?>? archi
     {
         var status = await model.GetStatusAsync(cancel);
         await _desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, status, ApiJsonContext.Default.CoreStatus), cancel);
+    }
+
+    private async Task FeaturesAsync(HttpContext context, CancellationToken cancel)
+    {
+        var features = await model.GetFeaturesAsync(cancel);
+        await _desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, features, ApiJsonContext.Default.CoreFeatures), cancel);
     }
 
     private async Task StreamsAsync(HttpContext context, CancellationToken cancel)

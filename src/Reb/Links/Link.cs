@@ -39,6 +39,9 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     /// <summary>Gets which machine of a paired edge the peer is: 1 or 2; otherwise 0.</summary>
     public byte PeerMachine => connection.PeerMachine;
 
+    /// <summary>Gets the highest feature level that both ends support.</summary>
+    public int SupportedLevel { get; } = LevelNegotiation.LevelOf(connection.Tls.NegotiatedApplicationProtocol);
+
     /// <summary>Gets the start nonce of the peer.</summary>
     public ulong PeerStartNonce => connection.PeerStartNonce;
 

@@ -169,6 +169,7 @@ internal sealed class LinkHandshake
         EncryptionPolicy = EncryptionPolicy.RequireEncryption,
         ServerCertificateContext = _identity.ForTls,
         ClientCertificateRequired = true,
+        ApplicationProtocols = LevelNegotiation.Protocols(),
         CertificateRevocationCheckMode = X509RevocationMode.NoCheck,
         CertificateChainPolicy = ChainPolicy(),
         AllowTlsResume = false, // A resumed session would skip the checks below.
@@ -182,6 +183,7 @@ internal sealed class LinkHandshake
         EncryptionPolicy = EncryptionPolicy.RequireEncryption,
         ClientCertificateContext = _identity.ForTls,
         TargetHost = peer.Id,
+        ApplicationProtocols = LevelNegotiation.Protocols(),
         CertificateRevocationCheckMode = X509RevocationMode.NoCheck,
         CertificateChainPolicy = ChainPolicy(),
         AllowTlsResume = false,

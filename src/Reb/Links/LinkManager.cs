@@ -94,11 +94,14 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
         _slots[to.Value].Current is { IsClosed: false } || _seconds[to.Value]?.Current is { IsClosed: false };
 
     /// <inheritdoc />
-    public byte MissingMachine(NodeIndex edge)
+    public byte MissingMachine(NodeIndex edge) => MissingMachineOf(OpenLinks(edge));
+
+    /// <summary>Returns the feature level that a peer supports, or null if it is not connected.</summary>
+    public PeerFeatures? FeaturesOf(DomainNode peer)
     {
-        Link?[] links = [_slots[edge.Value].Current, _seconds[edge.Value]?.Current];
-        var machines = links.OfType<Link>().Where(link => !link.IsClosed).Select(link => link.PeerMachine).ToList();
-        return machines is [1 or 2] ? (byte)(3 - machines[0]) : (byte)0;
+        ArgumentNullException.ThrowIfNull(peer);
+        if (OpenLinks(peer.Index) is not { Count: > 0 } links) return null;
+        return new(peer.Id, links.Min(link => link.SupportedLevel), MissingMachineOf(links) is > 0 and var missing ? missing : null);
     }
 
     /// <inheritdoc />
@@ -127,6 +130,12 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     }
 
     private IEnumerable<LinkSlot> AllSlots => _slots.Concat(_seconds.OfType<LinkSlot>());
+
+    private List<Link> OpenLinks(NodeIndex peer) =>
+        [.. new[] { _slots[peer.Value].Current, _seconds[peer.Value]?.Current }.OfType<Link>().Where(link => !link.IsClosed)];
+
+    private static byte MissingMachineOf(List<Link> links) =>
+        links is [{ PeerMachine: 1 or 2 } only] ? (byte)(3 - only.PeerMachine) : (byte)0;
 
     private Task RunAsync(Func<CancellationToken, Task> run, CancellationToken cancel)
     {

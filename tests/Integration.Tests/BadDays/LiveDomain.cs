@@ -26,7 +26,7 @@ namespace Massif.Integration.Tests.BadDays;
 /// </summary>
 internal sealed class LiveDomain : IAsyncDisposable
 {
-    private readonly TemporaryDirectory _directory = new();
+    private readonly TemporaryDirectory _directory;
     private readonly Dictionary<string, NodeOptions> _options = [];
     private readonly Dictionary<string, TestProcess> _processes = [];
     private readonly Dictionary<string, (IAsyncDisposable Node, NodeConfig Config)> _here = [];
@@ -35,23 +35,40 @@ internal sealed class LiveDomain : IAsyncDisposable
     private ClientOptions _client;
 
     public LiveDomain(Func<DomainMakerOptions, DomainMakerOptions>? change = null, Action<LiveDomain>? edit = null)
+        : this(Make(change), edit)
     {
-        using (var ports = new FreePorts())
-        {
-            var options = new DomainMakerOptions
-            {
-                Address = OwnAddress.Value.ToString(),
-                PickPort = ports.Next,
-                Durability = Durability.Process,
-                RulesText = ShippedRules.Text,
-            };
-            Assert.Empty(DomainMaker.Create(Home, change?.Invoke(options) ?? options));
-        }
+    }
 
+    private LiveDomain(TemporaryDirectory directory, Action<LiveDomain>? edit)
+    {
+        _directory = directory;
         edit?.Invoke(this);
         _operator = X509Certificate2.CreateFromPemFile(Operator("cert.pem"), Operator("key.pem"));
         ReadDescription();
         string Operator(string file) => Path.Combine(Home, "clients", "operator", file);
+    }
+
+    /// <summary>Returns a domain whose directory the given function creates.</summary>
+    public static async Task<LiveDomain> CreateAsync(Func<string, Task> create)
+    {
+        var directory = new TemporaryDirectory();
+        await create(directory["domain"]);
+        return new(directory, null);
+    }
+
+    private static TemporaryDirectory Make(Func<DomainMakerOptions, DomainMakerOptions>? change)
+    {
+        var directory = new TemporaryDirectory();
+        using var ports = new FreePorts();
+        var options = new DomainMakerOptions
+        {
+            Address = OwnAddress.Value.ToString(),
+            PickPort = ports.Next,
+            Durability = Durability.Process,
+            RulesText = ShippedRules.Text,
+        };
+        Assert.Empty(DomainMaker.Create(directory["domain"], change?.Invoke(options) ?? options));
+        return directory;
     }
 
     /// <summary>Reads the description again, after a change of members or keys.</summary>
@@ -108,11 +125,14 @@ internal sealed class LiveDomain : IAsyncDisposable
         File.WriteAllText(NodeFile(id), text.Replace(old, replacement, StringComparison.Ordinal));
     }
 
-    public TestProcess StartProcess(string id, params string[] more)
+    public TestProcess StartProcess(string id, params string[] more) => StartWith(null, id, more);
+
+    /// <summary>Starts a node with another version of the program; null for the current one.</summary>
+    public TestProcess StartWith(IReadOnlyList<string>? program, string id, params string[] more)
     {
         if (_processes.Remove(id, out var old)) old.Dispose();
         var role = Description.Find(id)!.Role.ToString().ToLowerInvariant();
-        return _processes[id] = new(_directory[$"{id}.log"], [role, "-c", NodeFile(id), .. more]);
+        return _processes[id] = new(_directory[$"{id}.log"], [role, "-c", NodeFile(id), .. more], program: program);
     }
 
     public TestProcess Process(string id) => _processes[id];

@@ -12,11 +12,14 @@ internal sealed class TestProcess : IDisposable
     /// <param name="logFile">Gets its output, after what is there.</param>
     /// <param name="arguments">Its arguments.</param>
     /// <param name="enter">The command that runs it; null for none. It must be replaced by the program too.</param>
-    public TestProcess(string logFile, IEnumerable<string> arguments, IReadOnlyList<string>? enter = null)
+    /// <param name="program">The start of the command line of another version; null for the current one.</param>
+    public TestProcess(
+        string logFile, IEnumerable<string> arguments, IReadOnlyList<string>? enter = null, IReadOnlyList<string>? program = null)
     {
         LogFile = logFile;
+        program ??= SelfCommand.Line;
         // The shell only connects the output with the file and is then replaced by the program, with the same process id.
-        _process = Shell.Start("/bin/sh", ["-c", "exec \"$@\" >>\"$0\" 2>&1", logFile, .. enter ?? [], .. SelfCommand.Line, .. arguments]);
+        _process = Shell.Start("/bin/sh", ["-c", "exec \"$@\" >>\"$0\" 2>&1", logFile, .. enter ?? [], .. program, .. arguments]);
     }
 
     public string LogFile { get; }

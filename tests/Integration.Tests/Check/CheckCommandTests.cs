@@ -54,6 +54,17 @@ public sealed class CheckCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_diverged_state_is_a_problem_and_an_available_upgrade_is_a_warning()
+    {
+        foreach (var replica in It.Replicas)
+            replica.Features = new(2, 1, 1, [], [new(4_096, "chain", replica == It.Replicas[2] ? "diverged" : "common")]);
+        var (code, output, _) = await It.CheckAsync("--json");
+        Assert.Equal(1, code);
+        Assert.StartsWith("core3 differs", Assert.Single(Lines(output, "problem")).Detail, StringComparison.Ordinal);
+        Assert.EndsWith("massif domain upgrade", Assert.Single(Lines(output, "warning")).Next, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_disk_that_is_nearly_full_is_a_warning_and_no_problem()
     {
         var healthy = It.Replicas[0].Lie;

@@ -56,6 +56,9 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     /// <summary>Gets or sets a change of every status, to simulate a Byzantine replica.</summary>
     public Func<CoreStatus, CoreStatus> Lie { get; set; } = status => status;
 
+    /// <summary>Gets or sets the response of /v1/features.</summary>
+    public CoreFeatures Features { get; set; } = new(FeatureLevels.Newest, FeatureLevels.Newest, 1, [], []);
+
     /// <summary>Gets or sets the definitions of outputs of this replica alone; null for those of the order.</summary>
     public (string Text, long Version)? Outputs { get; set; }
 
@@ -208,6 +211,12 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     {
         await Silence.WaitAsync(cancel);
         lock (_store) return Lie(Status());
+    }
+
+    public async Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel)
+    {
+        await Silence.WaitAsync(cancel);
+        return Features;
     }
 
     public async Task<AlarmPage> GetAlarmsAsync(long after, int limit, long? known, CancellationToken cancel)

@@ -61,5 +61,9 @@ public static class EpochMutantList
             Find: "if (Core.Agreed.HasEnded && ",
             Replace: "if (Core.Agreed.HasEnded && Core.Agreed.Height == 0 && ",
             Replicas: 4, KilledBy: "Crash", From: 9065, Scenario: nameof(Scenario.OldDecisions)),
+        new("A restored core has lost the earlier versions of the rules", "src/Replicated/Rules/EarlierRules.cs",
+            Find: "if (state is not [IsList, ..])",
+            Replace: "if (state is not [IsList])",
+            Replicas: 4, KilledBy: "EqualState", From: 1, Seeds: 20, Scenario: nameof(Scenario.Upgrade)),
     ];
 }

@@ -1,6 +1,8 @@
+using Massif.Domain;
+
 namespace Massif.Cli.Check.Checks;
 
-/// <summary>All replicas run the same version of the program, in the same epoch.</summary>
+/// <summary>All replicas run the same version of the program, in the same epoch, at the newest feature level.</summary>
 internal sealed class VersionCheck : StateCheck
 {
     /// <inheritdoc />
@@ -11,5 +13,23 @@ internal sealed class VersionCheck : StateCheck
     [
         Values.AreEqual(domain, "massif", report => report.Version, "upgrade the others"),
         Values.AreEqual(domain, "epoch", report => $"{report.Epoch}", "wait; if it stays so, read the log of the one behind"),
+        .. LevelFindings(domain.Status.FeatureLevel),
     ];
+
+    private static Finding[] LevelFindings(int? level) => level switch
+    {
+        < FeatureLevels.Newest =>
+        [
+            Finding.Warning(
+                $"the domain is at feature level {level}, and level {FeatureLevels.Newest} is available",
+                "after upgrading all nodes, run: massif domain upgrade"),
+        ],
+        > FeatureLevels.Newest =>
+        [
+            Finding.Warning(
+                $"the domain is at feature level {level}, but this program supports levels up to {FeatureLevels.Newest}",
+                "install a newer version on this machine"),
+        ],
+        _ => [],
+    };
 }

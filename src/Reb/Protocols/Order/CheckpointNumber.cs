@@ -18,6 +18,9 @@ internal static class CheckpointNumber
     /// <summary>Returns the number of a checkpoint that is made for a peer while the order rests.</summary>
     public static ulong AtRest(ulong batches) => (batches * Kinds) + 2;
 
+    /// <summary>Returns the count of ordered batches in a checkpoint number.</summary>
+    public static ulong BatchesOf(ulong number) => number / Kinds;
+
     /// <summary>Returns whether a number belongs to the state between two epochs.</summary>
     public static bool IsBetweenEpochs(ulong number) => number % Kinds == 1;
 }
