@@ -944,7 +944,7 @@ components:
         version: { type: integer, description: Version of the rule. }
         title: { type: string }
         severity: { type: string, enum: [low, medium, high, critical] }
-        edge: { type: string, description: The edge of the last event. }
+        edge: { type: string, description: The edge of the last event; empty for an alarm without events. }
         class: { type: string, enum: [bulk, urgent] }
         edges: { type: array, items: { type: string }, description: All edges that contributed events. }
         channels: { type: array, items: { type: string }, description: All channels that contributed events. }

@@ -1,5 +1,8 @@
 using System.Buffers;
 using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Unicode;
 using Massif.Events;
 
 namespace Massif.Cep;
@@ -71,7 +74,7 @@ public sealed class Alarm
     /// <summary>Gets the severity.</summary>
     public AlarmSeverity Severity { get; private init; }
 
-    /// <summary>Gets the stream of the last event of the window. The other events can be of other edges.</summary>
+    /// <summary>Gets the stream of the last event; other events can be of other edges. Without events, its edge is empty.</summary>
     public SourceStream Stream { get; internal init; }
 
     /// <summary>Gets all edges with events in the window, ordered by name.</summary>
@@ -100,6 +103,22 @@ public sealed class Alarm
 
     /// <summary>Gets how many further events of this revision are not in <see cref="Events"/>.</summary>
     public int EventsOmitted { get; internal init; }
+
+    /// <summary>Returns the alarm of a built-in rule that no event caused.</summary>
+    /// <param name="rule">The rule.</param>
+    /// <param name="host">The value of the key.</param>
+    /// <param name="time">When it is raised, nanoseconds since 1970 UTC.</param>
+    public static Alarm Of(BuiltInRule rule, string host, long time) => Of(rule, host, time, new SourceStream("", 0, 0), []);
+
+    /// <summary>Returns the alarm of a built-in rule for one event in the default channel.</summary>
+    /// <param name="rule">The rule.</param>
+    /// <param name="host">The value of the key; it is truncated to 255 bytes.</param>
+    /// <param name="time">The time of the event, nanoseconds since 1970 UTC.</param>
+    /// <param name="stream">The stream of the event.</param>
+    /// <param name="seq">Its batch.</param>
+    /// <param name="index">Its position in the batch.</param>
+    public static Alarm Of(BuiltInRule rule, string host, long time, SourceStream stream, ulong seq, int index) =>
+        Of(rule, host, time, stream, [new(stream.Edge, stream.Incarnation, seq, index)]);
 
     /// <summary>Returns the last of several revisions of an alarm, with the events of all.</summary>
     /// <param name="revisions">The revisions, oldest first; at least one.</param>
@@ -185,7 +204,8 @@ public sealed class Alarm
         var (rule, ruleVersion, title, severity) =
             (reader.ReadText(), reader.ReadInt32(), reader.ReadText(), (AlarmSeverity)reader.ReadByte());
         var edges = ReadTexts(ref reader);
-        var stream = new SourceStream(EdgeAt(edges, (uint)reader.ReadInt32()), reader.ReadByte(), reader.ReadUInt64());
+        var last = reader.ReadInt32();
+        var stream = new SourceStream(edges.IsEmpty && last == -1 ? "" : EdgeAt(edges, (uint)last), reader.ReadByte(), reader.ReadUInt64());
         var replayed = reader.ReadByte() != 0;
         var channels = ReadTexts(ref reader);
         var alarm = new Alarm(ReadTexts(ref reader), reader.ReadBytes().ToArray())
@@ -209,6 +229,31 @@ public sealed class Alarm
             Description = version == WithDescription ? reader.ReadText() : "",
         };
         return reader.AtEnd ? alarm : throw new FormatException("There are extra bytes after the alarm.");
+    }
+
+    private static Alarm Of(BuiltInRule rule, string host, long time, SourceStream stream, ImmutableArray<EventId> events)
+    {
+        Span<byte> key = stackalloc byte[1 + byte.MaxValue];
+        Utf8.FromUtf16(host, key[1..], out _, out var length);
+        key[0] = (byte)length;
+        var identity = FormattableString.Invariant($"{rule.Id} {time} {string.Join(' ', events)} {host}");
+        return new([BuiltInRule.KeyField], key[..(1 + length)].ToArray())
+        {
+            Id = AlarmId.Read(SHA256.HashData(Encoding.UTF8.GetBytes(identity))),
+            RuleId = rule.Id,
+            RuleVersion = 1,
+            Title = rule.Title,
+            Description = rule.Description,
+            Severity = AlarmSeverity.High,
+            Stream = stream,
+            Edges = events.IsEmpty ? [] : [stream.Edge],
+            Channels = [EventChannel.DefaultName],
+            First = time,
+            Last = time,
+            Closes = time,
+            Count = 1,
+            Events = events,
+        };
     }
 
     private static ImmutableArray<string> ReadTexts(ref BinaryFormReader reader)

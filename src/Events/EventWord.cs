@@ -117,6 +117,9 @@ public static class EventActions
     /// <summary>Gets the word for a source that speaks again after such a silence.</summary>
     public static EventWord SourceBack { get; } = EventWord.Of("source_back");
 
+    /// <summary>Gets the word for an agent that has stopped sending heartbeats.</summary>
+    public static EventWord AgentDown { get; } = EventWord.Of("agent_down");
+
     /// <summary>Gets the word for settings that were changed.</summary>
     public static EventWord ConfigurationChanged { get; } = EventWord.Of("configuration_changed");
 

@@ -13,6 +13,7 @@ using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Feeds;
+using Massif.Replicated.Outages;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Users;
 using Massif.Storage;
@@ -61,7 +62,7 @@ public sealed class CoreHost
         Deliveries = new(parts.Domain);
         Feed = new(parts.Disk, parts.JournalLimitBytes / FeedPart, _domain.RestartedBy is null ? 0 : _domain.Epoch);
         State = new(parts.Domain, rules, Feed, parts.Counters);
-        _replica = new(parts, Deliveries, State.Applications, Feed, Commands, now);
+        _replica = new(parts, Deliveries, State, Feed, now);
     }
 
     /// <summary>Gets the replicated applications.</summary>
@@ -81,6 +82,9 @@ public sealed class CoreHost
 
     /// <summary>Gets which edges do not block what they should.</summary>
     public EdgeTroubles EdgeTroubles => State.EdgeTroubles;
+
+    /// <summary>Gets which nodes are agreed to be down; null at feature level 1.</summary>
+    public OutageAlarms? Outages => State.Outages;
 
     /// <summary>Gets the decisions of operators.</summary>
     public DecisionHistory History => State.History;

@@ -5,10 +5,11 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Protocols.Epochs;
 using Massif.Reb.Protocols.Order;
+using Massif.Reb.Protocols.Presence;
 using Massif.Reb.Protocols.Start;
 using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Protocols.Voters;
-using Massif.Replicated.Commands;
+using Massif.Replicated;
 
 namespace Massif.Mis.Core;
 
@@ -17,14 +18,9 @@ public sealed class Replica
 {
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
-    public Replica(
-        ReplicaParts parts,
-        IApplication deliveries,
-        IEnumerable<IOrderedApplication> ordered,
-        Feed feed,
-        CommandBook commands,
-        in ClockReading now)
+    public Replica(ReplicaParts parts, IApplication deliveries, ReplicatedState state, Feed feed, in ClockReading now)
     {
+        ArgumentNullException.ThrowIfNull(state);
         Kernel = new(parts);
         Start = Kernel.Add(new StartProtocol(Kernel));
         Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));
@@ -33,9 +29,10 @@ public sealed class Replica
         Order = Kernel.Add(new OrderProtocol(Kernel, Start, Broadcast, Transfer, Past));
         Voters = Kernel.Add(new VoterProtocol(Kernel, Start, Broadcast) { LacksState = () => Order!.LacksStart });
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
-        Kernel.Add(new CommandProtocol(Kernel, commands) { LacksState = () => Order.LacksStart });
+        Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
+        if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
         Kernel.Add(deliveries);
-        foreach (var application in ordered) Kernel.Add(application);
+        foreach (var application in state.Applications) Kernel.Add(application);
         Kernel.Start(now);
     }
 

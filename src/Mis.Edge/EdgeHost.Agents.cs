@@ -1,15 +1,49 @@
+using System.Text;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Framing;
+using Massif.Get.Framing.Relp;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 
 namespace Massif.Mis.Edge;
 
-/// <content>What agents send: the messages of their inputs, their losses and the alerts of their probes.</content>
+/// <content>What agents send: the messages of their inputs, their losses, the alerts of their probes, and heartbeats.</content>
 public sealed partial class EdgeHost
 {
+    /// <summary>Gets the agents that this edge expects to hear from, which may be read between turns.</summary>
+    public AgentWatch Agents { get; }
+
+    /// <summary>Any bytes show that an agent is running, because its heartbeats may be queued behind a backlog.</summary>
+    private void OnChunk(in EdgeInput chunk, in ClockReading now)
+    {
+        var session = _parts.Domain.FeatureLevel >= FeatureLevels.Level2 ? _connections.FramingOf(chunk.Connection) as RelpFraming : null;
+        var heartbeats = session?.Heartbeats;
+        _connections.Take(chunk.Connection, chunk.Bytes.Span, now);
+        if (session?.AgentName is not { } agent) return;
+        Agents.OnHeard(agent, now.Now);
+        if (session.Heartbeats != heartbeats) _pair?.OnAgentHeartbeat(agent);
+    }
+
+    /// <summary>An agent that has failed over to the other machine of this edge is watched there.</summary>
+    private void OnAgentAtPartner(ReadOnlySpan<byte> agent) => Agents.Forget(Encoding.UTF8.GetString(agent));
+
+    /// <summary>The cores raise an alarm for each of these events.</summary>
+    private void ReportSilentAgents(in ClockReading now)
+    {
+        foreach (var agent in Agents.Check(now.Now, isReading: Accepts))
+        {
+            _internal.Fill(_draft, EventActions.AgentDown, $"no heartbeat from the agent on {agent} for a minute", Read(now));
+            _draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(agent));
+            _pipeline?.Anonymise(_draft);
+            _internalEvents.Add();
+            Add(now);
+        }
+    }
+
     /// <summary>Makes the event that an input of this edge would have made. False if the message has another form.</summary>
     private bool TryTakeOfAgent(in MessageFrame frame, in Receipt connection)
     {

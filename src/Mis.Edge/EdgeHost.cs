@@ -77,6 +77,7 @@ public sealed partial class EdgeHost : IInputHost
         _streams = new(options, parts, now);
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters);
+        Agents = new(parts.Counters);
         _commands = new(options.Commands, parts, Source, _sources, enforcement, now);
         _clock = new(Source.LastWallNanoseconds); // The edge's own events go there, so the last one before a stop too.
         _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, parts.Counters))];
@@ -132,7 +133,7 @@ public sealed partial class EdgeHost : IInputHost
         Instant.Earlier(Instant.Earlier(_lookForRoom, _pipeline?.NextRelease), Instant.Earlier(_sources.NextCheck, _probes?.NextDeadline)),
         Instant.Earlier(
             Instant.Earlier(_streams.Bulk.NextDeadline, _streams.Urgent?.NextDeadline),
-            Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline)));
+            Instant.Earlier(Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline), Agents.NextCheck)));
 
     /// <summary>Adds the memory that senders and the bus can make the edge use.</summary>
     public void AddTo(MemoryBound bound)
@@ -144,6 +145,7 @@ public sealed partial class EdgeHost : IInputHost
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
         if (_waiting is not null) bound.Add("messages queued for parser workers", WaitingMessages.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
+        bound.Add("watched agents", AgentWatch.MemoryBytes);
         bound.Add("audit records", AuditRecords.MemoryBytes);
         var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
         if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
@@ -160,12 +162,13 @@ public sealed partial class EdgeHost : IInputHost
         {
             case EdgeInputKind.Bus: OnBus(input.Bus, now); break;
             case EdgeInputKind.Opened: Open(input); break;
-            case EdgeInputKind.Chunk: _connections.Take(input.Connection, input.Bytes.Span, now); break;
+            case EdgeInputKind.Chunk: OnChunk(input, now); break;
             case EdgeInputKind.Closed: _connections.Close(input.Connection, now); break;
             case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
             case EdgeInputKind.Lost: OnLost(input, now); break;
             case EdgeInputKind.Gap: ReportGap(input, now); break;
             case EdgeInputKind.Durable: Ask(input, now); break;
+            case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.Agent: OnAgentAtPartner(input.Bytes.Span); break;
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
@@ -179,6 +182,7 @@ public sealed partial class EdgeHost : IInputHost
         _waiting?.PassAll();
         Release(now);
         if (_sources.NextCheck <= now.Now) ReportSources(now);
+        if (Agents.NextCheck <= now.Now) ReportSilentAgents(now);
         foreach (var stream in _streams.All)
         {
             stream.CloseIfDue(_trusted.Nanoseconds, now);

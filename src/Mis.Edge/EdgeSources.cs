@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge;
 
-/// <summary>Answers who sends events to an edge, and keeps their rhythm through a restart.</summary>
+/// <summary>Answers who sends events to an edge, and keeps their rhythm and the watched agents through a restart.</summary>
 /// <param name="runtime">The node.</param>
 /// <param name="directory">The data directory of the node.</param>
 /// <param name="logger">The log of the node.</param>
@@ -26,7 +26,9 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
     };
 
     private readonly StateFile _file = new(Path.Combine(directory, "sources"), "state.json");
+    private readonly StateFile _agentsFile = new(Path.Combine(directory, "sources"), "agents.json");
     private readonly SemaphoreSlim _one = new(1); // An answer can have megabytes.
+    private string[] _savedAgents = [];
 
     /// <summary>Gets the pages of the node, by path.</summary>
     public IReadOnlyDictionary<string, Func<CancellationToken, Task<byte[]>>> Pages =>
@@ -38,6 +40,7 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
     /// <summary>Reads the file of the last run, before the host starts.</summary>
     public void Restore(EdgeHost host)
     {
+        RestoreAgents(host);
         try
         {
             if (_file.Read() is not { } bytes) return;
@@ -51,6 +54,36 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
 
     /// <inheritdoc />
     public void Dispose() => _one.Dispose();
+
+    /// <summary>Otherwise an agent that stops while the edge restarts would never be missed.</summary>
+    private void RestoreAgents(EdgeHost host)
+    {
+        try
+        {
+            if (_agentsFile.Read() is not { } bytes) return;
+            _savedAgents = [.. (JsonSerializer.Deserialize<string?[]>(bytes) ?? []).OfType<string>()];
+            foreach (var agent in _savedAgents) host.Agents.OnHeard(agent, runtime.Clock.Read().Now);
+        }
+        catch (Exception failure) when (failure is IOException or JsonException)
+        {
+            LogAgentsNotKept(logger, _agentsFile.Path, failure.Message);
+        }
+    }
+
+    private async Task SaveAgentsAsync(CancellationToken cancel)
+    {
+        try
+        {
+            var agents = await AskAsync(host => host.Agents.Save(), cancel);
+            if (agents.SequenceEqual(_savedAgents)) return;
+            _agentsFile.Write(JsonSerializer.SerializeToUtf8Bytes(agents));
+            _savedAgents = agents;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            LogAgentsNotKept(logger, _agentsFile.Path, failure.Message);
+        }
+    }
 
     private async Task<byte[]> ReadPageAsync(CancellationToken cancel)
     {
@@ -81,6 +114,7 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
 
     private async Task SaveOnceAsync(CancellationToken cancel)
     {
+        await SaveAgentsAsync(cancel);
         try
         {
             var saved = await AskAsync(host => host.Sources.Save(runtime.Clock.Read().Now), cancel);
@@ -108,6 +142,11 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         Level = LogLevel.Warning,
         Message = "cannot write {File}: {Reason}. After a restart, the edge will have to relearn how often its sources send")]
     private static partial void LogUnwritable(ILogger logger, string file, string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "cannot use {File}: {Reason}. An agent that stops while this edge restarts will raise no alarm")]
+    private static partial void LogAgentsNotKept(ILogger logger, string file, string reason);
 
     private sealed class Question<T>(Func<EdgeHost, T> question) : IHostRequest
     {

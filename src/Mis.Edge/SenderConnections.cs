@@ -54,6 +54,9 @@ internal sealed class SenderConnections(long bytesMax, Counters counters, Messag
     /// <summary>Returns the input of an open connection; null if there is no such connection.</summary>
     public InputState? InputOf(long number) => _byNumber.GetValueOrDefault(number)?.Input;
 
+    /// <summary>Returns the framing of an open connection; null if there is no such connection.</summary>
+    public IMessageFraming? FramingOf(long number) => _byNumber.GetValueOrDefault(number)?.Framing;
+
     /// <summary>Adds a connection that a sender has opened.</summary>
     public void Open(SenderConnection connection)
     {

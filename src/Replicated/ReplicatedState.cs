@@ -8,6 +8,7 @@ using Massif.Replicated.Detection;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Handlers;
 using Massif.Replicated.Level1;
+using Massif.Replicated.Outages;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Users;
 using Massif.Telemetry;
@@ -36,6 +37,7 @@ public sealed class ReplicatedState
         Commands = new(domain, authorizer, History, counters);
         Correlation = new(domain, rules, counters, Cases, Raise);
         EdgeTroubles = new(domain);
+        Outages = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, Correlation) : null;
         DecisionHandler[] handlers =
         [
             new DomainHandler(domain),
@@ -48,7 +50,12 @@ public sealed class ReplicatedState
         var level1 = domain.FeatureLevel == FeatureLevels.Level1 ? new Level1ReplayCheck(Cases, Commands) : null;
         Decisions = new(handlers, authorizer, History, level1, counters);
         // This order is part of the checkpoint format. The feed is last, because it collects what the others produce in a cut.
-        Applications = [Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, feed];
+        IOrderedApplication?[] applications =
+        [
+            Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages,
+            feed,
+        ];
+        Applications = [.. applications.OfType<IOrderedApplication>()];
     }
 
     /// <summary>Gets all applications, in the order in which the kernel calls them.</summary>
@@ -68,6 +75,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the edges that report failing blocks.</summary>
     public EdgeTroubles EdgeTroubles { get; }
+
+    /// <summary>Gets which nodes are agreed to be down; null at feature level 1.</summary>
+    public OutageAlarms? Outages { get; }
 
     /// <summary>Gets the history of decisions.</summary>
     public DecisionHistory History { get; }

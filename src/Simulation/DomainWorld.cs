@@ -55,6 +55,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         _processFaults = new(this, Prng.Fork());
         if (Plan.EpochChanges > 0 || Plan.HasOutputs) Administration = new(this, Prng.Fork());
         if (Plan.HasCommands) Orders = new(this, Prng.Fork());
+        if (Plan.HasOutages) Outages = new(this, Prng.Fork());
     }
 
     internal RunPlan Plan { get; }
@@ -80,6 +81,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets what is checked of them; null where there are none.</summary>
     internal CommandChecker? Commands { get; }
+
+    /// <summary>Gets what stops nodes for minutes; null in other scenarios.</summary>
+    internal OutageDriver? Outages { get; }
 
     internal Prng Prng { get; }
 
@@ -330,6 +334,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         foreach (var edge in _nodes.OfType<ByzantineEdge>()) edge.PlanNext();
         Administration?.PlanNext();
         Orders?.PlanNext();
+        Outages?.PlanNext();
     }
 
     private void RunUntil(long limit)
@@ -337,7 +342,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         while (_scheduler.TryNext(limit, out var planned))
         {
             Handle(planned);
-            if (_scheduler.Happened > EventsMax * (Plan.HasCommands ? 10 : 1)) // They take minutes, and not seconds.
+            if (_scheduler.Happened > EventsMax * (Plan.HasCommands || Plan.HasOutages ? 10 : 1)) // They take minutes, and not seconds.
             {
                 throw new PropertyViolationException(
                     "Progress",
@@ -355,6 +360,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.ProcessFault: _processFaults.Next((int)planned.Number); return;
             case WorldEventKind.Operator: Administration!.Next(); return;
             case WorldEventKind.Order: Orders!.Next(); return;
+            case WorldEventKind.Outage: Outages!.Next(); return;
         }
 
         var node = _atNode[planned.Node]!;
@@ -396,6 +402,7 @@ internal enum WorldEventKind : byte
     Write,
     Order,
     Enforce,
+    Outage,
 }
 
 /// <summary>One planned event.</summary>

@@ -46,7 +46,8 @@ internal sealed class LineFeed
         }
 
         var lines = _world.Plan.LinesPerEdge;
-        _world.Schedule(_prng.Between(1, 2 * _world.Plan.Trouble / lines / 2), new(WorldEventKind.Feed, _edge.Index, 0, 0, default));
+        var period = _world.Plan.HasOutages ? 10 * VirtualTime.Second : _world.Plan.Trouble; // Outages need an idle domain.
+        _world.Schedule(_prng.Between(1, 2 * period / lines / 2), new(WorldEventKind.Feed, _edge.Index, 0, 0, default));
     }
 
     private void Send(int listener)

@@ -69,6 +69,9 @@ internal sealed record RunPlan
     /// <summary>Whether an operator raises the feature level.</summary>
     public bool HasUpgrade { get; init; }
 
+    /// <summary>Whether <see cref="OutageDriver"/> causes the faults.</summary>
+    public bool HasOutages { get; init; }
+
     /// <summary>Whether an edge is stolen and replaced.</summary>
     public bool HasTheft { get; init; }
 
@@ -112,7 +115,7 @@ internal sealed record RunPlan
         var quorums = Quorums.ForGroupOf(settings.Replicas);
         var scenario = DrawScenario(prng);
         if (settings.Scenario is { } wanted and < Scenario.Epochs) scenario = wanted;
-        if (settings.Scenario is Scenario.Commands or Scenario.CommandsInEpochs)
+        if (settings.Scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages)
             scenario = Scenario.Lines; // Only they have the whole host of an edge.
         if (settings.Scenario == Scenario.Outputs && prng.Chance(50)) scenario = Scenario.Lines; // Only lines bring alarms.
         if (settings.Scenario is Scenario.OldDecisions or Scenario.StolenEdge or Scenario.GivenUpRestart)
@@ -127,6 +130,7 @@ internal sealed record RunPlan
         return settings.Scenario switch
         {
             Scenario.OldDecisions => plan.WithOldDecisions(),
+            Scenario.Outages => plan.WithOutputs().WithOutages(),
             Scenario.StolenEdge => plan.WithTheft(),
             Scenario.GivenUpRestart => plan.WithGivenUpRestart(),
             Scenario.Commands or Scenario.CommandsInEpochs => plan.WithCommands(prng),
@@ -152,6 +156,23 @@ internal sealed record RunPlan
         Tactics = Tactics & ~Tactics.Silent,
         Trouble = prng.Between(20, 90) * VirtualTime.Second,
         MeanPause = prng.Between(1, 8) * VirtualTime.Second,
+    };
+
+    /// <summary>No other faults, so that it is known which alarms are due. Most of the time the domain is idle.</summary>
+    private RunPlan WithOutages() => this with
+    {
+        HasOutages = true,
+        Faults = Faults & (FaultKinds.Drift | FaultKinds.SlowLink),
+        More = More & NodeFaults.ByzantineRelay,
+        Tactics = Tactics.None,
+        LossBudget = 0,
+        ByzantineEdges = 0,
+        LinesPerEdge = 8,
+        PaddingBytes = 0,
+        Trouble = OutageDriver.Duration,
+        MeanPause = 10 * VirtualTime.Second,
+        Constants = Constants with { StatusIntervalMilliseconds = 2_000 },
+        JournalLimit = 64 * 1024 * 1024,
     };
 
     private RunPlan WithTheft() => this with

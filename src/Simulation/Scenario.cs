@@ -57,6 +57,9 @@ public enum Scenario
     /// decisions before and after the upgrade.
     /// </summary>
     Upgrade,
+
+    /// <summary>Nodes stop and links are cut for minutes, while cores restart, epochs change, and Byzantine cores lie about it.</summary>
+    Outages,
 }
 
 /// <summary>One run of the simulated domain.</summary>

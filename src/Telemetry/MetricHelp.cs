@@ -53,6 +53,8 @@ public static class MetricHelp
             new("massif_sources", Edge, [], "Known log sources, identified by sender, host and application."),
             new("massif_sources_silent", Edge, [], "Sources that have been silent for unusually long."),
             new("massif_sources_replaced_total", Edge, [], "Sources evicted because the source table was full."),
+            new("massif_agents_watched", Edge, [], "Agents whose silence would raise an alarm."),
+            new("massif_agent_heartbeats_ignored_total", Edge, [], "Heartbeats and data of agents beyond the limit of watched agents."),
         ]),
         new("Spool",
         [

@@ -36,7 +36,8 @@ internal sealed class TestDomain : IDisposable
         Dictionary<string, HostPort[]>? addresses = null,
         uint epoch = 1,
         int window = 256,
-        ProtocolConstants? constants = null) => new(
+        ProtocolConstants? constants = null,
+        int featureLevel = FeatureLevels.Level1) => new(
         Name,
         faults: 1,
         recovering: 0,
@@ -52,7 +53,8 @@ internal sealed class TestDomain : IDisposable
             _keys[member.Id].Tls.ExportSubjectPublicKeyInfo(),
             _keys[member.Id].Public))],
         [new("events", StreamClass.Bulk, ChannelPaths.Copies)],
-        constants ?? new() { Window = window });
+        constants ?? new() { Window = window },
+        featureLevel);
 
     public static NodeIndex Index(string id) => new((ushort)Array.FindIndex(Members, member => member.Id == id));
 

@@ -120,7 +120,7 @@ internal static class AlarmCommand
                     Output.RuleName(alarm.Rule, alarm.Title),
                     Key(alarm),
                     count,
-                    alarm.Edge,
+                    EdgeOf(alarm),
                     alarm.Id);
             }
 
@@ -174,6 +174,7 @@ internal static class AlarmCommand
         await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule)));
         if (!json) DescribeWork(output, work, id);
         if (!work.Answered) await error.WriteLineAsync(WorkUnknown);
+        if (!json && alarm.Edge.Length == 0) await output.WriteLineAsync("  none: the cores observed this themselves");
         foreach (var one in detail.Events)
             await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {TailCommand.EventLine(one, asRulesSeeIt: true)}");
         foreach (var missing in detail.Missing)
@@ -189,12 +190,14 @@ internal static class AlarmCommand
         id        {alarm.Id}
         rule      {alarm.Rule}, severity {alarm.Severity}{Finds(rule)}
         key       {Key(alarm)}
-        edge      {alarm.Edge}
+        edge      {EdgeOf(alarm)}
         first     {alarm.First}
         last      {alarm.Last}
         count     {alarm.Count}
         incident  massif incident show {alarm.Id[..8]}
         """);
+
+    private static string EdgeOf(AlarmInfo alarm) => alarm.Edge.Length > 0 ? alarm.Edge : "-";
 
     private static string Finds(RuleFact rule) => rule.Techniques.Count > 0 ? $", finds {string.Join(", ", rule.Techniques)}" : "";
 

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using Massif.Cep;
 using Massif.Domain;
 
 namespace Massif.Client;
@@ -18,7 +19,9 @@ public sealed class RuleFacts
     private readonly FrozenDictionary<string, RuleFact> _byRule;
 
     private RuleFacts(IEnumerable<KeyValuePair<string, RuleFact>> byRule) =>
-        _byRule = byRule.DistinctBy(one => one.Key).ToFrozenDictionary(StringComparer.Ordinal);
+        _byRule = byRule
+            .Concat(BuiltInRule.All.Select(rule => KeyValuePair.Create(rule.Id, new RuleFact(rule.Description, [BuiltInRule.Technique]))))
+            .DistinctBy(one => one.Key).ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>Gets the list without rules.</summary>
     public static RuleFacts None { get; } = new([]);

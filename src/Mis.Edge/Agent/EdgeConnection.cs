@@ -25,6 +25,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
 
     private static readonly TimeSpan OpeningMax = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan EndingMax = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
     private int _isOpen;
 
@@ -93,11 +94,13 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
     {
         private readonly ArrayBufferWriter<byte> _out = new(BufferBytes);
         private readonly SemaphoreSlim _window = new(WindowMessages); // Not disposed, because it has no wait handle.
+        private readonly SemaphoreSlim _writing = new(1); // Keeps a heartbeat out of the middle of other frames.
         private readonly ConcurrentQueue<long> _sent = []; // The numbers of the messages that were not acknowledged yet.
         private readonly RelpResponses _responses = new();
         private readonly byte[] _in = new byte[BufferBytes];
         private int _transaction = RelpCommand.OpenTransaction;
         private int _answered = RelpCommand.OpenTransaction;
+        private bool _sendsHeartbeats;
 
         public async Task OpenAsync(CancellationToken cancel)
         {
@@ -111,11 +114,13 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
             }
 
             if (response is not { IsGood: true, IsClosing: false }) throw new IOException($"session rejected: {response.Value.Text}");
+            _sendsHeartbeats = response.Value.IsFromMassif;
         }
 
         public async Task RunAsync(CancellationToken cancel)
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+            var beating = _sendsHeartbeats ? SendHeartbeatsAsync(end.Token) : Task.CompletedTask; // If a write fails, so does reading.
             var (sending, receiving) = (SendAsync(end.Token), ReceiveAsync());
             var ended = await Task.WhenAny(sending, receiving);
             if (cancel.IsCancellationRequested)
@@ -126,7 +131,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
 
             await end.CancelAsync();
             await stream.DisposeAsync(); // Ends the reads and writes that still wait.
-            await Task.WhenAll(sending, receiving).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(sending, receiving, beating).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!cancel.IsCancellationRequested) await ended;
         }
 
@@ -156,6 +161,16 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
 
                 await FlushAsync();
             }
+        }
+
+        /// <summary>Lets the edge tell an idle agent from one that has stopped.</summary>
+        private async Task SendHeartbeatsAsync(CancellationToken end)
+        {
+            var heartbeat = new ArrayBufferWriter<byte>();
+            RelpCommand.WriteHeartbeat(heartbeat, AgentHost.Machine);
+            using var timer = new PeriodicTimer(HeartbeatInterval);
+            do await WriteAsync(heartbeat.WrittenMemory);
+            while (await timer.WaitForNextTickAsync(end));
         }
 
         private async Task ReceiveAsync()
@@ -200,13 +215,26 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
             return length > 0 ? length : throw new IOException("the edge closed the connection");
         }
 
-        // Not cancelled, because half a message would end the session with an error.
         private async Task FlushAsync()
         {
             if (_out.WrittenCount == 0) return;
-            await stream.WriteAsync(_out.WrittenMemory, CancellationToken.None);
-            await stream.FlushAsync(CancellationToken.None);
+            await WriteAsync(_out.WrittenMemory);
             _out.ResetWrittenCount();
+        }
+
+        // Not cancelled, because half a message would end the session with an error.
+        private async Task WriteAsync(ReadOnlyMemory<byte> frames)
+        {
+            await _writing.WaitAsync(CancellationToken.None);
+            try
+            {
+                await stream.WriteAsync(frames, CancellationToken.None);
+                await stream.FlushAsync(CancellationToken.None);
+            }
+            finally
+            {
+                _writing.Release();
+            }
         }
 
         private int NextTransaction() => _transaction = After(_transaction);

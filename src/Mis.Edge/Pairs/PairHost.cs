@@ -1,3 +1,4 @@
+using System.Text;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
@@ -126,6 +127,9 @@ internal sealed class PairHost
         if (now.Now >= _nextState || _paired.Exists(stream => stream.HasNews)) SendState(now.Now);
         Tell();
     }
+
+    /// <summary>Tells the other machine that an agent is connected to this one.</summary>
+    public void OnAgentHeartbeat(string agent) => _pair.Partner.Send(PairMessageKind.Agent, 0, Encoding.UTF8.GetBytes(agent));
 
     /// <summary>This machine has opened another stream.</summary>
     public void OnNewStream() => AddStreams();

@@ -33,6 +33,7 @@ internal static class Descriptions
     {
         var key = string.Concat(alarm.Key.Select(field => $", {field.Field} {field.Value}"));
         var (first, last) = (Rfc3339.ToString(alarm.First), Rfc3339.ToString(alarm.Last));
+        if (alarm.Edges.IsEmpty) return $"{alarm.Title}{key}, at {last}"; // No event caused it.
         return string.Create(CultureInfo.InvariantCulture, $"{alarm.Title}{key}, {alarm.Count} events from {first} to {last}");
     }
 

@@ -75,7 +75,10 @@ public sealed class AgreedOrder
         var faults = Note(value.Reports);
         RotateLeaders(value);
         HasEnded = value.Request is { EndsEpoch: true };
-        return new(Height, Time, Chain, ranges, value.Request) { Faults = faults };
+        var statements = value.Reports.All(report => report.Statements.IsEmpty)
+            ? []
+            : CoreStatement.Confirmed(value.Reports.Select(report => report.Statements), _quorums);
+        return new(Height, Time, Chain, ranges, value.Request) { Faults = faults, Statements = statements };
     }
 
     /// <summary>Returns the state with which the next epoch begins, for its group of replicas (T13).</summary>
@@ -333,6 +336,9 @@ public sealed record Cut(ulong Height, long Time, Digest Chain, ImmutableArray<O
 {
     /// <summary>Gets the faults that replicas reported in it for the first time; handed on when the cut begins (T14).</summary>
     public ImmutableArray<ReportedFault> Faults { get; init; } = [];
+
+    /// <summary>Gets the statements that f + 1 of its reports contain. They are applied when the cut begins (T15).</summary>
+    public ImmutableArray<CoreStatement> Statements { get; init; } = [];
 }
 
 /// <summary>A fault, and the replicas that have reported it in this epoch (T14).</summary>

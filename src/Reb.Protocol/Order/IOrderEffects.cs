@@ -16,6 +16,9 @@ public interface IOrderEffects
     /// <summary>Sends REPORT (T1).</summary>
     void SendReport(ReplicaSet to, OrderReport report);
 
+    /// <summary>Sends NOTICE (T15).</summary>
+    void SendNotice(ReplicaSet to, StatementNotice notice);
+
     /// <summary>Sends PROPOSE (T2).</summary>
     void SendProposal(ReplicaSet to, Proposal proposal);
 

@@ -9,6 +9,9 @@ public sealed record OrderOptions
     /// <summary>Gets the number of nodes in the domain description, of which a report can name faults.</summary>
     public int Nodes { get; init; }
 
+    /// <summary>Gets whether replicas may make statements (T15), which requires feature level 2.</summary>
+    public bool HasStatements { get; init; }
+
     /// <summary>
     /// Gets the least time between the first reports for two cuts (T1). Each cut costs every replica about ten signature checks, so more
     /// cuts cost throughput.

@@ -20,8 +20,12 @@ internal sealed class OrderRules(Quorums quorums, AgreedOrder agreed, OrderOptio
             if (i > 0 && IncarnationComparer.Instance.Compare(report.Tips[i - 1].Incarnation, tip.Incarnation) >= 0) return false;
         }
 
-        return AreNew(report.Replica, report.Faults);
+        return AreNew(report.Replica, report.Faults) && AreStatements(report.Statements);
     }
+
+    /// <summary>Returns whether one replica may hold these statements (T15).</summary>
+    public bool AreStatements(ImmutableArray<CoreStatement> statements) =>
+        statements.IsEmpty || (options.HasStatements && CoreStatement.IsValidList(statements));
 
     /// <summary>Returns whether a leader of this cut could have made the value (T2).</summary>
     public bool IsValue(CutValue value)

@@ -11,6 +11,7 @@ public static class OrderStatements
     private const int FaultLength = 2 + 1;
     private const byte IsSynchronised = 1;
     private const byte HasFaults = 2; // Without one the statement is as it was before faults were reported.
+    private const byte HasStatements = 4; // From feature level 2 on.
 
     // Above every index of a replica, with which the statement of a start begins (R13): no statement can stand for another.
     private enum Kind : byte
@@ -27,19 +28,25 @@ public static class OrderStatements
     public static byte[] Of(OrderReport report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        return Of(report.Replica, report.At, report.Tips, report.Time, report.Faults);
+        return Of(report.Replica, report.At, report.Tips, report.Time, report.Faults, report.Statements);
     }
 
     /// <summary>Returns what a replica signs in a REPORT.</summary>
     public static byte[] Of(
-        ReplicaId replica, OrderPosition at, ImmutableArray<Tip> tips, WallTime time, ImmutableArray<Fault> faults = default)
+        ReplicaId replica,
+        OrderPosition at,
+        ImmutableArray<Tip> tips,
+        WallTime time,
+        ImmutableArray<Fault> faults = default,
+        ImmutableArray<CoreStatement> statements = default)
     {
         var named = faults.IsDefaultOrEmpty ? 0 : 1 + (FaultLength * faults.Length);
-        var bytes = new byte[PositionLength + 1 + 8 + 1 + named + (TipLength * tips.Length)];
+        var stated = statements.IsDefaultOrEmpty ? 0 : 1 + (CoreStatement.Length * statements.Length);
+        var bytes = new byte[PositionLength + 1 + 8 + 1 + named + stated + (TipLength * tips.Length)];
         var rest = Begin(bytes, Kind.Report, at);
         rest[0] = replica.Index;
         BinaryPrimitives.WriteInt64LittleEndian(rest[1..], time.Nanoseconds);
-        rest[9] = (byte)((time.IsSynchronised ? IsSynchronised : 0) | (named > 0 ? HasFaults : 0));
+        rest[9] = (byte)((time.IsSynchronised ? IsSynchronised : 0) | (named > 0 ? HasFaults : 0) | (stated > 0 ? HasStatements : 0));
         rest = rest[10..];
         if (named > 0)
         {
@@ -51,6 +58,13 @@ public static class OrderStatements
                 rest[2] = (byte)fault.Kind;
                 rest = rest[FaultLength..];
             }
+        }
+
+        if (stated > 0)
+        {
+            rest[0] = (byte)statements.Length;
+            for (var i = 0; i < statements.Length; i++) statements[i].Write(rest[(1 + (i * CoreStatement.Length))..]);
+            rest = rest[stated..];
         }
 
         foreach (var tip in tips)

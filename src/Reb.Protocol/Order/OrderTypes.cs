@@ -36,7 +36,8 @@ public sealed class OrderReport(
     ImmutableArray<Tip> tips,
     WallTime time,
     ImmutableArray<byte> signature,
-    ImmutableArray<Fault> faults = default)
+    ImmutableArray<Fault> faults = default,
+    ImmutableArray<CoreStatement> statements = default)
 {
     /// <summary>Most incarnations in one report; the next ones have their turn in the cuts after it.</summary>
     public const int TipsMax = 2_048;
@@ -59,11 +60,14 @@ public sealed class OrderReport(
     /// <summary>Gets the faults that it has not reported yet in this epoch, in their order (T14).</summary>
     public ImmutableArray<Fault> Faults { get; } = faults.IsDefault ? [] : faults;
 
+    /// <summary>Gets the statements that it holds, sorted (T15).</summary>
+    public ImmutableArray<CoreStatement> Statements { get; } = statements.IsDefault ? [] : statements;
+
     /// <summary>Gets the signature over <see cref="OrderStatements.Of(OrderReport)"/>.</summary>
     public ImmutableArray<byte> Signature => signature;
 
     /// <summary>Gets the digest of what is signed.</summary>
-    public Digest Digest { get; } = Digest.Of(OrderStatements.Of(replica, at, tips, time, faults));
+    public Digest Digest { get; } = Digest.Of(OrderStatements.Of(replica, at, tips, time, faults, statements));
 }
 
 /// <summary>The signed decision of an operator, which a cut puts into the order (T13). The order does not read it.</summary>

@@ -69,6 +69,7 @@ public sealed partial class TotalOrder
     {
         effects.SendPosition(peer, Agreed.Height + 1);
         if (OwnReport is { } report) effects.SendReport(ReplicaSet.Of(peer), report);
+        if (_statements.HasNotice(Agreed.Height)) effects.SendNotice(ReplicaSet.Of(peer), _statements.Own);
         SayAgain(ReplicaSet.Of(peer), effects);
     }
 
@@ -141,14 +142,15 @@ public sealed partial class TotalOrder
         var time = Read(now, wall);
         ImmutableArray<Tip> tips = [.. Tips()];
         ImmutableArray<Fault> faults = [.. _faults.Where(fault => !Agreed.HasReported(_self, fault)).Take(OrderReport.FaultsMax)];
-        var signature = _signer.Sign(OrderStatements.Of(_self, Position, tips, time, faults));
-        var report = new OrderReport(_self, Position, tips, time, signature, faults);
+        var signature = _signer.Sign(OrderStatements.Of(_self, Position, tips, time, faults, _statements.Own.Statements));
+        var report = new OrderReport(_self, Position, tips, time, signature, faults, _statements.Own.Statements);
         _reports[_self.Index] = report;
         effects.SendReport(_others, report);
     }
 
     private bool HasReason(Instant now, WallTime wall, IOrderEffects effects) =>
         _open.Count > 0 || _requests.Count > 0 || DeadlineOf(effects) <= Read(now, wall).Nanoseconds
+        || _statements.NeedsCut(Position.Height)
         || _reports.Count(report => report is not null && report.Replica != _self) >= _quorums.OneCorrect;
 
     /// <summary>Returns what is delivered and not ordered: at most so many, from the one after the last that was moved on (T1).</summary>

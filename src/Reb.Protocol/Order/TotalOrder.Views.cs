@@ -21,10 +21,12 @@ public sealed partial class TotalOrder
         : null;
 
     /// <summary>The leader proposes as soon as enough replicas are there (T2, T4).</summary>
-    private bool TryPropose(IOrderEffects effects)
+    private bool TryPropose(Instant now, IOrderEffects effects)
     {
         if (_proposal is not null || Agreed.LeaderOf(_view) != _self || _prepares[_self.Index]?.At.View >= _view) return false;
-        var proposal = _view == 0 ? NewValue([]) : ValueAfter([.. _changes.OfType<ViewChange>().Where(change => change.At == Position)]);
+        var proposal = _view == 0
+            ? NewValue([], now)
+            : ValueAfter([.. _changes.OfType<ViewChange>().Where(change => change.At == Position)], now);
         if (proposal is null) return false;
         effects.SendProposal(_others, proposal);
         _proposal = proposal;
@@ -34,20 +36,20 @@ public sealed partial class TotalOrder
     /// <summary>
     /// Proposes the value of the newest certificate in a quorum of changes, unchanged; a new one only when there is none.
     /// </summary>
-    private Proposal? ValueAfter(ImmutableArray<ViewChange> changes)
+    private Proposal? ValueAfter(ImmutableArray<ViewChange> changes, Instant now)
     {
         if (changes.Length < _quorums.Intersecting) return null;
-        if (OrderRules.NewestOf(changes) is not { } newest) return NewValue(changes);
+        if (OrderRules.NewestOf(changes) is not { } newest) return NewValue(changes, now);
         var certificate = _certificates.First(one => one is not null && one.View == newest.View && one.Value.Digest == newest.Digest)!;
         return new(Position, certificate.Value, changes, certificate);
     }
 
-    private Proposal? NewValue(ImmutableArray<ViewChange> changes)
+    private Proposal? NewValue(ImmutableArray<ViewChange> changes, Instant now)
     {
-        var reports = Enumerable.Range(0, _quorums.Replicas) // From this replica on, so that none is left out because of its index.
+        var received = Enumerable.Range(0, _quorums.Replicas) // From this replica on, so that none is left out because of its index.
             .Select(step => _reports[(_self.Index + step) % _quorums.Replicas])
-            .OfType<OrderReport>().Where(report => report.At == Position)
-            .Take(_quorums.Available).OrderBy(report => report.Replica.Index).ToImmutableArray();
+            .OfType<OrderReport>().Where(report => report.At == Position).ToList();
+        var reports = SupportersFirst(received, now).Take(_quorums.Available).OrderBy(report => report.Replica.Index).ToImmutableArray();
         if (reports.Length < _quorums.Available) return null;
         return new(Position, new(Position, _self, reports, _requests.FirstOrDefault()), changes, Certificate: null);
     }
@@ -96,6 +98,6 @@ public sealed partial class TotalOrder
     private void BeginCut()
     {
         _viewMs = _timedOut ? Math.Min(_viewMs, _options.FirstViewMaxMs) : Math.Max(_viewMs * 9 / 10, _options.ViewMinMs);
-        (_timedOut, _viewBegan, _timer, _repeat) = (false, null, null, null);
+        (_timedOut, _viewBegan, _timer, _repeat, _supportersDue) = (false, null, null, null, null);
     }
 }

@@ -57,6 +57,7 @@ public sealed partial class TotalOrder
         Agreed = new(quorums);
         _applied = new(quorums);
         _rules = new(quorums, Agreed, options);
+        _statements = new(self, quorums);
         _viewMs = options.ViewMinMs;
         _reports = new OrderReport?[quorums.Replicas];
         _prepares = new OrderVote?[quorums.Replicas];
@@ -210,7 +211,8 @@ public sealed partial class TotalOrder
             TakeEarly(now);
         }
         while (!Agreed.HasEnded
-            && (TryDecide(now, effects) || TryFollow(now, effects) || TryPropose(effects) || TryPrepare(effects) || TryCommit(effects)));
+            && (TryDecide(now, effects) || TryFollow(now, effects) || TryPropose(now, effects) || TryPrepare(effects)
+                || TryCommit(effects)));
         if (Agreed.HasEnded)
         {
             EndTurn(now, wall, effects);
@@ -223,10 +225,11 @@ public sealed partial class TotalOrder
         _batchesLeft = BatchesPerTurn;
         HandOn(effects);
         KeepTime(now, effects);
+        if (_statements.EndTurn(Agreed.Height, now)) effects.SendNotice(_others, _statements.Own);
         Report(now, wall, effects);
         Repeat(now, effects);
         // A single replica hears no answer that would wake it.
-        NextDeadline = _quorums.Replicas == 1 && OwnReport is not null ? now : Due(now, wall, effects);
+        NextDeadline = _quorums.Replicas == 1 && OwnReport is not null ? now : Instant.Earlier(Due(now, wall, effects), StatementsDue(now));
     }
 
     /// <summary>

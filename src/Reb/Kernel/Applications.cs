@@ -116,6 +116,12 @@ public sealed class Applications
         foreach (var application in _ordered) application.Accuse(fault);
     }
 
+    /// <summary>Applies a statement that f + 1 replicas have made.</summary>
+    internal void Confirm(in CoreStatement statement, long time)
+    {
+        foreach (var application in _ordered) application.Confirm(statement, time);
+    }
+
     /// <summary>Tells them that it is over.</summary>
     internal void EndCut()
     {

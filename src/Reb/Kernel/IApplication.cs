@@ -55,6 +55,16 @@ public interface IOrderedApplication : IApplicationState
     {
     }
 
+    /// <summary>
+    /// Applies a statement that f + 1 replicas have made, before the batches of its cut (T15). It can come again in later cuts, until the
+    /// replicas withdraw it.
+    /// </summary>
+    /// <param name="statement">The statement.</param>
+    /// <param name="time">Agreed time of the cut, nanoseconds since 1970 UTC.</param>
+    void Confirm(in CoreStatement statement, long time)
+    {
+    }
+
     /// <summary>Takes the next batch of the order: none is skipped, none comes twice.</summary>
     /// <param name="header">What is agreed beside the payload.</param>
     /// <param name="payload">The agreed payload; the source may be Byzantine.</param>

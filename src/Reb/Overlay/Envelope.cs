@@ -28,6 +28,12 @@ public enum EnvelopeContent : byte
 
     /// <summary>The answer of a replica.</summary>
     DeliveredAnswer = 7,
+
+    /// <summary>A nonce, from a replica to an edge to which it has no direct link (T16). Requires feature level 2.</summary>
+    Probe = 12,
+
+    /// <summary>The same nonce, from the edge to that replica.</summary>
+    ProbeResponse = 13,
 }
 
 /// <summary>A source-routed overlay envelope (docs/internals/architecture.md), read from bytes that a neighbour sent.</summary>

@@ -271,11 +271,18 @@ public sealed partial class SourceHost
         }
 
         if (!_receiver.TryOpen(from, frame, out var envelope)) return;
-        if (envelope.Content is not (EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer)
+        var isProbe = IsProbe(envelope);
+        if (!(isProbe || envelope.Content is EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer)
             || Digest.Of(envelope.Body) != envelope.BodyHash
             || _domain.ReplicaOf(envelope.Source) is not { } replica)
         {
             _receiver.Blame(from, PathFault.BadBody);
+            return;
+        }
+
+        if (isProbe)
+        {
+            RespondToProbe(envelope);
             return;
         }
 

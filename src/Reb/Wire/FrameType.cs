@@ -81,6 +81,9 @@ public enum FrameType : byte
     /// <summary>The digests of consecutive delivered batches.</summary>
     Digests = 41,
 
+    /// <summary>The statements that a replica holds, and the cuts that it wants for them (T15). Requires feature level 2.</summary>
+    OrderNotice = 45,
+
     /// <summary>Whether a replica can vote, and why not.</summary>
     VoterState = 48,
 

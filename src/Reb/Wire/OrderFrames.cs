@@ -16,6 +16,7 @@ public static class OrderFrames
     private const int ReportHead = 1 + PositionLength + 8 + 1 + 2 + 1;
     private const byte IsSynchronised = 1;
     private const byte HasFaults = 2;
+    private const byte HasStatements = 4;
     private const int SignatureLength = StatementSigner.SignatureLength;
 
     /// <summary>Returns a frame whose body is written by <paramref name="write"/>.</summary>
@@ -39,11 +40,13 @@ public static class OrderFrames
     internal static void Write(ArrayBufferWriter<byte> to, OrderReport report)
     {
         var (tips, faults) = (report.Tips.Length * TipLength, report.Faults.Length * FaultLength);
-        var writer = new WireWriter(to.GetSpan(ReportHead + tips + faults + SignatureLength));
+        var statements = report.Statements.IsEmpty ? 0 : LengthOf(report.Statements);
+        var writer = new WireWriter(to.GetSpan(ReportHead + tips + faults + statements + SignatureLength));
         writer.Byte(report.Replica.Index);
         Write(ref writer, report.At);
         writer.Int64(report.Time.Nanoseconds);
-        writer.Byte((byte)((report.Time.IsSynchronised ? IsSynchronised : 0) | (faults > 0 ? HasFaults : 0)));
+        var parts = (faults > 0 ? HasFaults : 0) | (statements > 0 ? HasStatements : 0);
+        writer.Byte((byte)((report.Time.IsSynchronised ? IsSynchronised : 0) | parts));
         if (faults > 0) writer.Byte((byte)report.Faults.Length);
         foreach (var fault in report.Faults)
         {
@@ -51,6 +54,7 @@ public static class OrderFrames
             writer.Byte((byte)fault.Kind);
         }
 
+        if (statements > 0) Write(ref writer, report.Statements);
         writer.UInt16((ushort)report.Tips.Length);
         foreach (var tip in report.Tips)
         {
@@ -66,8 +70,9 @@ public static class OrderFrames
     {
         var (replica, at) = (new ReplicaId(reader.Byte()), ReadPosition(ref reader));
         var (clock, bits) = (reader.Int64(), reader.Byte());
-        if (bits > (IsSynchronised | HasFaults)) reader.Fail();
+        if (bits > (IsSynchronised | HasFaults | (reader.IsLevel1 ? 0 : HasStatements))) reader.Fail();
         var faults = (bits & HasFaults) != 0 ? ReadFaults(ref reader) : [];
+        var statements = (bits & HasStatements) != 0 ? ReadStatements(ref reader, least: 1) : [];
         var time = new WallTime(clock, (bits & IsSynchronised) != 0);
         int count = reader.UInt16();
         if (count > OrderReport.TipsMax || reader.Rest.Length < count * TipLength) reader.Fail();
@@ -75,7 +80,38 @@ public static class OrderFrames
         var tips = ImmutableArray.CreateBuilder<Tip>(count);
         for (; count > 0; count--) tips.Add(new(reader.Incarnation(), reader.UInt64()));
         var signature = ReadSignature(ref reader);
-        return reader.Ok ? new(replica, at, tips.MoveToImmutable(), time, signature, faults) : null;
+        return reader.Ok ? new(replica, at, tips.MoveToImmutable(), time, signature, faults, statements) : null;
+    }
+
+    internal static void Write(ArrayBufferWriter<byte> to, StatementNotice notice)
+    {
+        var writer = new WireWriter(to.GetSpan(sizeof(ulong) + LengthOf(notice.Statements)));
+        writer.UInt64(notice.WantedHeight);
+        Write(ref writer, notice.Statements);
+        to.Advance(writer.Written);
+    }
+
+    internal static StatementNotice? ReadNotice(ref WireReader reader)
+    {
+        var notice = new StatementNotice(reader.UInt64(), ReadStatements(ref reader, least: 0));
+        return reader.Ok ? notice : null;
+    }
+
+    private static int LengthOf(ImmutableArray<CoreStatement> statements) => 1 + (statements.Length * CoreStatement.Length);
+
+    private static void Write(ref WireWriter writer, ImmutableArray<CoreStatement> statements)
+    {
+        writer.Byte((byte)statements.Length);
+        foreach (var statement in statements) statement.Write(writer.Next(CoreStatement.Length));
+    }
+
+    private static ImmutableArray<CoreStatement> ReadStatements(ref WireReader reader, int least)
+    {
+        int count = reader.Byte();
+        if (count < least || count > CoreStatement.Quota) reader.Fail();
+        var statements = ImmutableArray.CreateBuilder<CoreStatement>();
+        for (; count > 0 && reader.Ok; count--) statements.Add(new((StatementKind)reader.Byte(), reader.UInt64(), reader.Digest()));
+        return statements.ToImmutable();
     }
 
     private static ImmutableArray<Fault> ReadFaults(ref WireReader reader)

@@ -15,6 +15,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes)
     /// <summary>Gets whether all reads so far had enough bytes.</summary>
     public bool Ok { get; private set; } = true;
 
+    /// <summary>Gets whether the bytes are from a domain at feature level 1, where later additions are malformed.</summary>
+    public bool IsLevel1 { get; init; }
+
     /// <summary>Gets whether all reads had enough bytes and no byte is left.</summary>
     public readonly bool OkAndEmpty => Ok && _rest.IsEmpty;
 

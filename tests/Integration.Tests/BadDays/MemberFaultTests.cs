@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Massif.Cep;
 using Massif.Client;
 using Massif.Integration.Tests.Cli;
 using Xunit.Abstractions;
@@ -139,7 +140,8 @@ public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime
         }
     }
 
-    private static int Attacks(List<AlarmInfo> alarms) => alarms.Count(alarm => alarm.Revision == 1);
+    private static int Attacks(List<AlarmInfo> alarms) =>
+        alarms.Count(alarm => alarm.Revision == 1 && alarm.Rule != BuiltInRule.NodeDown.Id); // core1 can be down for long.
 
     /// <summary>Returns all alarms of one core, with each revision, in their order.</summary>
     private async Task<List<AlarmInfo>> AlarmsAsync(string core)

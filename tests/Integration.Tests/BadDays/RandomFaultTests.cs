@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Threading.Channels;
+using Massif.Cep;
 using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
@@ -62,9 +63,14 @@ public sealed class RandomFaultTests : IAsyncLifetime
         var expected = Enumerable.Range(1, _sent).ToList();
         await Wait.UntilAsync(() => Task.FromResult(Written.Last() >= _sent), () => $"{Written.Last()} of {_sent}. {Past}");
         Assert.True(expected.SequenceEqual(Written.All()), $"The file differs from the {_sent} lines that were sent. {Past}");
+        await Wait.UntilAsync(async () => await AttacksAsync() >= _faults, () => $"An alarm is missing. {Past}");
         await It.AgreeAsync(alarms: _faults);
-        Assert.Equal(_faults, (await It.Client.GetAlarmsAsync(CancellationToken.None)).Alarms.Count);
+        Assert.Equal(_faults, await AttacksAsync());
     }
+
+    /// <summary>Counts the alarms of attacks. The relays, which are never started, raise alarms too.</summary>
+    private async Task<int> AttacksAsync() =>
+        (await It.Client.GetAlarmsAsync(CancellationToken.None)).Alarms.Count(alarm => alarm.Rule != BuiltInRule.NodeDown.Id);
 
     private string Past => $"Seed {_seed}: {string.Join(", ", _past)}";
 

@@ -16,6 +16,15 @@ public sealed class CheckCommandTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    public async Task The_alarm_for_stopped_nodes_needs_an_upgrade_at_level_1()
+    {
+        await using var old = await CheckedReplicas.StartAsync(FeatureLevels.Level1);
+        var (code, output, _) = await old.CheckAsync();
+        Assert.Equal(0, code);
+        Assert.Matches("(?m)^outages +warning .*\n +-> massif domain upgrade$", output);
+    }
+
+    [Fact]
     public async Task A_healthy_domain_is_as_promised()
     {
         var (code, output, error) = await It.CheckAsync();

@@ -38,13 +38,14 @@ internal sealed class CheckedReplicas : IAsyncDisposable
     /// <summary>Gets whether all replicas had a live stream when the last line came. Without one they would not show its event.</summary>
     public bool WasFollowed { get; private set; }
 
-    public static async Task<CheckedReplicas> StartAsync()
+    public static async Task<CheckedReplicas> StartAsync(int featureLevel = FeatureLevels.Newest)
     {
         var domain = new CheckedReplicas();
         using (var ports = new FreePorts())
         {
             Assert.Empty(DomainMaker.Create(domain.Home, new()
             {
+                FeatureLevel = featureLevel,
                 Relays = 0,
                 PathFaults = 0,
                 RulesText = ShippedRules.Text,

@@ -32,7 +32,9 @@ internal sealed class AgentAndEdge : IDisposable
     /// <param name="agent">Settings of the agent.</param>
     /// <param name="edge">Settings of the edge.</param>
     /// <param name="inputs">Inputs of the agent.</param>
-    public AgentAndEdge(string agent = "", string edge = "", string inputs = "files: [{name: logs, paths: [a]}]")
+    /// <param name="featureLevel">The level of the domain.</param>
+    public AgentAndEdge(
+        string agent = "", string edge = "", string inputs = "files: [{name: logs, paths: [a]}]", int featureLevel = FeatureLevels.Level1)
     {
         using var directory = new TemporaryDirectory();
         var (own, mistakes) = AgentOptions.Load(
@@ -40,7 +42,7 @@ internal sealed class AgentAndEdge : IDisposable
         Assert.Empty(mistakes);
         Agent = new(own!, Queue, new());
 
-        var (domain, self, errors) = (_test.Describe(), TestDomain.Index("edge1"), new ConfigErrors());
+        var (domain, self, errors) = (_test.Describe(featureLevel: featureLevel), TestDomain.Index("edge1"), new ConfigErrors());
         _keys = new(domain, self, _test.KeysOf("edge1").Agreement);
         var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", edge + Inputs, errors)!);
         Assert.Empty(errors.Items);

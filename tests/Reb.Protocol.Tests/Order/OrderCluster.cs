@@ -29,6 +29,9 @@ internal sealed class OrderCluster
     /// <summary>Gets or sets whether a message gets lost; its content, from, to.</summary>
     public Func<object, int, int, bool> IsLost { get; set; } = static (_, _, _) => false;
 
+    /// <summary>Gets a replica whose messages take longer, and by how many milliseconds.</summary>
+    public (int Replica, int Milliseconds) Slow { get; init; }
+
     public Random Random => _random;
 
     public Instant Now => new(_now - Start);
@@ -47,7 +50,8 @@ internal sealed class OrderCluster
         foreach (var peer in to)
         {
             if (IsLost(message, from.Index, peer.Index)) continue;
-            var at = Math.Max(_now + _random.Next(100_000, 5_000_000), _lastArrival.GetValueOrDefault((from.Index, peer.Index)) + 1);
+            var delay = _random.Next(100_000, 5_000_000) + (from.Index == Slow.Replica ? Slow.Milliseconds * Millisecond : 0);
+            var at = Math.Max(_now + delay, _lastArrival.GetValueOrDefault((from.Index, peer.Index)) + 1);
             _lastArrival[(from.Index, peer.Index)] = at;
             _events.Enqueue(() => deliver(Replicas[peer.Index]), (at, _number++));
         }
@@ -82,6 +86,7 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     private readonly Dictionary<int, OrderReport> _seen = []; // What a Byzantine leader can make values of.
     private OrderPosition _left; // The last view that it went to, restarts or not.
     private TotalOrder? _core;
+    private CoreStatement[] _held = [];
 
     public ReplicaId Id => id;
 
@@ -112,7 +117,7 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     /// <summary>Starts it from its journal. What it had handed on comes again.</summary>
     public void Open()
     {
-        _core = new(id, cluster.Quorums, new() { Nodes = 20 }, this) { MayVote = true };
+        _core = new(id, cluster.Quorums, new() { Nodes = 20, HasStatements = true }, this) { MayVote = true };
         Ordered.Clear();
         foreach (var record in _journal) record(_core);
         foreach (var (incarnation, seq) in _delivered) _core.OnDelivered(incarnation, seq);
@@ -152,6 +157,16 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
         var more = new OrderReport(id, report.At, [.. tips], report.Time, report.Signature, [new(1, EvidenceKind.WrongPayload)]);
         Tell(to, report, more, static (core, from, told, _, _) => core.OnReport(from, told));
     }
+
+    /// <summary>Makes these statements, each until it is applied.</summary>
+    public void Hold(params CoreStatement[] statements)
+    {
+        _held = statements;
+        Step((core, _) => core.SetStatements(statements, cluster.Now));
+    }
+
+    public void SendNotice(ReplicaSet to, StatementNotice notice) =>
+        cluster.Send(id, to, notice, peer => peer.Step((core, _) => core.OnNotice(id, notice)));
 
     public void SendProposal(ReplicaSet to, Proposal proposal) => Tell(
         to, proposal, Other(proposal), static (core, from, told, now, effects) => core.OnProposal(from, told, now));
@@ -240,7 +255,15 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     /// <summary>Gets what was reported about nodes, with the cut.</summary>
     public List<(ulong Height, ReportedFault Fault)> Faults { get; } = [];
 
-    public void BeginCut(Cut cut) => Faults.AddRange(cut.Faults.Select(fault => (cut.Height, fault)));
+    /// <summary>Gets the statements that were applied, in order.</summary>
+    public List<CoreStatement> Confirmed { get; } = [];
+
+    public void BeginCut(Cut cut)
+    {
+        Faults.AddRange(cut.Faults.Select(fault => (cut.Height, fault)));
+        Confirmed.AddRange(cut.Statements);
+        if (!cut.Statements.IsEmpty) cluster.After(0, () => Hold([.. _held.Except(cut.Statements)]));
+    }
 
     public bool Order(StreamIncarnation incarnation, ulong seq)
     {

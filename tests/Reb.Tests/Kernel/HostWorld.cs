@@ -67,6 +67,9 @@ internal sealed class HostWorld : IDisposable
     /// <summary>Changes the domain description for all later starts.</summary>
     public void Change(ProtocolConstants constants) => Domain = _test.Describe(constants: constants);
 
+    /// <summary>Sets the feature level for all later starts.</summary>
+    public void SetFeatureLevel(int level) => Domain = _test.Describe(constants: Domain.Protocol, featureLevel: level);
+
     /// <summary>Gets or sets which replicas run the total order, for all later starts.</summary>
     public Func<int, bool> HasOrder { get; set; } = static _ => false;
 

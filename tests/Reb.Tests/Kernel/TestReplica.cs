@@ -1,7 +1,9 @@
+using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Protocols.Order;
+using Massif.Reb.Protocols.Presence;
 using Massif.Reb.Protocols.Start;
 using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Protocols.Voters;
@@ -27,6 +29,7 @@ internal sealed class TestReplica
         {
             Order = _kernel.Add(new OrderProtocol(_kernel, _start, _broadcast, _transfer, new(_kernel)));
             Voters = _kernel.Add(new VoterProtocol(_kernel, _start, _broadcast));
+            if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) _kernel.Add(new PresenceProtocol(_kernel, Order, static _ => default));
         }
 
         add(_kernel);

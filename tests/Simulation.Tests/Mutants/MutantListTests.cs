@@ -18,7 +18,7 @@ public sealed class MutantListTests
         Mutant[] all =
         [
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
-            .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants,
+            .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
         ];
         Assert.All(all, mutant =>
         {

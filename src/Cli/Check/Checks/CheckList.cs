@@ -16,6 +16,7 @@ internal static class CheckList
         new LinkCheck(),
         new PathCheck(),
         new MachineCheck(),
+        new OutageCheck(),
         new BlockingCheck(),
         new EventCheck(),
         new OrderCheck(), // After EventCheck, whose events it follows.

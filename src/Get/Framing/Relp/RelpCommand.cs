@@ -16,6 +16,9 @@ public static class RelpCommand
     /// <summary>The name with which an agent opens a session.</summary>
     internal static ReadOnlySpan<byte> AgentSoftware => "massif-agent"u8;
 
+    /// <summary>The command of a heartbeat.</summary>
+    internal static ReadOnlySpan<byte> Heartbeat => "heartbeat"u8;
+
     /// <summary>Opens a session as an agent.</summary>
     public static void WriteOpen(IBufferWriter<byte> to) =>
         Write(to, OpenTransaction, "open"u8, "relp_version=0\nrelp_software=massif-agent\ncommands=syslog"u8);
@@ -23,6 +26,12 @@ public static class RelpCommand
     /// <summary>Sends one message.</summary>
     public static void WriteSyslog(IBufferWriter<byte> to, int transaction, ReadOnlySpan<byte> message) =>
         Write(to, transaction, "syslog"u8, message);
+
+    /// <summary>
+    /// Sends a heartbeat with the agent's name. It is a hint (transaction 0), which gets no response. Every version of Massif accepts
+    /// hints, but other receivers may end the session.
+    /// </summary>
+    public static void WriteHeartbeat(IBufferWriter<byte> to, ReadOnlySpan<byte> agent) => Write(to, 0, Heartbeat, agent);
 
     /// <summary>Closes the session.</summary>
     public static void WriteClose(IBufferWriter<byte> to, int transaction) => Write(to, transaction, "close"u8, []);

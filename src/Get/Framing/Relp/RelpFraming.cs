@@ -19,6 +19,12 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
     /// <summary>Gets why the session must end.</summary>
     public RelpFault Fault => _reader.Fault;
 
+    /// <summary>Gets the name of the agent that sends heartbeats in this session; null if there is none.</summary>
+    public string? AgentName => _reader.AgentName;
+
+    /// <summary>Gets the number of its heartbeats so far.</summary>
+    public long Heartbeats => _reader.Heartbeats;
+
     /// <inheritdoc />
     public long DiscardedBytes { get; private set; }
 

@@ -1,3 +1,5 @@
+using Massif.Events;
+
 namespace Massif.Get.Framing.Relp;
 
 /// <summary>Why a RELP session had to end.</summary>
@@ -66,9 +68,11 @@ internal sealed class RelpReader(int limit)
     private const int DigitsMax = 9;
     private const int CommandMax = 32;
     private const int OffersMax = 4096;
+    private const int AgentNameMax = 255; // As for host names in RFC 5424.
 
     private readonly byte[] _command = new byte[CommandMax];
     private byte[]? _offers;
+    private byte[]? _agentName; // While the first heartbeat is being read.
     private Part _part;
     private int _count; // Characters of the present part.
     private int _commandLength;
@@ -97,6 +101,14 @@ internal sealed class RelpReader(int limit)
 
     /// <summary>Gets whether the sender is an agent of Massif.</summary>
     public bool IsAgent { get; private set; }
+
+    /// <summary>Gets the name in the first heartbeat of an agent, with control characters escaped; null before that.</summary>
+    public string? AgentName { get; private set; }
+
+    /// <summary>Gets the number of heartbeats so far.</summary>
+    public long Heartbeats { get; private set; }
+
+    private bool IsHeartbeat => IsAgent && _transaction == 0 && Command.SequenceEqual(RelpCommand.Heartbeat);
 
     private ReadOnlySpan<byte> Command => _command.AsSpan(0, _commandLength);
 
@@ -133,6 +145,7 @@ internal sealed class RelpReader(int limit)
     private void TakeData(ReadOnlySpan<byte> data)
     {
         if (_offers is not null && Command.SequenceEqual("open"u8)) data.CopyTo(_offers.AsSpan(_count));
+        if (_agentName is not null) data.CopyTo(_agentName.AsSpan(_count));
         _count += data.Length;
         if (_count == _length) _part = Part.Trailer;
     }
@@ -173,6 +186,7 @@ internal sealed class RelpReader(int limit)
         var isOpen = Command.SequenceEqual("open"u8);
         if (_length > (isOpen ? OffersMax : limit)) return Fail(RelpFault.Oversize);
         if (isOpen) _offers = new byte[_length];
+        if (IsHeartbeat && AgentName is null && _length <= AgentNameMax) _agentName = new byte[_length];
         (_part, _count) = (Part.Data, 0);
         return RelpStep.NeedMore;
     }
@@ -189,6 +203,7 @@ internal sealed class RelpReader(int limit)
     {
         if (trailer != '\n') return Fail(RelpFault.Framing);
         if (Refusal() is not RelpFault.None and var fault) return Fail(fault);
+        if (IsHeartbeat) EndHeartbeat();
         var isHint = _transaction == 0;
         if (!isHint) Transaction = _transaction;
         (_part, _count, _transaction) = (Part.Transaction, 0, 0);
@@ -198,6 +213,13 @@ internal sealed class RelpReader(int limit)
         if (!Command.SequenceEqual("close"u8)) return RelpStep.Unknown;
         _isOver = true;
         return RelpStep.Closed;
+    }
+
+    private void EndHeartbeat()
+    {
+        Heartbeats++;
+        if (_agentName is not null) AgentName = EventText.Printable(_agentName);
+        _agentName = null;
     }
 
     private RelpStep Open()

@@ -8,7 +8,11 @@ namespace Massif.Get.Framing.Relp;
 /// <param name="IsGood">Whether the receiver did what it was asked.</param>
 /// <param name="IsClosing">Whether the receiver ends the session.</param>
 /// <param name="Text">What it says.</param>
-public readonly record struct RelpResponse(int Transaction, bool IsGood, bool IsClosing, string Text);
+public readonly record struct RelpResponse(int Transaction, bool IsGood, bool IsClosing, string Text)
+{
+    /// <summary>Gets whether this response to <c>open</c> is from Massif.</summary>
+    public bool IsFromMassif => Text.Split('\n').Contains("relp_software=massif");
+}
 
 /// <summary>Reads what the receiver of a RELP session says: <c>TXNR SP COMMAND SP DATALEN [SP DATA] LF</c>.</summary>
 public sealed class RelpResponses

@@ -12,6 +12,9 @@ public sealed partial class OrderProtocol : IOrderEffects
     void IOrderEffects.SendReport(ReplicaSet to, OrderReport report) =>
         Send(to, OrderFrames.Build(FrameType.OrderReport, body => OrderFrames.Write(body, report)));
 
+    void IOrderEffects.SendNotice(ReplicaSet to, StatementNotice notice) =>
+        Send(to, OrderFrames.Build(FrameType.OrderNotice, body => OrderFrames.Write(body, notice)));
+
     void IOrderEffects.SendProposal(ReplicaSet to, Proposal proposal) =>
         Send(to, OrderFrames.Build(FrameType.OrderProposal, body => OrderFrames.Write(body, proposal)));
 
@@ -63,6 +66,7 @@ public sealed partial class OrderProtocol : IOrderEffects
         _isNewCut = cut.Height > _heightAtStart;
         _kernel.Applications.BeginCut(cut.Time);
         foreach (var fault in cut.Faults) _kernel.Applications.Accuse(Named(fault, cut.Time));
+        foreach (var statement in cut.Statements) _kernel.Applications.Confirm(statement, cut.Time);
     }
 
     bool IOrderEffects.Order(StreamIncarnation incarnation, ulong seq)

@@ -28,6 +28,7 @@ public sealed partial class OrderProtocol : IProtocol
     private (ulong Batches, Instant At) _progress;
     private volatile string? _trouble;
     private readonly VerdictCounters _onReport, _onProposal, _onVote, _onChange, _onPosition, _onDecided, _onEnd;
+    private readonly VerdictCounters? _onNotice; // Null at feature level 1.
     private readonly Counters.Counter _height, _ordered, _views;
     private readonly Histogram _delay;
     private ulong _heightAtStart; // Up to this cut the journal had everything, and it is only handed on again.
@@ -49,7 +50,9 @@ public sealed partial class OrderProtocol : IProtocol
         (_past, _requests, _ends) = (past, new(domain), new (Digest, byte[])?[domain.Replicas.Count]);
         past.PresentStart = () => _checkpoints.Newest(PastEpoch.StartKey) is { } start ? _checkpoints.Read(start) : null;
         _signatures = new(kernel.Parts, _requests);
-        Core = new(kernel.Self, domain.Quorums, new() { Epoch = domain.Epoch, Nodes = domain.Nodes.Count }, _signatures);
+        var options = new OrderOptions { Epoch = domain.Epoch, Nodes = domain.Nodes.Count, HasStatements = HasStatements };
+        Core = new(kernel.Self, domain.Quorums, options, _signatures);
+        if (HasStatements) _onNotice = kernel.VerdictsOn("order_notice");
         _transfer = new(kernel.Self, domain.Quorums) { IsTrue = IsTrue };
         broadcast.MayRun = domain.Epoch == 1; // Later ones begin with a state.
         _interval = (ulong)domain.Protocol.CheckpointInterval * IntervalsPerCheckpoint;
@@ -78,7 +81,7 @@ public sealed partial class OrderProtocol : IProtocol
         (byte)FrameType.OrderReport, (byte)FrameType.OrderProposal, (byte)FrameType.OrderVote, (byte)FrameType.OrderChange,
         (byte)FrameType.OrderPosition, (byte)FrameType.OrderDecided, (byte)FrameType.OrderGone, (byte)FrameType.OrderCheckpointQuery,
         (byte)FrameType.OrderCheckpointOffer, (byte)FrameType.OrderCheckpointFetch, (byte)FrameType.OrderCheckpointPart,
-        (byte)FrameType.OrderEnd,
+        (byte)FrameType.OrderEnd, (byte)FrameType.OrderNotice,
     ];
 
     /// <summary>Gets the core, to be looked at between turns.</summary>
@@ -93,6 +96,8 @@ public sealed partial class OrderProtocol : IProtocol
         EndDeadline,
         _start.IsSettled || Core.Agreed.HasEnded ? Instant.Earlier(Core.NextDeadline, _transfer.NextDeadline) : null);
 
+    private bool HasStatements => _kernel.Parts.Domain.FeatureLevel >= FeatureLevels.Level2;
+
     /// <inheritdoc />
     public void Start(in ClockReading now)
     {
@@ -105,7 +110,7 @@ public sealed partial class OrderProtocol : IProtocol
     /// <inheritdoc />
     public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
     {
-        var reader = new WireReader(Frames.BodyOf(frame.Span));
+        var reader = new WireReader(Frames.BodyOf(frame.Span)) { IsLevel1 = !HasStatements };
         switch ((FrameType)Frames.TypeOf(frame.Span))
         {
             case FrameType.OrderReport when OrderFrames.ReadReport(ref reader) is { } report && reader.OkAndEmpty:
@@ -135,6 +140,9 @@ public sealed partial class OrderProtocol : IProtocol
             case FrameType.OrderDecided when OrderFrames.ReadProof(ref reader) is { } decision && reader.OkAndEmpty:
                 _onDecided.Count(Refuse(decision.Value.At)
                     ?? (_signatures.Verify(decision) ? Core.OnDecided(from, decision, now.Now, this) : Verdict.BadSignature));
+                return true;
+            case FrameType.OrderNotice when HasStatements && OrderFrames.ReadNotice(ref reader) is { } notice && reader.OkAndEmpty:
+                _onNotice!.Count(Core.OnNotice(from, notice));
                 return true;
             default: return OnCheckpointFrame(from, frame, now);
         }

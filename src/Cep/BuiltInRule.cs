@@ -1,0 +1,32 @@
+namespace Massif.Cep;
+
+/// <summary>A rule that the cores evaluate themselves from feature level 2 on. It is not part of the domain's rule set.</summary>
+/// <remarks>Id, title and description become part of replicated alarms, so changing them requires a new feature level.</remarks>
+/// <param name="Id">The value of an alarm's <c>rule</c> field.</param>
+/// <param name="Title">The title of its alarms.</param>
+/// <param name="Description">What an alarm means and what to do about it.</param>
+public sealed record BuiltInRule(string Id, string Title, string Description)
+{
+    /// <summary>The only key field of these rules.</summary>
+    public const string KeyField = "host.name";
+
+    /// <summary>The ATT&amp;CK technique of these rules: Impair Defenses, Indicator Blocking.</summary>
+    public const string Technique = "T1562.006";
+
+    /// <summary>Gets the rule for an edge, relay, gateway or core. The key is the node's id.</summary>
+    public static BuiltInRule NodeDown { get; } = new(
+        "massif-node-down",
+        "A Massif node is down",
+        "The cores have not been able to reach this node for a minute. It was stopped, its machine or network failed, or an intruder "
+        + "disabled it. Run massif check, then inspect the node's service and log.");
+
+    /// <summary>Gets the rule for an agent. The key is the name of its machine.</summary>
+    public static BuiltInRule AgentDown { get; } = new(
+        "massif-agent-down",
+        "A Massif agent is down",
+        "The edge has not heard from this machine's agent for a minute, so its logs are not arriving. The agent was stopped, its machine "
+        + "or network failed, or an intruder disabled it. Inspect the massif-agent service on the machine.");
+
+    /// <summary>Gets all of them.</summary>
+    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown];
+}

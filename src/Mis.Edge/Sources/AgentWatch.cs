@@ -1,0 +1,76 @@
+using Massif.Reb.Protocol;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Edge.Sources;
+
+/// <summary>Notices agents that have stopped sending heartbeats. Deterministic: time is an argument.</summary>
+/// <remarks>
+/// It counts checks instead of elapsed time, so a period in which the edge itself was frozen counts as a single check. An agent is
+/// forgotten once it is reported, which gives one report per outage.
+/// </remarks>
+public sealed class AgentWatch
+{
+    /// <summary>The maximum number of watched agents.</summary>
+    public const int AgentsMax = 10_000;
+
+    /// <summary>An upper bound for the memory of all entries and of one saved copy, in bytes.</summary>
+    public const long MemoryBytes = AgentsMax * 4_096L;
+
+    /// <summary>How long an agent must be silent before it is reported, in milliseconds.</summary>
+    public const int TimeoutMs = 60_000;
+
+    private const int CheckMs = 5_000;
+
+    private readonly Dictionary<string, long> _lastHeard = new(StringComparer.Ordinal); // The value of _checks at that time.
+    private readonly Counters.Counter _watched;
+    private readonly Counters.Counter _unwatched;
+    private long _checks;
+
+    /// <summary>Creates a watch that knows no agents.</summary>
+    public AgentWatch(Counters counters)
+    {
+        ArgumentNullException.ThrowIfNull(counters);
+        _watched = counters.Of("massif_agents_watched");
+        _unwatched = counters.Of("massif_agent_heartbeats_ignored_total");
+    }
+
+    /// <summary>Gets when <see cref="Check"/> is due; null while no agent is watched.</summary>
+    public Instant? NextCheck { get; private set; }
+
+    /// <summary>Returns the names of the watched agents, sorted.</summary>
+    public string[] Save() => [.. _lastHeard.Keys.Order(StringComparer.Ordinal)];
+
+    /// <summary>An agent has sent something, or was watched before the edge restarted.</summary>
+    public void OnHeard(string agent, Instant now)
+    {
+        if (_lastHeard.Count == AgentsMax && !_lastHeard.ContainsKey(agent))
+        {
+            _unwatched.Add();
+            return;
+        }
+
+        _lastHeard[agent] = _checks;
+        _watched.Value = _lastHeard.Count;
+        NextCheck ??= now.PlusMilliseconds(CheckMs);
+    }
+
+    /// <summary>Stops watching an agent.</summary>
+    public void Forget(string agent)
+    {
+        _lastHeard.Remove(agent);
+        _watched.Value = _lastHeard.Count;
+    }
+
+    /// <summary>Returns the agents that have reached the timeout, sorted.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="isReading">Whether the edge reads its connections. While it does not, it cannot receive heartbeats.</param>
+    public IReadOnlyList<string> Check(Instant now, bool isReading)
+    {
+        if (isReading) _checks++;
+        var silent = _lastHeard.Where(one => _checks - one.Value > TimeoutMs / CheckMs).Select(one => one.Key)
+            .Order(StringComparer.Ordinal).ToList();
+        silent.ForEach(Forget);
+        NextCheck = _lastHeard.Count > 0 ? now.PlusMilliseconds(CheckMs) : null;
+        return silent;
+    }
+}
