@@ -85,7 +85,7 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="InvalidOperationException">Something was added since the last commit.</exception>
     public void SkipTo(ulong position)
     {
-        if (!_block.IsEmpty) throw new InvalidOperationException("What was added has to be committed before.");
+        if (!_block.IsEmpty) throw new InvalidOperationException("Added batches must be committed first.");
         _from = Next = position;
         _starts.SkipTo(position);
         Publish();

@@ -197,7 +197,7 @@ public sealed class Alarm
         var reader = new BinaryFormReader(bytes);
         var version = reader.ReadByte();
         if (version is not (Version or WithDescription))
-            throw new FormatException($"Version {version} of an alarm is not known; this program reads {Version} and {WithDescription}.");
+            throw new FormatException($"Unsupported alarm version {version}; this program reads {Version} and {WithDescription}.");
         var id = new UInt128(0, 0);
         for (var i = 0; i < AlarmId.Length; i++) id = (id << 8) | reader.ReadByte();
         var (revision, closes) = (reader.ReadInt32(), reader.ReadInt64());
@@ -284,7 +284,7 @@ public sealed class Alarm
         var decoded = ImmutableArray.CreateBuilder<AlarmKeyField>(fields.Length);
         foreach (var field in fields)
         {
-            if (key.IsEmpty || key.Length <= key[0]) throw new FormatException("The key of an alarm ends too early.");
+            if (key.IsEmpty || key.Length <= key[0]) throw new FormatException("An alarm key is truncated.");
             if (key[0] > 0) decoded.Add(new(field, EventText.Decode(key.Slice(1, key[0]))));
             key = key[(1 + key[0])..];
         }

@@ -74,7 +74,7 @@ internal static class BinaryForm
         }
         catch (DecoderFallbackException exception)
         {
-            throw new FormatException("A text is not UTF-8.", exception);
+            throw new FormatException("A string is not valid UTF-8.", exception);
         }
     }
 }
@@ -110,7 +110,7 @@ internal ref struct BinaryFormReader(ReadOnlySpan<byte> bytes)
             if (next <= 0x7F) return value;
         }
 
-        throw new FormatException("A number does not end.");
+        throw new FormatException("An integer is not terminated.");
     }
 
     /// <summary>Reads a number written by <see cref="BinaryForm.WriteDifference"/>.</summary>
@@ -124,13 +124,13 @@ internal ref struct BinaryFormReader(ReadOnlySpan<byte> bytes)
     public int ReadCount(int itemBytes)
     {
         var count = ReadInt32();
-        if (count < 0 || (long)count * itemBytes > _rest.Length) throw new FormatException("A count goes beyond the end.");
+        if (count < 0 || (long)count * itemBytes > _rest.Length) throw new FormatException("A count exceeds the remaining data.");
         return count;
     }
 
     private ReadOnlySpan<byte> Take(int length)
     {
-        if (length < 0 || length > _rest.Length) throw new FormatException("The bytes end too early.");
+        if (length < 0 || length > _rest.Length) throw new FormatException("Unexpected end of data.");
         var taken = _rest[..length];
         _rest = _rest[length..];
         return taken;

@@ -46,9 +46,9 @@ internal static class EngineSnapshot
 
     public static EngineState Read(ReadOnlySpan<byte> snapshot, RuleSet rules, CorrelationLimits limits, RuleSet? previous)
     {
-        if (snapshot.Length < 5 || !snapshot[..4].SequenceEqual(Magic)) throw new FormatException("This is not a snapshot of correlation.");
+        if (snapshot.Length < 5 || !snapshot[..4].SequenceEqual(Magic)) throw new FormatException("This is not a correlation snapshot.");
         if (snapshot[4] != Version)
-            throw new FormatException($"Version {snapshot[4]} of the correlation snapshot is not known; this program reads {Version}.");
+            throw new FormatException($"Unsupported correlation snapshot version {snapshot[4]}; this program reads {Version}.");
 
         var reader = new BinaryFormReader(snapshot[5..]);
         var edges = new EdgeState[reader.ReadCount(itemBytes: 16)];
@@ -98,7 +98,7 @@ internal static class EngineSnapshot
         for (var left = reader.ReadCount(itemBytes: 17); left > 0; left--)
         {
             var stream = new SourceStream(edge.Edge, reader.ReadByte(), reader.ReadUInt64());
-            if (edge.Find(stream) is not null) throw new FormatException("A stream is twice in the snapshot.");
+            if (edge.Find(stream) is not null) throw new FormatException("The snapshot has a duplicate stream.");
             edge.PutLast(new(stream) { LastSeq = reader.ReadUInt64() }, limits.StreamsPerEdge);
         }
 

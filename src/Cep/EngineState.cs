@@ -18,7 +18,7 @@ internal sealed class EngineState
         Live = new KeyTable?[rules.Rules.Length];
         foreach (var edge in edges)
         {
-            if (!_edges.TryAdd(edge.Edge, edge)) throw new FormatException("An edge is twice in the snapshot.");
+            if (!_edges.TryAdd(edge.Edge, edge)) throw new FormatException("The snapshot has a duplicate edge.");
         }
     }
 

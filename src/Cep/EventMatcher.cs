@@ -26,6 +26,9 @@ public sealed class EventMatcher
         (_rules, _index, _channels) = (rules, new(rules.Rules), [.. channels.Select(Encoding.UTF8.GetBytes)]);
     }
 
+    /// <summary>Gets a callback that receives the index of a rule whenever an event matches it but lacks a key field.</summary>
+    public Action<int>? OnMissingKey { get; init; }
+
     /// <summary>Finds the matches of a packed batch.</summary>
     /// <param name="payload">The batch as its edge packed it. One that is not right is as unreadable here as everywhere.</param>
     /// <param name="unpackedLength">Its length when it is unpacked, in bytes.</param>
@@ -66,7 +69,12 @@ public sealed class EventMatcher
             {
                 if (!part.Value.TryRead(view, out var value)) continue;
                 var length = part.Key.Read(view, found.NextKey());
-                if (length < 0) continue;
+                if (length < 0)
+                {
+                    OnMissingKey?.Invoke(rule);
+                    continue;
+                }
+
                 var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
                 found.Add(new(EventTime.Of(view), value, rule, index, view.Count, ChannelOf(view), isReplayed, length));
             }

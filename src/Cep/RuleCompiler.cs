@@ -60,7 +60,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, Immutab
     private Rule? OfSteps(Condition where, RuleKey key)
     {
         var steps = definition.Steps;
-        if (steps.Count is < 2 or > RuleDefinition.StepsMax) Report(NameOfSteps, 0, $"there are 2 to {RuleDefinition.StepsMax} steps");
+        if (steps.Count is < 2 or > RuleDefinition.StepsMax) Report(NameOfSteps, 0, $"must have 2 to {RuleDefinition.StepsMax} steps");
         var conditions = steps.Select((step, number) => ReadStep(step, number + 1)).ToArray();
         var keys = steps.Select((step, number) => KeyOf(step, key, number + 1)).ToArray();
         if (conditions.Contains(null)) return null;
@@ -94,7 +94,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, Immutab
         if (step.Count is < 1 or > RuleStep.CountMax)
             errors.Add(new(index, "count", 0, Range(step.Count, 1, RuleStep.CountMax), number));
         if (step.Key.Count > 0 && step.Key.Count != definition.Key.Count)
-            errors.Add(new(index, "key", 0, $"the key of a step has as many fields as that of the rule: {definition.Key.Count}", number));
+            errors.Add(new(index, "key", 0, $"a step's key must have as many fields as the rule's key ({definition.Key.Count})", number));
         return Read("where", step.Where, number);
     }
 
@@ -115,7 +115,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, Immutab
         else if (isNumber && field is { IsLabel: false, Kind: not FieldKind.Number })
             Report(property, 0, $"'{name}' is not a number");
         else if (!field.IsLabel && !KeyReader.CanRead(field.Field))
-            Report(property, 0, $"'{name}' has no single value: only texts, words, addresses and numbers have");
+            Report(property, 0, $"'{name}' must be a text, keyword, address or number field");
         else
             return field;
         return null;
@@ -131,13 +131,13 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, Immutab
             definition.Unless is null ? "" : "unless",
         ];
         var used = measures.Where(measure => measure.Length > 0).ToArray();
-        if (used.Length > 1) Report(used[1], 0, $"a rule has one measure, and '{used[0]}' is already there");
+        if (used.Length > 1) Report(used[1], 0, $"cannot be combined with '{used[0]}'");
         var most = used.Length == 0 ? RuleDefinition.ThresholdMax
             : used[0] == "distinct" ? RuleDefinition.DistinctMax
             : RuleDefinition.AmountMax;
         CheckRange("threshold", definition.Threshold, 1, most);
         if (definition.Threshold > 1 && used.Length > 0 && used[0] is "first_seen" or "sequence" or "all_of" or "unless")
-            Report("threshold", 0, $"a rule with '{used[0]}' has no threshold");
+            Report("threshold", 0, $"cannot be combined with '{used[0]}'");
     }
 
     private void CheckReaction(RuleKey key)
@@ -149,22 +149,22 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, Immutab
         var addresses = key.Names.Where(name => FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Address);
         if (addresses.Contains(reaction.Deny)) return;
         var allowed = string.Join(", ", addresses);
-        Report("reaction.deny", 0, $"'{reaction.Deny}' is not an address in the key of the rule; "
-            + (allowed.Length > 0 ? $"allowed are {allowed}" : "the key has no address"));
+        Report("reaction.deny", 0, $"'{reaction.Deny}' is not an address field in the rule's key; "
+            + (allowed.Length > 0 ? $"allowed: {allowed}" : "the key has no address field"));
     }
 
     private void CheckTexts()
     {
         var id = definition.Id;
         if (id.Length is 0 or > IdMax || !id.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-'))
-            Report("id", 0, $"'{id}' is not a rule id: 1 to {IdMax} characters of a-z, 0-9 and '-'");
-        if (definition.Title.Length is 0 or > TitleMax) Report("title", 0, $"a title has 1 to {TitleMax} characters");
+            Report("id", 0, $"'{id}' is not a valid rule ID; use 1 to {IdMax} characters of a-z, 0-9 and '-'");
+        if (definition.Title.Length is 0 or > TitleMax) Report("title", 0, $"must have 1 to {TitleMax} characters");
         if (definition.Description.Length > DescriptionMax)
-            Report("description", 0, $"a description has at most {DescriptionMax} characters");
-        if (!Enum.IsDefined(definition.Severity)) Report("severity", 0, "one of low, medium, high, critical");
-        if (definition.Attack.Count > AttackMax) Report("attack", 0, $"a rule has at most {AttackMax} techniques");
+            Report("description", 0, $"must have at most {DescriptionMax} characters");
+        if (!Enum.IsDefined(definition.Severity)) Report("severity", 0, "must be one of low, medium, high, critical");
+        if (definition.Attack.Count > AttackMax) Report("attack", 0, $"must list at most {AttackMax} techniques");
         foreach (var technique in definition.Attack.Where(technique => !IsTechnique(technique)))
-            Report("attack", 0, $"'{technique}' is not a technique of ATT&CK, such as T1110 or T1110.001");
+            Report("attack", 0, $"'{technique}' is not an ATT&CK technique ID such as T1110 or T1110.001");
     }
 
     private static bool IsTechnique(string text) =>
@@ -177,7 +177,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, Immutab
     }
 
     private static string Range(long value, long least, long most) =>
-        string.Create(CultureInfo.InvariantCulture, $"{value} is not in {least}..{most}");
+        string.Create(CultureInfo.InvariantCulture, $"{value} is out of range ({least} to {most})");
 
     private void Report(string property, int column, string message) => errors.Add(new(index, property, column, message));
 }

@@ -31,7 +31,7 @@ internal sealed class RuleKey
     /// <param name="report">Takes each mistake.</param>
     public static RuleKey Parse(IReadOnlyList<string> names, Action<string> report)
     {
-        if (names.Count is 0 or > RuleDefinition.KeyFieldsMax) report($"a key has 1 to {RuleDefinition.KeyFieldsMax} fields");
+        if (names.Count is 0 or > RuleDefinition.KeyFieldsMax) report($"must have 1 to {RuleDefinition.KeyFieldsMax} fields");
         var parts = ImmutableArray.CreateBuilder<Part>(names.Count);
         foreach (var written in names)
         {
@@ -40,9 +40,9 @@ internal sealed class RuleKey
             if (!ConditionField.TryParse(name, out var field))
                 report($"there is no field '{name}'");
             else if (!field.IsLabel && !KeyReader.CanRead(field.Field))
-                report($"'{name}' cannot be part of a key: only texts, words, addresses and numbers");
+                report($"'{name}' cannot be part of a key; use a text, keyword, address or number field");
             else if (parts.Any(part => part.Field == field))
-                report($"'{name}' occurs twice");
+                report($"'{name}' is listed twice");
             else
                 parts.Add(new(field, Encoding.UTF8.GetBytes(field.Label), isOptional));
         }

@@ -57,7 +57,7 @@ public sealed class RuleSet
         for (var i = 0; i < definitions.Count; i++)
         {
             if (new RuleCompiler(i, definitions[i], found).Compile() is { } rule) compiled.Add(rule);
-            if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is already the id of an earlier rule"));
+            if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is a duplicate rule ID"));
         }
 
         errors = found.ToImmutable();

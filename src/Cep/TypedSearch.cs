@@ -4,6 +4,12 @@ using System.Text;
 
 namespace Massif.Cep;
 
+/// <summary>An unquoted word of a typed search that is either a search term or the left side of a comparison.</summary>
+/// <param name="Index">Its offset in the typed text.</param>
+/// <param name="Text">The word.</param>
+/// <param name="IsField">True for the left side of a comparison, even if no such field exists.</param>
+public sealed record TypedWord(int Index, string Text, bool IsField);
+
 /// <summary>Searches as people type them: words and addresses to look for, and conditions.</summary>
 /// <remarks>
 /// A search becomes a condition in the language of rules, which is all that replicas know. What is a condition already stays as it is.
@@ -22,6 +28,7 @@ public sealed class TypedSearch
     private readonly List<Token> _typed;
     private readonly StringBuilder _condition = new();
     private readonly List<(int Written, int Typed)> _columns = [];
+    private readonly List<TypedWord> _words = [];
     private bool _isAfterPart;
     private int _at;
 
@@ -53,6 +60,15 @@ public sealed class TypedSearch
         return false;
     }
 
+    /// <summary>Returns how the unquoted words of a search are interpreted, whether or not the search is valid.</summary>
+    public static IReadOnlyList<TypedWord> WordsOf(string typed)
+    {
+        if (PredicateParser.TryParse(typed, out _, out _) || !TypedSearchScanner.TryScan(typed, out var tokens, out _)) return [];
+        var search = new TypedSearch(tokens);
+        search.Translate();
+        return search._words;
+    }
+
     private void Translate()
     {
         while (Current.Kind != TokenKind.End)
@@ -68,8 +84,15 @@ public sealed class TypedSearch
 
             if (_isAfterPart) Add("and");
             _isAfterPart = true;
-            if (Current is { Kind: TokenKind.Word, Text: "exists" } && IsField(Next)) Copy(2);
-            else if (Next is { Kind: TokenKind.Symbol, Text: ":" }) CompareWithValue();
+            if (Current is { Kind: TokenKind.Word, Text: "exists" } && IsField(Next))
+            {
+                Copy(2);
+                continue;
+            }
+
+            var hasColon = Next is { Kind: TokenKind.Symbol, Text: ":" };
+            if (Current.Kind == TokenKind.Word) _words.Add(new(Current.Column - 1, Current.Text, hasColon || IsComparison()));
+            if (hasColon) CompareWithValue();
             else if (IsComparison()) Compare();
             else Add(InLine(Current.Text), 1);
         }

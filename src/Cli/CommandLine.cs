@@ -93,6 +93,7 @@ internal static class CommandLine
             Output = output ?? Console.Out,
             Error = error ?? Console.Error,
         };
+        if (SearchCommand.SuggestQuotes(parsed) is { } unquoted) return Usage.Reject(command, [unquoted], configuration.Error);
         if (UnknownArguments.Find(parsed, arguments) is { } unknown) return Usage.Reject(command, [unknown], configuration.Error);
         if (parsed.Action is ParseErrorAction) return Usage.Reject(command, Usage.ErrorsOf(parsed), configuration.Error);
         // A command without a token cannot stop itself, so the system ends it on a signal. Nodes handle signals themselves.

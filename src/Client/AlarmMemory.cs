@@ -74,7 +74,7 @@ public sealed class AlarmMemory
         lock (_gate)
         {
             foreach (var item in page.GetProperty("alarms").EnumerateArray()) Take(replica, item);
-            if (told.Inventions > InventionsMax) return "its list of alarms is too long";
+            if (told.Inventions > InventionsMax) return "too many alarms in the response";
         }
 
         told.Last = next;
@@ -252,7 +252,7 @@ public sealed class AlarmMemory
         }
 
         return missing > 0 && _told[replica].Dropped == 0
-            ? new(id, ReplicaState.Behind, $"lacks {missing} of the alarms", null)
+            ? new(id, ReplicaState.Behind, $"is missing {missing} of the alarms", null)
             : new(id, ReplicaState.Agrees, null, null);
     }
 

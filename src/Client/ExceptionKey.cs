@@ -32,14 +32,14 @@ public static class ExceptionKey
             .Where(one => one.Address is not null).ToList();
         if (addresses.Count == 0)
         {
-            mistake = $"There is no address in the key {AlarmAction.KeyText(key, isExact: true)}, so an exception cannot be for a network.";
+            mistake = $"The key {AlarmAction.KeyText(key, isExact: true)} has no address, so the exception cannot cover a network.";
             return key;
         }
 
         text = text.Trim();
         if (!text.Contains('/', StringComparison.Ordinal) || !AssetNetwork.TryParse(text, out var network))
         {
-            mistake = $"\"{text}\" is not a network; allowed: an address and a length, such as 10.1.0.0/16 or 2001:db8::/32.";
+            mistake = $"\"{text}\" is not a network; use CIDR notation, such as 10.1.0.0/16 or 2001:db8::/32.";
             return key;
         }
 

@@ -38,7 +38,7 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
 
     private async Task<List<FeedFacts>> AskAsync(string from, Action<string, string> told, CancellationToken cancel)
     {
-        var path = $"/v1/feed?limit=0&from={Uri.EscapeDataString(from)}";
+        var path = PathFor(from);
         var patience = new QuorumTimeout(options);
         var facts = new List<FeedFacts>();
         foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(one => one.GetAsync(path, patience, cancel)))))
@@ -47,14 +47,18 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
             {
                 if (answer.Document is null) told(replica.Address.Id, $"silent: {answer.Trouble}");
                 else if (Read(answer.Document.RootElement) is { } read) facts.Add(read);
-                else told(replica.Address.Id, "differs: its place in the feed cannot be read");
+                else told(replica.Address.Id, "differs: invalid feed position");
             }
         }
 
         return facts;
     }
 
-    private static FeedFacts? Read(JsonElement page)
+    /// <summary>Returns the request that resolves a time or a cursor without reading any entries.</summary>
+    public static string PathFor(string from) => $"/v1/feed?limit=0&from={Uri.EscapeDataString(from)}";
+
+    /// <summary>Parses the response to that request; null if it is invalid.</summary>
+    public static FeedFacts? Read(JsonElement page)
     {
         try
         {

@@ -127,7 +127,7 @@ internal sealed class FeedVote(int replicas, int oneCorrect, FeedPlace start)
         if (next.Kind == FeedMessageKind.None) return;
         voter.Judged = Math.Max(voter.Judged, _settled.Start);
         while (voter.Judged < _settled.End && next.SaysNothingUpTo(_settled[voter.Judged]))
-            Faults.Enqueue((replica, $"left out {_settled[voter.Judged++]}"));
+            Faults.Enqueue((replica, $"omitted {_settled[voter.Judged++]}"));
         if (next.Kind == FeedMessageKind.Gap) voter.Judged = Math.Max(voter.Judged, _settled.FirstBehind(next.Place));
         if (next.Place > Place) return;
 
@@ -135,11 +135,11 @@ internal sealed class FeedVote(int replicas, int oneCorrect, FeedPlace start)
         if (next.Kind != FeedMessageKind.Item || _settled.Start > 0 && next.Place < _settled[_settled.Start]) return;
         if (voter.Judged < _settled.End && _settled[voter.Judged] == next.Place)
         {
-            if (!_settled.IsAlike(voter.Judged++, next.Text)) Faults.Enqueue((replica, $"sent {next.Place} with other contents"));
+            if (!_settled.IsAlike(voter.Judged++, next.Text)) Faults.Enqueue((replica, $"sent {next.Place} with different contents"));
         }
         else if (next.Place > _gapEnd) // In a gap it may be the only one that still has it.
         {
-            Faults.Enqueue((replica, $"sent {next.Place}, which others do not have"));
+            Faults.Enqueue((replica, $"sent {next.Place}, which the other cores do not have"));
         }
     }
 

@@ -27,8 +27,8 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
     {
         ArgumentNullException.ThrowIfNull(format);
         var events = Time is { } time ? $"{What} before {format(time)}" : "Earlier events";
-        if (Have + Silent == 0) return $"{events} are not kept any more.";
-        var numbers = string.Create(CultureInfo.InvariantCulture, $"have them: {Have}, did not answer: {Silent}, needed: {Needed}");
-        return $"{events} were not searched: too few cores answered for them ({numbers}).";
+        if (Have + Silent == 0) return $"{events} are no longer retained.";
+        var numbers = string.Create(CultureInfo.InvariantCulture, $"available on: {Have}, not responding: {Silent}, required: {Needed}");
+        return $"{events} were not searched: too few cores can confirm them ({numbers}).";
     }
 }

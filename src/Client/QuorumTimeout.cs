@@ -72,6 +72,6 @@ internal sealed class QuorumTimeout(ClientOptions options)
 
     private string Note() => string.Create(
         CultureInfo.InvariantCulture,
-        $"Fewer than {options.AllCorrect} replicas answered in {options.Timeout.TotalSeconds} s; " +
+        $"Fewer than {options.AllCorrect} cores responded within {options.Timeout.TotalSeconds} s; " +
         $"waiting up to {options.LongestTimeout.TotalSeconds} s.");
 }

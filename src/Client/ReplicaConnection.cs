@@ -13,7 +13,11 @@ namespace Massif.Client;
 /// <param name="Document">The answer; null if there is none.</param>
 /// <param name="Absent">Whether the replica answered that it does not have the requested data.</param>
 /// <param name="Trouble">Why there is no document; null if there is one.</param>
-internal sealed record Answer(JsonDocument? Document, bool Absent, string? Trouble);
+internal sealed record Answer(JsonDocument? Document, bool Absent, string? Trouble)
+{
+    /// <summary>Gets the HTTP status code of an error response other than 404; otherwise null.</summary>
+    public HttpStatusCode? ErrorStatus { get; init; }
+}
 
 /// <summary>What became of something that was sent to a replica.</summary>
 /// <param name="Replica">Id of the replica.</param>
@@ -77,7 +81,7 @@ internal sealed class ReplicaConnection : IDisposable
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return new(null, false, $"no answer in {seconds} s");
+            return new(null, false, $"no response within {seconds} s");
         }
     }
 
@@ -96,7 +100,7 @@ internal sealed class ReplicaConnection : IDisposable
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return new(Address.Id, false, "no answer");
+            return new(Address.Id, false, "no response");
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
@@ -119,11 +123,11 @@ internal sealed class ReplicaConnection : IDisposable
     /// <summary>Returns the error in one line: the reason why a certificate was refused, or else the innermost exception.</summary>
     public string TroubleOf(Exception exception)
     {
-        if (exception is JsonException) return "its answer is not JSON";
+        if (exception is JsonException) return "the response is not JSON";
         if (_refusal is { } refusal) return refusal;
         while (exception.InnerException is { } inner) exception = inner;
         if (exception is HttpIOException { HttpRequestError: HttpRequestError.ResponseEnded })
-            return "it closed the connection without an answer, as it does when it refuses the certificate of an operator";
+            return "connection closed without a response; the core may have rejected the operator certificate";
         return exception.Message.ReplaceLineEndings(" ");
     }
 
@@ -135,11 +139,12 @@ internal sealed class ReplicaConnection : IDisposable
         try
         {
             using var response = await _http.GetAsync(new Uri(path, UriKind.Relative), cancel);
-            if (response.StatusCode == HttpStatusCode.NotFound) return new(null, true, "does not have it");
-            if (!response.IsSuccessStatusCode) return new(null, false, await RefusalAsync(response, cancel));
+            if (response.StatusCode == HttpStatusCode.NotFound) return new(null, true, "not found");
+            if (!response.IsSuccessStatusCode)
+                return new(null, false, await RefusalAsync(response, cancel)) { ErrorStatus = response.StatusCode };
             var bytes = await response.Content.ReadAsByteArrayAsync(cancel);
             // Otherwise the parser accepts it, and whoever reads a text in it fails.
-            return Utf8.IsValid(bytes) ? new(JsonDocument.Parse(bytes), false, null) : new(null, false, "its answer is not UTF-8");
+            return Utf8.IsValid(bytes) ? new(JsonDocument.Parse(bytes), false, null) : new(null, false, "the response is not UTF-8");
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or JsonException)
         {
@@ -153,7 +158,7 @@ internal sealed class ReplicaConnection : IDisposable
 
     private static async Task<(string Message, string? Code)> ErrorAsync(HttpResponseMessage response, CancellationToken cancel)
     {
-        var status = $"answers {(int)response.StatusCode}";
+        var status = $"HTTP {(int)response.StatusCode}";
         try
         {
             await response.Content.LoadIntoBufferAsync(RefusalBytesMax, cancel);

@@ -81,14 +81,14 @@ internal sealed class ReplicaFeed(
             using var response = await opening;
             using var body = await response.Content.ReadAsStreamAsync(cancel);
             Connected?.Invoke(Id);
-            if (_outageTold) Tell("is back");
+            if (_outageTold) Tell("reconnected");
             _outageTold = false;
             await ReadAsync(body, from, cancel);
             return "silent: closed the stream";
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return $"silent: no answer in {options.LongestTimeout.TotalSeconds} s";
+            return $"silent: no response within {options.LongestTimeout.TotalSeconds} s";
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
@@ -141,7 +141,7 @@ internal sealed class ReplicaFeed(
 
     private static FeedMessage Read(in SseMessage message)
     {
-        if (!FeedPlace.TryParse(message.Id, out var place)) throw new IOException("it sent something that is no feed");
+        if (!FeedPlace.TryParse(message.Id, out var place)) throw new IOException("invalid feed message");
         if (message.Kind != "gap") return new(message.Kind.Length > 0 ? FeedMessageKind.Item : FeedMessageKind.Place, place, message.Data);
         try
         {
@@ -154,7 +154,7 @@ internal sealed class ReplicaFeed(
             // Handled below.
         }
 
-        throw new IOException("it sent a gap that cannot be read");
+        throw new IOException("invalid gap message");
     }
 
     // The attempt continues. If it were restarted every two seconds, it might never succeed on a busy machine.
@@ -164,7 +164,7 @@ internal sealed class ReplicaFeed(
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var slow = await Task.WhenAny(opening, Task.Delay(options.Timeout, end.Token)) != opening && !cancel.IsCancellationRequested;
         await end.CancelAsync();
-        if (slow) Tell($"silent: no answer in {options.Timeout.TotalSeconds} s; still waiting");
+        if (slow) Tell($"silent: no response within {options.Timeout.TotalSeconds} s; still waiting");
     }
 
     private void Tell(string news)

@@ -160,8 +160,8 @@ public sealed record OutputReport
     /// <summary>Gets what an operator can do when nothing is written: a sentence without a full stop.</summary>
     [JsonIgnore]
     public string Help => GatewayIsLinked
-        ? $"It goes on by itself when the reason is gone; to let it wait: massif output pause {Name}"
-        : $"Start {Gateway}, or read its log; if its machine is lost: massif domain replace {Gateway}";
+        ? $"It resumes automatically once the cause is fixed. To pause it: massif output pause {Name}"
+        : $"Start {Gateway}, or check its log. If its machine is lost: massif domain replace {Gateway}";
 }
 
 /// <summary>The progress of one replica in one incarnation of a stream, as reported by itself.</summary>

@@ -142,4 +142,7 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
 
     /// <summary>Gets how many replicas did not say what they have.</summary>
     internal int Silent { get; init; }
+
+    /// <summary>Gets the IDs of the cores that sent no response at all when asked for their range.</summary>
+    internal IReadOnlyList<string> Unresponsive { get; init; } = [];
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using System.Text.Json;
 using Massif.Domain;
 
@@ -12,9 +13,12 @@ namespace Massif.Client;
 internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] replicas)
 {
     private const int ChannelsMax = 64;
-    private const string NoArchive = "keeps no archive";
+    private const string NoArchive = "its archive is disabled";
+    private const string NotCovered = "its archive does not cover the whole search";
+    private const string InvalidQuery = "HTTP 400: ";
+    private const string TimedOut = "HTTP 422: ";
 
-    private static readonly string[] Refusals = ["answers 400: ", "answers 422: "]; // A wrong question, or one that takes too long.
+    private static readonly string[] Refusals = [InvalidQuery, TimedOut];
     private static readonly TimeSpan LongestSearch = TimeSpan.FromSeconds(40); // A replica stops after 30 s.
     private static readonly TimeSpan ShortestGrace = TimeSpan.FromSeconds(1); // Replicas of one busy machine take turns.
     private static readonly TimeSpan ShortestShare = TimeSpan.FromMilliseconds(250); // To say what they have, replicas look up nothing.
@@ -25,23 +29,25 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         // Replicas may have deleted the oldest of these positions meanwhile. Then the question goes on with what they have.
         if (request.Scope is { } given && await AskAsync(request, given, cancel) is { IsFinal: true } same) return same;
         var ranges = await RangesAsync(cancel);
-        if (ranges.Count(range => range.Range is not null) < options.OneCorrect)
-        {
-            ReplicaStatus[] silent = [.. ranges.Select(one => new ReplicaStatus(one.Id, StateOf(one.Trouble), one.Trouble, null))];
-            return new(null, new(0, 0), silent, "fewer than f + 1 replicas have an archive that answers");
-        }
+        SearchScope[] claims = [.. ranges.Select(one => one.Range).OfType<SearchScope>()];
+        ReplicaStatus[] states =
+            [.. ranges.Select((one, i) => Status(i, one.Range is null ? StateOf(one.Trouble) : ReplicaState.Agrees, one.Trouble))];
+        if (claims.Length < options.OneCorrect)
+            return new(null, new(0, 0), states, $"fewer than {options.OneCorrect} cores have an archive available");
 
         var answer = default(SearchAnswer);
-        SearchScope[] claims = [.. ranges.Select(one => one.Range).OfType<SearchScope>()];
+        string[] unresponsive = [.. ranges.Where(one => !one.Responded).Select(one => one.Id)];
         var unknown = ranges.Count(one => one.Range is null && one.Trouble != NoArchive);
         foreach (var scope in ScopesOf(claims))
         {
             answer = await AskAsync(request, scope with { Last = Math.Min(scope.Last, request.Scope?.Last ?? scope.Last) }, cancel);
             // If it is not final, a liar has claimed more than it has.
-            if (answer.IsFinal) return answer with { Claims = claims, Silent = unknown };
+            if (!answer.IsFinal) continue;
+            if (answer.Replicas.Count == 0) answer = answer with { Replicas = states }; // An empty scope needs no request.
+            return answer with { Claims = claims, Silent = unknown, Unresponsive = unresponsive };
         }
 
-        return answer ?? new(null, new(0, 0), [], "fewer than f + 1 replicas have the same events");
+        return answer ?? new(null, new(0, 0), states, $"no {options.OneCorrect} archives have events in common");
     }
 
     /// <summary>
@@ -113,7 +119,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             answers[number] = (text, trouble);
             var key = text ?? trouble!;
             // If so many have looked at their archives without agreement, the others may be liars that never answer.
-            if (text is not null || StateOf(trouble) == ReplicaState.Behind) judged++;
+            if (text is not null || trouble == NotCovered) judged++;
             // But a correct one that only takes longer has to be heard: otherwise an answer about a shorter time would follow.
             if (agreed is null && judged == replicas.Length - options.Faults) LeaveTime(options.Timeout, 5);
             if (text is null && !IsRefusal(key)) continue;
@@ -140,13 +146,15 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
                 var answer = await replica.AskAsync(path, end.Token);
                 using (answer.Document)
                 {
+                    if (answer.Absent) return (number, null, NoArchive);
+                    if (answer.ErrorStatus == HttpStatusCode.Conflict) return (number, null, NotCovered);
                     var text = answer.Document is null ? null : KeyOf(request, answer.Document.RootElement);
-                    return (number, text, text is null ? answer.Trouble ?? "its answer cannot be read" : null);
+                    return (number, text, text is null ? answer.Trouble ?? "invalid response" : null);
                 }
             }
             catch (OperationCanceledException)
             {
-                return (number, null, "did not answer in time");
+                return (number, null, "timed out");
             }
         }
     }
@@ -159,7 +167,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             .. answers.Select((answer, i) => answer switch
             {
                 (null, var trouble) when trouble != agreed => Status(i, StateOf(trouble), trouble),
-                (not null, _) when isAnswer && answer.Text != agreed => Status(i, ReplicaState.Differs, "gives another answer"),
+                (not null, _) when isAnswer && answer.Text != agreed => Status(i, ReplicaState.Differs, "returned a different result"),
                 _ => Status(i, ReplicaState.Agrees, null),
             }),
         ];
@@ -169,13 +177,21 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             return new(document.RootElement.Clone(), scope, judged, null) { IsFinal = true };
         }
 
-        if (agreed is not null) return new(null, scope, judged, agreed[Refusals[0].Length..]) { IsFinal = true };
+        if (agreed is not null)
+        {
+            var remedy = agreed.StartsWith(TimedOut, StringComparison.Ordinal) ? "; narrow the time range or the query" : "";
+            return new(null, scope, judged, agreed[InvalidQuery.Length..] + remedy) { IsFinal = true };
+        }
 
-        var advice = request.Kind == SearchKind.Rows ? "; add ORDER BY to the query if it has a LIMIT" : "";
-        return new(null, scope, judged, $"fewer than {options.OneCorrect} replicas give the same answer{advice}")
+        var results = answers.Count(answer => answer.Text is not null);
+        var advice = request.Kind == SearchKind.Rows ? "; make sure that ORDER BY leaves no ties" : "";
+        var error = results < options.OneCorrect
+            ? $"too few cores completed the search (completed: {results}, required: {options.OneCorrect})"
+            : $"no {options.OneCorrect} cores returned the same result{advice}";
+        return new(null, scope, judged, error)
         {
             // Then f + 1 correct replicas differ, so the reason is the question.
-            IsFinal = answers.Count(answer => answer.Text is not null) > 2 * options.Faults,
+            IsFinal = results > 2 * options.Faults,
         };
     }
 
@@ -202,16 +218,17 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         }
     }
 
-    private async Task<List<(string Id, SearchScope? Range, string? Trouble)>> RangesAsync(CancellationToken cancel)
+    private async Task<List<(string Id, SearchScope? Range, string? Trouble, bool Responded)>> RangesAsync(CancellationToken cancel)
     {
         var patience = new QuorumTimeout(options) { ShortestShare = options.SearchWaitsForAll ? null : ShortestShare };
-        var ranges = new List<(string, SearchScope?, string?)>();
+        var ranges = new List<(string, SearchScope?, string?, bool)>();
         foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(AskOneAsync))))
         {
             using (answer.Document)
             {
                 var range = answer.Document is null ? null : ReadRange(answer.Document.RootElement);
-                ranges.Add((replica.Address.Id, range, answer.Trouble ?? (range is null ? "its range cannot be read" : null)));
+                var responded = answer.Document is not null || answer.Absent || answer.ErrorStatus is not null;
+                ranges.Add((replica.Address.Id, range, answer.Trouble ?? (range is null ? "invalid archive range" : null), responded));
             }
         }
 
@@ -221,8 +238,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         {
             var answer = await replica.GetAsync("/v1/archive", patience, cancel);
             // One without an archive says so, and nobody has to wait for it.
-            if (answer.Absent || answer.Trouble?.StartsWith("answers ", StringComparison.Ordinal) == true)
-                patience.Answered(replica.Address.Id);
+            if (answer.Absent || answer.ErrorStatus is not null) patience.Answered(replica.Address.Id);
             return answer.Absent ? answer with { Trouble = NoArchive } : answer;
         }
     }
@@ -243,8 +259,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         }
     }
 
-    private static ReplicaState StateOf(string? trouble) =>
-        trouble?.StartsWith("answers 409", StringComparison.Ordinal) == true ? ReplicaState.Behind : ReplicaState.Silent;
+    private static ReplicaState StateOf(string? trouble) => trouble is NotCovered or NoArchive ? ReplicaState.Behind : ReplicaState.Silent;
 
     private static JsonElement Empty(SearchKind kind)
     {

@@ -60,7 +60,7 @@ public sealed class Tail
         var silent = new List<TailEntry>();
         var found = await _queries.FindAsync(_request.From, (replica, what) => silent.Add(new(null, replica, what)), cancel);
         if (found is null) silent.Where(_told.Add).ToList().ForEach(news.Enqueue); // Otherwise the reader of each replica tells it.
-        else if (found.MayLack) news.Enqueue(new(null, null, $"gap: what was before {found.Place} is not kept any more"));
+        else if (found.MayLack) news.Enqueue(new(null, null, $"gap: entries before {found.Place} are no longer retained"));
         return found?.Place;
     }
 
@@ -68,16 +68,16 @@ public sealed class Tail
     {
         var what = events switch
         {
-            null => "what was",
+            null => "entries",
             1 => "1 event",
             { } count => string.Create(CultureInfo.InvariantCulture, $"{count:N0} events"),
         };
-        var subject = $"gap: {what} between {gap.From} and {gap.To} {(events is null or 1 ? "is" : "are")}";
+        var subject = $"gap: {what} between {gap.From} and {gap.To} {(events is 1 ? "is" : "are")}";
         return gap.MayBeKept
-            ? $"{subject} left out, because too few cores answered; when they are back, read again from {gap.From}"
-            : $"{subject} not kept any more";
+            ? $"{subject} skipped because too few cores responded; when they recover, read again from {gap.From}"
+            : $"{subject} no longer retained";
     }
 
     private string DescribeSkipped(FeedPlace place) =>
-        string.Create(CultureInfo.InvariantCulture, $"skipped what is longer than {_options.LineBytesMax:N0} bytes before {place}");
+        string.Create(CultureInfo.InvariantCulture, $"skipped an entry longer than {_options.LineBytesMax:N0} bytes before {place}");
 }

@@ -24,7 +24,7 @@ public sealed class VotingClient : IDisposable
 {
     private const int PageSize = 1_000;
     private const int PagesMax = 1_000; // Of one replica, which may be faulty.
-    private const string TooSlow = "its list of alarms does not end in time";
+    private const string TooSlow = "timed out while listing alarms";
 
     private readonly ClientOptions _options;
     private readonly ReplicaConnection[] _replicas;
@@ -67,7 +67,7 @@ public sealed class VotingClient : IDisposable
                 return ClientJsonContext.TryRead(answer.Document) is { } report
                     ? (report with { Measured = ReplicaMeasurement.Of(asked, report.Time, answered, replica.CertificateEnds) },
                         ReplicaState.Agrees, null)
-                    : ((ReplicaReport?)null, ReplicaState.Differs, "its status cannot be read");
+                    : ((ReplicaReport?)null, ReplicaState.Differs, "invalid status response");
             }
         }));
         return StatusVote.Count(_options, answers, features is null ? null : await features);
@@ -111,8 +111,8 @@ public sealed class VotingClient : IDisposable
         {
             var absent = answers.Count(answer => answer.Absent);
             return new(null, [], [], absent >= _options.OneCorrect
-                ? "no such alarm: f+1 replicas do not have it"
-                : $"fewer than {_options.OneCorrect} replicas report it identically");
+                ? "no such alarm"
+                : $"fewer than {_options.OneCorrect} cores report it identically");
         }
 
         var events = new List<string>();
@@ -256,7 +256,8 @@ public sealed class VotingClient : IDisposable
         {
             // New replicas have nothing yet. If no replica has ever had anything, the domain is new.
             var have = answer.Claims.Count(claim => claim.First <= claim.Last);
-            if (have > 0 || (answer.Silent > 0 && answer.Claims.Any(claim => claim.First > 1)))
+            var startLater = answer.Claims.Count(claim => claim.First > 1);
+            if (have > 0 || startLater >= (answer.Silent > 0 ? 1 : _options.OneCorrect))
                 kept.Add(new(null, null, have, answer.Silent, _options.OneCorrect));
             return kept;
         }
@@ -265,7 +266,7 @@ public sealed class VotingClient : IDisposable
         {
             var names = string.Join(", ", scope.Channels.Keys.Select(name => $"\"{name}\""));
             var time = await OldestAsync(scope, names.Length == 0 ? null : $"not massif.channel in ({names})", cancel);
-            var others = Since(null, time, range => range.First) with { What = names.Length == 0 ? "Events" : "Events of other channels" };
+            var others = Since(null, time, range => range.First) with { What = names.Length == 0 ? "Events" : "Events in other channels" };
             if (time is null && others.IsIncomplete)
             {
                 // Without a time, searches for the last minutes would be incomplete too. An event of any channel gives one.
@@ -273,12 +274,12 @@ public sealed class VotingClient : IDisposable
                 others = others with { Time = await OldestAsync(scope with { Channels = later }, null, cancel) };
             }
 
-            if (time is not null || others.Have + others.Silent > 0) kept.Add(others);
+            if (time is not null || names.Length == 0 || others.Have + others.Silent > 0) kept.Add(others);
         }
 
         foreach (var (name, first) in scope.Channels)
             if (first > 1 && await OldestAsync(scope, $"massif.channel == \"{name}\"", cancel) is { } own)
-                kept.Add(Since(name, own, range => range.FirstOf(name)) with { What = $"Events of the channel {name}" });
+                kept.Add(Since(name, own, range => range.FirstOf(name)) with { What = $"Events in channel {name}" });
         return kept;
 
         KeptSince Since(string? channel, DateTimeOffset? time, Func<SearchScope, ulong> firstOf)
@@ -287,6 +288,10 @@ public sealed class VotingClient : IDisposable
             return new(channel, time, have, answer.Silent, _options.OneCorrect);
         }
     }
+
+    /// <inheritdoc cref="SearchLagCheck.RunAsync"/>
+    public Task<SearchLag?> GetLagAsync(SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel) =>
+        new SearchLagCheck(_options, _replicas).RunAsync(answer, until, cancel);
 
     private async Task<DateTimeOffset?> OldestAsync(SearchScope scope, string? where, CancellationToken cancel)
     {
@@ -376,12 +381,12 @@ public sealed class VotingClient : IDisposable
                 }
                 catch (Exception exception) when (exception is InvalidOperationException or KeyNotFoundException or FormatException)
                 {
-                    return "its list of alarms cannot be read";
+                    return "invalid alarm list";
                 }
             }
         }
 
-        return "its list of alarms is too long";
+        return "too many alarms in the response";
     }
 
     private static async Task<Answer> WithoutEndAsync(Task<Answer> question)

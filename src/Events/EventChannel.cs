@@ -20,7 +20,7 @@ public static class EventChannel
     {
         if (name == DefaultName) return default;
         var bytes = Encoding.UTF8.GetBytes(name);
-        return IsStored(bytes) ? bytes : throw new ArgumentException($"\"{name}\" is not the name of a channel.", nameof(name));
+        return IsStored(bytes) ? bytes : throw new ArgumentException($"\"{name}\" is not a valid channel name.", nameof(name));
     }
 
     /// <summary>Returns whether bytes of an event are a name in its one form.</summary>

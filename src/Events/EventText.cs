@@ -11,8 +11,10 @@ public static class EventText
     {
         var line = new StringBuilder(256);
         line.Append(Rfc3339.ToString(view.EventTime)).Append(' ');
-        line.Append(OrDash(view.Text(EventField.Host))).Append(' ').Append(OrDash(view.Text(EventField.App)));
-        if (view.Has(EventField.ProcId)) line.Append('[').Append(Printable(view.Text(EventField.ProcId))).Append(']');
+        var isFinding = ProbeFinding.Is(view);
+        line.Append(OrDash(view.Text(EventField.Host))).Append(' ');
+        line.Append(isFinding ? ProbeFinding.Program : OrDash(view.Text(EventField.App)));
+        if (!isFinding && view.Has(EventField.ProcId)) line.Append('[').Append(Printable(view.Text(EventField.ProcId))).Append(']');
         line.Append(": ").Append(Printable(view.Text(EventField.Message)));
         return line.ToString();
     }

@@ -50,7 +50,7 @@ public sealed class EventWord
     /// <summary>Creates a word that must be correct.</summary>
     /// <exception cref="ArgumentException">It is not.</exception>
     public static EventWord Of(string text) =>
-        TryCreate(text, out var word) ? word : throw new ArgumentException($"'{text}' is not a word for events.", nameof(text));
+        TryCreate(text, out var word) ? word : throw new ArgumentException($"'{text}' is not a valid event keyword.", nameof(text));
 
     /// <inheritdoc />
     public override string ToString() => Text;

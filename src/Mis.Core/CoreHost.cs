@@ -2,7 +2,6 @@ using System.Globalization;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;

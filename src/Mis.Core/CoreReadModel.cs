@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;

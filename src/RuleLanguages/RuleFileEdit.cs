@@ -90,7 +90,7 @@ public static class RuleFileEdit
         var lines = text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n').ToList();
         if (rules.Find(rule => !lines[rule.Line - 1].TrimStart().StartsWith('-')) is { } wrong)
         {
-            errors.Add(file, wrong.Line, "rules", "must have each rule in lines of its own, the first of which begins with '- '");
+            errors.Add(file, wrong.Line, "rules", "must be a block sequence: start each rule on a new line with '- '");
             return null;
         }
 

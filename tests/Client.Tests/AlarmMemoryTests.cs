@@ -66,7 +66,7 @@ public sealed class AlarmMemoryTests : IDisposable
             trouble = memory.Take(0, next.RootElement, out _);
         }
 
-        Assert.Equal("its list of alarms is too long", trouble);
+        Assert.Equal("too many alarms in the response", trouble);
     }
 
     private AlarmList Ask(AlarmMemory memory, params string?[] pages)

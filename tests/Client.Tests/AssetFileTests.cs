@@ -46,10 +46,10 @@ public sealed class AssetFileTests : IDisposable
         Assert.Equal(
             [
                 "4: assets[0].worth: is 0 (allowed: 1 to 5)",
-                "6: assets[1].hosts: has DB-1, which 'One' has already",
+                "6: assets[1].hosts: lists DB-1, which already belongs to 'One'",
                 "7: assets[1].addresses[0]: is \"10.0.0.0/33\" (allowed: an address such as 10.0.0.5, or a network such as 10.0.0.0/24)",
                 "9: assets[1].color: unknown key (allowed: addresses, hosts, name, owner, worth)",
-                "10: assets[2].hosts: is missing, and so is 'addresses'; an asset has one of them",
+                "10: assets[2].hosts: is missing; an asset needs 'hosts' or 'addresses'",
             ],
             errors.Items.Select(error => error.ToString()[(_file.Length + 1)..]));
     }

@@ -35,13 +35,13 @@ public sealed class FeedVoteTests
         Assert.Null(Next());
         Item(3, "6.1", "6"); // A new connection begins where the vote is.
         Assert.Equal("6.1 6", Next());
-        Assert.Equal(["3 left out 1.1"], Faults().Take(1));
+        Assert.Equal(["3 omitted 1.1"], Faults().Take(1));
     }
 
     [Theory]
-    [InlineData("1.1", "lie", "3 sent 1.1 with other contents")]
-    [InlineData("1.2", "b", "3 left out 1.1")]
-    [InlineData("9999.1", "x", "3 left out 1.1")]
+    [InlineData("1.1", "lie", "3 sent 1.1 with different contents")]
+    [InlineData("1.2", "b", "3 omitted 1.1")]
+    [InlineData("9999.1", "x", "3 omitted 1.1")]
     public void A_liar_is_named_and_changes_nothing(string place, string text, string fault)
     {
         foreach (var liesFirst in new[] { true, false })
@@ -68,7 +68,7 @@ public sealed class FeedVoteTests
         Item(0, "2.1", "a");
         Item(1, "2.1", "a");
         Assert.Equal("2.1 a", Next());
-        Assert.Equal(["3 sent 1.1, which others do not have"], Faults());
+        Assert.Equal(["3 sent 1.1, which the other cores do not have"], Faults());
         Item(3, "2.1", "a");
         Item(3, "2.1", "a");
         Assert.Equal(["3 sent 2.1 after 2.1"], Faults());
@@ -154,7 +154,7 @@ public sealed class FeedVoteTests
         Item(2, "2.1", "x");
         Assert.Empty(_vote.Faults);
         Item(2, "30.1", "x");
-        Assert.Equal("2 left out 11.1", Faults()[0]);
+        Assert.Equal("2 omitted 11.1", Faults()[0]);
     }
 
     private static FeedPlace Place(string text) => FeedPlace.TryParse(text, out var place) ? place : throw new FormatException(text);

@@ -67,7 +67,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         var kept = await KeptSinceAsync(new(2, 2));
         Assert.Equal([new(null, first.GetProperty("event.created").GetDateTimeOffset() + TimeSpan.FromSeconds(10), 0, 0, 2)], kept);
         var channel = await KeptSinceAsync(new(1, 2) { Channels = Firsts(("events", 2)) });
-        Assert.Equal([kept[0] with { Channel = "events", What = "Events of the channel events" }], channel);
+        Assert.Equal([kept[0] with { Channel = "events", What = "Events in channel events" }], channel);
 
         // Here no event is of another channel.
         var answer = await _client.SearchAsync(new() { Scope = new(2, 2) { Channels = Firsts(("events", 1)) } }, default);
@@ -120,7 +120,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         for (var i = 0; i < 4; i++) await _replicas.ArchiveAsync(i, last: i < 3 ? 2UL : 1);
         var answer = await _client.SearchAsync(new(), default);
         Assert.Equal((null, new(1, 2)), (answer.Json, answer.Scope));
-        Assert.Equal("fewer than 2 replicas give the same answer", answer.Trouble);
+        Assert.Equal("no 2 cores returned the same result", answer.Trouble);
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         await _replicas.ArchiveAsync(2, last: 1);
         var alone = await _client.SearchAsync(new() { Kind = SearchKind.Count }, default);
         Assert.Null(alone.Json);
-        Assert.Contains("f + 1", alone.Trouble, StringComparison.Ordinal);
+        Assert.Contains("fewer than 2 cores", alone.Trouble, StringComparison.Ordinal);
         await _replicas.ArchiveAsync(3, last: 1);
         Assert.Equal("""{"count":1}""", (await _client.SearchAsync(new() { Kind = SearchKind.Count }, default)).Json.ToString());
     }

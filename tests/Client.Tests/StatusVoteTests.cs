@@ -148,8 +148,8 @@ public sealed class StatusVoteTests
         Assert.Equal(isStuck, Assert.Single(status.Outputs).IsStuck);
         Assert.Equal(
             isStuck
-                ? "output archive has written nothing since 2026-12-18 12:00:00 UTC: no room. It goes on by itself when the reason is " +
-                    "gone; to let it wait: massif output pause archive."
+                ? "output archive has written nothing since 2026-12-18 12:00:00 UTC: no room. It resumes automatically once the cause is " +
+                    "fixed. To pause it: massif output pause archive."
                 : null,
             status.Trouble);
     }

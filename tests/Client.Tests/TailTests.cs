@@ -41,7 +41,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         Assert.Equal("edge1/7/2/0", await NextAsync(tail));
 
         await _replicas.RestartAsync(0);
-        Assert.Equal("core1 is back", await NextAsync(tail));
+        Assert.Equal("core1 reconnected", await NextAsync(tail));
         await _replicas.StopAsync(1);
         Assert.StartsWith("core2 silent", await NextAsync(tail), StringComparison.Ordinal);
         await _replicas.StopAsync(2);
@@ -63,7 +63,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         Assert.True(await first);
         Assert.Equal("edge1/7/1/0", IdOf(tail.Current));
         Assert.DoesNotContain("nothing happened", tail.Current.Json!, StringComparison.Ordinal);
-        Assert.Equal("core4 differs: sent 1.1 with other contents", await NextAsync(tail));
+        Assert.Equal("core4 differs: sent 1.1 with different contents", await NextAsync(tail));
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         var others = new HashSet<string>(); // What the fourth sent may arrive before the next alarm or behind it.
         while (others.Count < 2 && await tail.MoveNextAsync())
             others.Add(tail.Current.Json is { } json ? AlarmInfo.Parse(json).Key[0].Value : $"{tail.Current.Replica} {tail.Current.News}");
-        Assert.Equal(["192.0.2.3", "core4 differs: sent 2.1 with other contents"], others.Order(StringComparer.Ordinal));
+        Assert.Equal(["192.0.2.3", "core4 differs: sent 2.1 with different contents"], others.Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         await ListeningAsync(0, 1, 2, 3);
         _replicas.Deliver(1, FakeReplica.Logins(0, 1, message: new string('x', 100_000)));
         Assert.True(await first);
-        Assert.Equal("skipped what is longer than 2,000 bytes before 1.1", tail.Current.News);
+        Assert.Equal("skipped an entry longer than 2,000 bytes before 1.1", tail.Current.News);
         _replicas.Deliver(2, FakeReplica.Logins(10, 1));
         Assert.Equal("edge1/7/2/0", await NextAsync(tail));
     }
@@ -131,7 +131,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         for (var i = tail.Current.Json is null ? 0 : 1; i < 60 * 500;) // On a busy machine a slow replica is told first.
         {
             var next = await NextAsync(tail);
-            if (next.Contains(" silent", StringComparison.Ordinal) || next.EndsWith("is back", StringComparison.Ordinal)) continue;
+            if (next.Contains(" silent", StringComparison.Ordinal) || next.EndsWith("reconnected", StringComparison.Ordinal)) continue;
             Assert.Equal($"edge1/7/{(i / 500) + 1}/{i % 500}", next);
             i++;
         }
@@ -148,7 +148,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         var opened = _client.OpenTail(new(TailKind.Events) { From = "beginning" });
         await using var tail = opened.RunAsync(_patience.Token).GetAsyncEnumerator();
         Assert.True(await tail.MoveNextAsync());
-        Assert.Equal("gap: 2 events between 1.0 and 3.0 are not kept any more", tail.Current.News);
+        Assert.Equal("gap: 2 events between 1.0 and 3.0 are no longer retained", tail.Current.News);
         Assert.Equal("3.0", opened.Next); // A reader that ends here has not got the next event.
         foreach (var seq in new[] { 3, 4, 5 }) Assert.Equal($"edge1/7/{seq}/0", await NextAsync(tail));
     }
@@ -165,14 +165,14 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         do Assert.True(await tail.MoveNextAsync());
         while (tail.Current.Replica is not null);
         Assert.EndsWith(
-            "between 1.0 and 2.0 is left out, because too few cores answered; when they are back, read again from 1.0",
+            "between 1.0 and 2.0 is skipped because too few cores responded; when they recover, read again from 1.0",
             tail.Current.News,
             StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("skips", "core4 differs: left out 1.1")]
-    [InlineData("invents", "core4 differs: sent 1.2, which others do not have")]
+    [InlineData("skips", "core4 differs: omitted 1.1")]
+    [InlineData("invents", "core4 differs: sent 1.2, which the other cores do not have")]
     [InlineData("claims a gap", null)]
     [InlineData("says nothing", null)]
     public async Task A_Byzantine_replica_changes_nothing(string how, string? named)

@@ -105,7 +105,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         using var client = new VotingClient(_replicas.Options with { Timeout = TimeSpan.FromMilliseconds(100) });
         var status = await client.GetStatusAsync(default);
         Assert.Equal(ReplicaState.Silent, status.Replicas[2].State);
-        Assert.Matches(@"^no answer in [\d.]+ s$", status.Replicas[2].Note);
+        Assert.Matches(@"^no response within [\d.]+ s$", status.Replicas[2].Note);
         Assert.True(status.Agreed);
     }
 
@@ -119,7 +119,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         Assert.Equal("rules: []\n", await client.GetRulesAsync(default));
         var alarms = await client.GetAlarmsAsync(default);
         Assert.True(alarms.Answered);
-        Assert.Equal((ReplicaState.Silent, "its answer is not UTF-8"), (alarms.Replicas[3].State, alarms.Replicas[3].Note));
+        Assert.Equal((ReplicaState.Silent, "the response is not UTF-8"), (alarms.Replicas[3].State, alarms.Replicas[3].Note));
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         Assert.Single(alarms.Alarms);
         Assert.Equal(ReplicaState.Silent, alarms.Replicas[3].State);
         // The second one if the machine is busy.
-        Assert.Matches("^(its list of alarms does not end in time|no answer in .* s)$", alarms.Replicas[3].Note);
+        Assert.Matches("^(timed out while listing alarms|no response within .* s)$", alarms.Replicas[3].Note);
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         });
         var status = await client.GetStatusAsync(default);
         Assert.True(status.Agreed);
-        Assert.Equal("Fewer than 3 replicas answered in 0.1 s; waiting up to 300 s.", Assert.Single(notes));
+        Assert.Equal("Fewer than 3 cores responded within 0.1 s; waiting up to 300 s.", Assert.Single(notes));
     }
 
     [Fact]
@@ -175,8 +175,8 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         var alarms = await client.GetAlarmsAsync(default);
         Assert.False(alarms.Answered);
         // On a busy machine the last one is given up because the three others have ended.
-        Assert.All(alarms.Replicas, replica => Assert.Matches("^(no answer in |its list of alarms does not end in time$)", replica.Note));
-        Assert.InRange(alarms.Replicas.Count(replica => replica.Note!.StartsWith("no answer in ", StringComparison.Ordinal)), 3, 4);
+        Assert.All(alarms.Replicas, replica => Assert.Matches("^(no response within |timed out while listing alarms$)", replica.Note));
+        Assert.InRange(alarms.Replicas.Count(replica => replica.Note!.StartsWith("no response", StringComparison.Ordinal)), 3, 4);
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public sealed class RuleFileTests
         Assert.Null(RuleFile.Parse("rules.yaml", Text, errors));
         Assert.Equal(
             [
-                "rules.yaml:2: rules[0].id: 'Bad Id' is not a rule id: 1 to 64 characters of a-z, 0-9 and '-'",
+                "rules.yaml:2: rules[0].id: 'Bad Id' is not a valid rule ID; use 1 to 64 characters of a-z, 0-9 and '-'",
                 "rules.yaml:5: rules[0].where: column 18: 'failed' is not a value of 'event.outcome'; allowed are success, failure, unknown",
                 "rules.yaml:6: rules[0].key: there is no field 'nowhere'",
                 "rules.yaml:7: rules[0].threshold: is 0 (allowed: 1 to 5000)",
@@ -110,10 +110,10 @@ public sealed class RuleFileTests
         "8: rules[0].reaction.edges: is \"here\" (allowed: all, origin, or a list of edges)")]
     [InlineData(
         "deny: user.name, for: 1h",
-        "8: rules[0].reaction.deny: 'user.name' is not an address in the key of the rule; allowed are source.ip")]
+        "8: rules[0].reaction.deny: 'user.name' is not an address field in the rule's key; allowed: source.ip")]
     [InlineData(
         "deny: destination.ip, for: 1h",
-        "8: rules[0].reaction.deny: 'destination.ip' is not an address in the key of the rule; allowed are source.ip")]
+        "8: rules[0].reaction.deny: 'destination.ip' is not an address field in the rule's key; allowed: source.ip")]
     [InlineData(
         "deny: source.ip, for: 1h, allow: x",
         "8: rules[0].reaction.allow: unknown key (allowed: approval, at_least, deny, edges, except, for, mode)")]

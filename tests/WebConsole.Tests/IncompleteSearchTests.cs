@@ -9,15 +9,17 @@ public sealed class IncompleteSearchTests(ConsoleFixture console) : IClassFixtur
     [ToolFact("chromium")]
     public async Task A_search_and_its_export_say_that_too_few_cores_answered()
     {
-        const string TooFew = "too few cores answered for them (have them: 1, did not answer: 1, needed: 2).";
+        const string TooFew = "too few cores can confirm them (available on: 1, not responding: 1, required: 2).";
         using var ofNewCores = new TestArchive();
         ofNewCores.Open.SkipTo(4);
         console.Replicas.OwnArchives[2] = console.Replicas.OwnArchives[3] = ofNewCores.Open;
         await console.Replicas.StopAsync(1);
+        console.Replicas.Deliver(4, FakeReplica.Logins(0, 1));
 
         await using var open = await console.OpenAsync("/search");
         await open.Page.GetByText(TooFew).WaitForAsync();
-        Assert.Equal(0, await open.Page.GetByText("No event fulfils this").CountAsync());
+        await open.Page.GetByText("The archive is behind").WaitForAsync();
+        Assert.Equal(0, await open.Page.GetByText("No matching events").CountAsync());
         var export = await open.Page.GotoAsync(new Uri(new(open.Page.Url), "/export?format=jsonl").ToString());
         Assert.Equal(502, export!.Status);
         Assert.EndsWith(TooFew, await export.TextAsync(), StringComparison.Ordinal);

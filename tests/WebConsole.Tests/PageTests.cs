@@ -41,9 +41,21 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         });
         await EachScreenAsync("/search?where=user.name:ROOT", async page =>
         {
-            await page.GetByText("Ignore them").ClickAsync();
+            await page.GetByText("Ignore case").ClickAsync();
             await page.Locator(".event-rows li").First.WaitForAsync();
         });
+    }
+
+    [ToolFact("chromium")]
+    public async Task Search_warns_about_a_mistyped_field_and_links_to_the_correction()
+    {
+        await using var open = await console.OpenAsync("/search?where=src_ip%3D203.0.113.9");
+        await open.Page.GetByRole(AriaRole.Alert).GetByText("There is no field 'src_ip'").WaitForAsync();
+        await open.Page.GetByText("No matching events").WaitForAsync();
+        await open.CheckBothAsync("a search with a warning");
+        await open.Page.GetByText("Use this suggestion").ClickAsync();
+        await open.Page.GetByRole(AriaRole.Heading, new() { Name = "6 events" }).WaitForAsync();
+        Assert.Equal(0, await open.Page.Locator(".query-warning").CountAsync());
     }
 
     [ToolFact("chromium")]

@@ -127,7 +127,7 @@ internal sealed class BlockFile : IDisposable
         for (var read = 0; read < length;)
         {
             var more = RandomAccess.Read(_file, bytes.AsSpan(read), offset + read);
-            if (more == 0) throw new IOException($"{Path} is shorter than it was.");
+            if (more == 0) throw new IOException($"{Path} has been truncated.");
             read += more;
         }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Massif.Client;
 using Massif.Domain;
 using Massif.Replicated.Rules;
 
@@ -26,7 +27,22 @@ internal static class RuleChange
 
         session.RulesRead = decided;
         var signed = decided.Length > 0 ? decided : await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
-        return PackedText.Unpack(signed, out _) ?? signed;
+        var text = PackedText.Unpack(signed, out _) ?? signed;
+        if (decided.Length == 0) await VerifyLocalCopyAsync(session, client, text, cancel);
+        return text;
+    }
+
+    /// <summary>Until the first rule change, cores report only the digest of their rules, and the text comes from this machine.</summary>
+    private static async Task VerifyLocalCopyAsync(DomainSession session, VotingClient client, string text, CancellationToken cancel)
+    {
+        if (RuleFile.Parse("rules", text, new()) is not { } local) return;
+        var digest = Convert.ToHexStringLower(local.Digest.AsSpan());
+        var others = (await client.GetStatusAsync(cancel)).Replicas
+            .Count(core => core.Report?.RulesDigest is { } reported && reported.Length == digest.Length && reported != digest);
+        if (others < session.Client.OneCorrect) return;
+        var source = session.Directory.Rules() is null ? "this program's built-in rules" : "a rules.yaml in this directory";
+        session.Say($"Warning: the cores run different rules from these, which come from {source}. The active rules are in each " +
+            "core's own rules.yaml until you deploy a set with: massif rules apply FILE");
     }
 
     /// <summary>Shows what changes, asks, signs the rules and waits until the cores have them. Returns the exit code.</summary>

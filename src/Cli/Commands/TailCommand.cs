@@ -1,14 +1,17 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using Massif.Cep;
 using Massif.Client;
+using Massif.Client.Queries;
+using Massif.Events;
 
 namespace Massif.Cli.Commands;
 
 /// <summary><c>massif tail</c>: prints events or alarms, new ones or from an earlier place on.</summary>
 internal static class TailCommand
 {
+    private static readonly QueryAdvice Advice = new("Select the start time with --from.", "To aggregate, use massif search --count-by.");
+
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
@@ -41,8 +44,8 @@ internal static class TailCommand
         };
         where.Validators.Add(result =>
         {
-            if (result.Tokens is [{ Value: var text }] && !TypedSearch.TryRead(text, out _, out var error))
-                result.AddError($"--where: {error}.");
+            if (result.Tokens is [{ Value: var text }] && TypedCondition.ErrorIn(text, Advice) is { } error)
+                result.AddError($"--where: {Output.Printable(error)}");
         });
         var command = new Command(
             "tail",
@@ -62,7 +65,7 @@ internal static class TailCommand
             new(parse.GetValue(what) == "alarms" ? TailKind.Alarms : TailKind.Events)
             {
                 From = PlaceOf(parse.GetValue(from)!)!,
-                Where = TypedCondition.Of(parse.GetValue(where)),
+                Where = TypedCondition.Of(parse.GetValue(where), Advice, parse),
             },
             parse.GetValue(domain)!,
             parse.GetValue(json),
@@ -111,7 +114,11 @@ internal static class TailCommand
         }
 
         if (tail.Next is { } next)
-            await error.WriteLineAsync($"continue with: massif tail {(request.Kind == TailKind.Alarms ? "alarms " : "")}--from {next}");
+        {
+            var filter = request.Where is null ? "" : $" --where {TypedCondition.Quote(parse.GetValue<string>("--where")!)}";
+            await error.WriteLineAsync(
+                $"continue with: massif tail {(request.Kind == TailKind.Alarms ? "alarms " : "")}--from {next}{filter}");
+        }
 
         return ExitCodes.Ok;
     }
@@ -133,10 +140,14 @@ internal static class TailCommand
         var isReplayed = fields.TryGetProperty("tags", out var tags) && tags.ValueKind == JsonValueKind.Array
             && tags.EnumerateArray().Any(tag => tag.ValueEquals("replayed"));
         var time = asRulesSeeIt && !isReplayed ? "event.created" : "@timestamp";
+        var origin = $"{Text(time)} {Text("event.id").Split('/')[0]} {Text("host.name")}";
+        if (Text("event.dataset") == ProbeFinding.Dataset)
+        {
+            var trigger = Text("process.name") is not "-" and var program ? $", triggered by {program}" : "";
+            return $"{origin} {ProbeFinding.Program}: {Text("message")} (probe {Text("rule.name")}{trigger})";
+        }
+
         var process = Text("log.syslog.procid") is { } id and not "-" ? $"[{id}]" : "";
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{Text(time)} {Text("event.id").Split('/')[0]} " +
-            $"{Text("host.name")} {Text("process.name")}{process}: {Text("message")}");
+        return $"{origin} {Text("process.name")}{process}: {Text("message")}";
     }
 }

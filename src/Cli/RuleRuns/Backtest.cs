@@ -34,6 +34,15 @@ internal sealed record BacktestResult(IReadOnlyList<PastAlarm> Alarms, long Even
 
     /// <summary>Gets whether only events that match the rule were asked for, and there are others.</summary>
     public bool LeavesOutOthers { get; init; }
+
+    /// <inheritdoc cref="RuleRun.MissingKeys"/>
+    public IReadOnlyList<long> MissingKeys { get; init; } = [];
+
+    /// <inheritdoc cref="RuleRun.HasEvicted"/>
+    public bool HasEvicted { get; init; }
+
+    /// <summary>Gets whether too few cores returned some of the stored events.</summary>
+    public bool IsIncomplete { get; init; }
 }
 
 /// <summary>Runs rules over earlier events and notes the alarms.</summary>
@@ -76,7 +85,11 @@ internal sealed class Backtest
     public BacktestResult End()
     {
         _run.End();
-        return new([.. _alarms.Values], _events, _events == 0 ? 0 : _start, _run.Now);
+        return new([.. _alarms.Values], _events, _events == 0 ? 0 : _start, _run.Now)
+        {
+            MissingKeys = _run.MissingKeys,
+            HasEvicted = _run.HasEvicted,
+        };
     }
 
     /// <summary>Runs rules over files.</summary>

@@ -15,6 +15,9 @@ internal sealed class RuleRun : ICorrelationOutput
     private const long Second = 1_000_000_000;
     private readonly Action<Alarm> _raised; // Takes each revision.
     private readonly CorrelationEngine _engine;
+    private readonly EventMatcher _matcher;
+    private readonly BatchMatches _matches = new();
+    private readonly long[] _missingKeys;
     private readonly EdgeProbes _probes;
     private readonly BatchBuilder _batch = new();
     private readonly EventDraft _alert = new();
@@ -32,11 +35,19 @@ internal sealed class RuleRun : ICorrelationOutput
         _probes = new(probes ? ProbeSet.Standard : [], [], _edge, new Counters());
         _raised = raised;
         _engine = new(rules, new() { EventsPerAlarm = 1 });
+        _missingKeys = new long[rules.Rules.Length];
+        _matcher = new(rules, _engine.Channels) { OnMissingKey = rule => _missingKeys[rule]++ };
         _waits = rules.Rules.Any(rule => rule.Definition.Unless is not null);
     }
 
     /// <summary>Gets the latest time of an event, nanoseconds since 1970 UTC.</summary>
     public long Now => _now;
+
+    /// <summary>Gets, for each rule in order, how many matching events it skipped because they lack a key field.</summary>
+    public IReadOnlyList<long> MissingKeys => _missingKeys;
+
+    /// <summary>Gets whether a rule reached its memory limit and evicted keys.</summary>
+    public bool HasEvicted => _engine.ForgottenKeys > 0;
 
     /// <summary>Gets or sets the edge of the next events. Replayed events of different edges are counted separately.</summary>
     public string Edge
@@ -97,7 +108,8 @@ internal sealed class RuleRun : ICorrelationOutput
     private void Send()
     {
         if (_batch.Count == 0) return;
-        _engine.OnBatch(new(_edge, 0, 1), ++_seq, _batch.Build(), this);
+        _matcher.Find(_batch.Build(), _matches);
+        _engine.OnBatch(new(_edge, 0, 1), ++_seq, _matches, this);
         _batch.Reset();
     }
 }

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Massif.Cep;
 using Massif.Cli.Commands;
 using Massif.Cli.RuleRuns;
+using Massif.Cli.Search;
 using Massif.Client;
 using Massif.Events;
 
@@ -25,14 +26,14 @@ internal static class ArchiveTest
     {
         var (test, draft) = (new Backtest(rules, probes: false), new EventDraft());
         var progress = new BacktestProgress(parse.InvocationConfiguration.Error);
+        var warnings = new SearchWarnings(parse, client);
         var page = new SearchRequest { Where = WhereOf(rules), Since = times.From, Until = times.To, Limit = PageMax };
         while (true)
         {
-            var answer = await client.SearchAsync(page, cancel);
+            var answer = await warnings.SearchAsync(page, cancel);
             if (answer.Json is not { } json)
             {
                 progress.End();
-                Output.Notes(parse, answer.Replicas);
                 parse.InvocationConfiguration.Error.WriteLine($"massif rules backtest: {Output.Printable(answer.Trouble!)}");
                 return null;
             }
@@ -49,7 +50,8 @@ internal static class ArchiveTest
         }
 
         progress.End();
-        var result = test.End();
+        warnings.Print();
+        var result = test.End() with { IsIncomplete = warnings.IsIncomplete };
         if (result.Events == 0 && page.Where is not null)
         {
             var any = await client.SearchAsync(new() { Since = times.From, Until = times.To, Limit = 1 }, cancel);

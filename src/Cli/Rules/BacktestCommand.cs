@@ -84,7 +84,8 @@ internal static class BacktestCommand
         if (await ResultOfAsync(parse, session, rules, cancel) is not { } result) return ExitCodes.Failed;
         if (parse.GetValue(Json)) BacktestReport.PrintJson(parse, result);
         else BacktestReport.Print(parse, result, rules);
-        return ExitCodes.Ok;
+        BacktestReport.PrintWarnings(parse, result, rules);
+        return result.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
     }
 
     private static async Task<BacktestResult?> ResultOfAsync(

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
-using Massif.Cep;
 using Massif.Cli.Commands;
 using Massif.Client;
+using Massif.Client.Queries;
 using Massif.Events;
 
 namespace Massif.Cli.Search;
@@ -12,6 +12,9 @@ namespace Massif.Cli.Search;
 internal static class SearchCommand
 {
     private const int LimitMax = 1_000_000;
+
+    private static readonly QueryAdvice Advice = new(
+        "Select the time range with --since and --until.", "To aggregate, use --count, --count-by FIELD, or --sql.");
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
@@ -24,14 +27,14 @@ internal static class SearchCommand
         };
         where.Validators.Add(result =>
         {
-            if (result.Tokens is [{ Value: var text }] && !TypedSearch.TryRead(text, out _, out var error))
-                result.AddError($"CONDITION: {error}.");
+            if (result.Tokens is [{ Value: var text }] && TypedCondition.ErrorIn(text, Advice) is { } error)
+                result.AddError($"CONDITION: {Output.Printable(error)}");
         });
         var since = PastTime.Option(
             "--since",
             "Match events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
         var until = PastTime.Option("--until", "Match events before this time.");
-        var count = new Option<bool>("--count") { Description = "Print only the number of matches." };
+        var count = new Option<bool>("--count") { Description = "Print only the number of matching events." };
         var countBy = FieldOption();
         var sql = new Option<string?>("--sql")
         {
@@ -40,15 +43,15 @@ internal static class SearchCommand
         };
         var limit = new Option<int?>("--limit")
         {
-            Description = "Return the newest N events, or the first N values or rows. Default: 100, or all events with --json, --csv, " +
-                "or --parquet.",
+            Description = "Return the newest N events (the oldest N with --csv or --parquet), or the first N values or rows. Default: " +
+                "100, or all events with --json, --csv, or --parquet.",
             HelpName = "N",
         };
         limit.Validators.Add(result =>
         {
             if (result.Tokens is [{ Value: var text }] && int.TryParse(text, CultureInfo.InvariantCulture, out var wanted)
                 && wanted is < 1 or > LimitMax)
-                result.AddError($"--limit is {wanted}; allowed: 1 to {LimitMax}.");
+                result.AddError($"--limit must be between 1 and {LimitMax}.");
         });
         var json = new Option<bool>("--json") { Description = "Print one JSON object per line." };
         var csv = new Option<bool>("--csv") { Description = "Print CSV with a header row." };
@@ -57,10 +60,11 @@ internal static class SearchCommand
         var timeout = OperatorAccess.TimeoutOption();
         var command = new Command(
             "search",
-            "Search stored events. A result is accepted only if f + 1 replicas return it identically; a replica that differs is " +
+            "Search stored events. A result is accepted only if f + 1 cores return it identically; a core that differs is " +
             "reported on standard error. Times are the event times that rules use. Events become searchable a few seconds after " +
-            "consensus.\n\n" +
-            "Exit status:\n0: The search completed, with or without matches.\n1: Fewer than f + 1 replicas returned the same result, or " +
+            "consensus. Warnings on standard error report terms that look like mistyped fields, and results that are truncated or " +
+            "may be incomplete.\n\n" +
+            "Exit status:\n0: The search completed, with or without matches.\n1: Fewer than f + 1 cores returned the same result, or " +
             "too few responded for part of the time range. Matches from the rest of the range are still printed.")
         {
             where, since, until, count, countBy, sql, limit, json, csv, parquet, domain, timeout,
@@ -75,7 +79,7 @@ internal static class SearchCommand
             new SearchRequest
             {
                 Kind = KindOf(parse.GetValue(count), parse.GetValue(countBy), parse.GetValue(sql)),
-                Where = TypedCondition.Of(parse.GetValue(where)),
+                Where = TypedCondition.Of(parse.GetValue(where), Advice, parse),
                 Since = parse.GetValue(since),
                 Until = parse.GetValue(until),
                 Field = parse.GetValue(countBy),
@@ -90,9 +94,20 @@ internal static class SearchCommand
             "massif search \"source.ip == 10.0.0.5 and event.action == login\" --since 7d",
             "massif search \"198.51.100.77 AND failed\"",
             "massif search segfault --count",
-            "massif search \"event.outcome == failure\" --since 1d --count-by user.name",
+            "massif search \"event.action:login event.outcome:failure NOT tags has same_attempt\" --count-by user.name",
             "massif search --since 1h --sql \"SELECT host_name, count(*) FROM events GROUP BY ALL\"",
             "massif search \"host.name == web-1\" --since 2026-12-01T00:00:00Z --parquet web-1.parquet");
+    }
+
+    /// <summary>Returns the error for a query that was typed as several arguments; null for any other command line.</summary>
+    public static string? SuggestQuotes(ParseResult parse)
+    {
+        // Words such as --cuont and -c are more likely mistyped options.
+        if (parse.CommandResult.Command.Name != "search" || parse.UnmatchedTokens.Count == 0) return null;
+        string[] words = [.. parse.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens)
+            .Select(token => token.Value).Concat(parse.UnmatchedTokens)];
+        if (words.Any(word => word is ['-', '-', ..] or ['-', _])) return null;
+        return $"The query must be a single argument. Put it in quotes: massif search {TypedCondition.Quote(string.Join(' ', words))}";
     }
 
     private static SearchKind KindOf(bool count, string? countBy, string? sql)
@@ -106,7 +121,7 @@ internal static class SearchCommand
     {
         var field = new Option<string?>("--count-by")
         {
-            Description = "Count the matches for each value of this field.",
+            Description = "Count the matching events for each value of this field. One login attempt can log several events.",
             HelpName = "FIELD",
         };
         field.CompletionSources.Add([.. FieldNames.All.Where(one => one != EventField.Flags).Select(FieldNames.NameOf)]);
@@ -114,11 +129,20 @@ internal static class SearchCommand
         {
             if (result.Tokens is not [{ Value: var name }]) return;
             if (!FieldNames.TryParse(name, out var known))
-                result.AddError($"--count-by: there is no field '{name}'; docs/reference/event-fields.md lists them.");
+                result.AddError($"--count-by: {Output.Printable(UnknownField(name))}");
             else if (known == EventField.Flags)
-                result.AddError("--count-by: an event has several tags. Count one: massif search \"tags has WORD\" --count");
+                result.AddError("--count-by: tags are not supported. To count one tag: massif search \"tags has NAME\" --count");
         });
         return field;
+    }
+
+    private static string UnknownField(string name)
+    {
+        if (name.StartsWith("labels.", StringComparison.Ordinal) && name.Length > "labels.".Length)
+            return "custom labels are not supported. Use --sql with the labels column.";
+        return FieldSuggestions.Closest(name) is { } meant
+            ? $"there is no field '{name}'. Did you mean {FieldNames.NameOf(meant)}?"
+            : $"there is no field '{name}'. See docs/reference/event-fields.md for the list of fields.";
     }
 
     private static void AtMostOne(CommandResult result, params Option[] options)

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Archive.Sql;
-using Massif.Cep;
 using Massif.Cli.Commands;
 using Massif.Client;
 
@@ -13,11 +12,7 @@ namespace Massif.Cli.Search;
 /// <param name="Json">JSON lines.</param>
 /// <param name="Csv">Comma-separated values.</param>
 /// <param name="Parquet">Path of a Parquet file.</param>
-internal sealed record SearchForm(bool Json, bool Csv, string? Parquet)
-{
-    /// <summary>Gets whether a program reads it, so that everything is wanted.</summary>
-    public bool IsForPrograms => Json || Csv || Parquet is not null;
-}
+internal sealed record SearchForm(bool Json, bool Csv, string? Parquet);
 
 /// <summary>Runs a search and prints it.</summary>
 internal sealed class SearchPrinter(ParseResult parse, VotingClient client, SearchRequest request, int? limit, SearchForm form)
@@ -27,13 +22,12 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    private IReadOnlyList<KeptSince> _kept = []; // Only those that matter for this search.
+    private readonly SearchWarnings _warnings = new(parse, client);
+    private bool _isEmpty = true;
 
     private TextWriter Text { get; } = PipeOutput.Of(parse);
 
     private TextWriter Error => parse.InvocationConfiguration.Error;
-
-    private bool IsIncomplete => _kept.Any(kept => kept.IsIncomplete);
 
     /// <summary>Runs the command.</summary>
     public static async Task<int> RunAsync(
@@ -53,13 +47,10 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     private async Task<int> RunAsync(CancellationToken cancel)
     {
         if (await PrintAsync(cancel) is not ExitCodes.Ok and var code) return code;
-        foreach (var kept in _kept)
-        {
-            await Error.WriteLineAsync(kept.Sentence(time => time.ToString("u", CultureInfo.InvariantCulture)));
-            if (form.Json && kept.IsIncomplete) await Text.WriteLineAsync(JsonOf(kept));
-        }
-
-        return IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
+        if (_isEmpty) await ExplainEmptyAsync(cancel);
+        _warnings.Print();
+        foreach (var kept in _warnings.Limits.Where(kept => form.Json && kept.IsIncomplete)) await Text.WriteLineAsync(JsonOf(kept));
+        return _warnings.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
     }
 
     private static string JsonOf(KeptSince kept)
@@ -90,13 +81,13 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         newest.Reverse();
         foreach (var one in newest)
             await Text.WriteLineAsync(form.Json ? Output.Json(parse, one) : TailCommand.EventLine(one, asRulesSeeIt: true));
-        if (newest.Count == 0 && code == ExitCodes.Ok && !form.Json) await SayNothingFoundAsync();
         return code;
     }
 
     /// <summary>Hands on the events page by page.</summary>
     private async Task<int> EachAsync(SearchRequest all, int most, Func<string, Task> take, CancellationToken cancel)
     {
+        var wanted = most;
         for (var page = all with { Limit = Math.Min(most, PageMax) }; ;)
         {
             var answer = await AskAsync(page, cancel);
@@ -105,6 +96,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
             {
                 await take(one.GetRawText());
                 most--;
+                _isEmpty = false;
             }
 
             if (!json.TryGetProperty("next", out var next)) return ExitCodes.Ok;
@@ -116,8 +108,11 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
             // The newest ones are the same whatever came before them.
             if (all.NewestFirst && json.GetProperty("events").EnumerateArray().LastOrDefault() is { ValueKind: JsonValueKind.Object } last)
-                _kept = [.. _kept.Where(kept => kept.Concerns(last.GetProperty("event.created").GetDateTimeOffset()))];
-            if (!form.IsForPrograms) await Error.WriteLineAsync("There are earlier ones. --limit N shows more, --count how many.");
+                _warnings.IgnoreBefore(last.GetProperty("event.created").GetDateTimeOffset());
+            await Error.WriteLineAsync(string.Create(
+                CultureInfo.InvariantCulture,
+                $"Result truncated to the {(all.NewestFirst ? "newest" : "oldest")} {wanted:N0} of the matching events. " +
+                $"Raise --limit to get more, or use --count for the total."));
             return ExitCodes.Ok;
         }
     }
@@ -126,31 +121,55 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     {
         var answer = await AskAsync(request with { Limit = Math.Min(limit ?? LimitDefault, PageMax) }, cancel);
         if (answer.Json is not { } json) return await RefuseAsync(answer);
-        if (request.Kind == SearchKind.Count)
-        {
-            await Text.WriteLineAsync(json.GetProperty("count").GetRawText());
-            if (json.GetProperty("count").GetInt64() == 0) await SuggestAsync();
-        }
+        if (request.Kind == SearchKind.Count) await Text.WriteLineAsync(json.GetProperty("count").GetRawText());
         else if (form.Json) foreach (var row in RowsOf(json)) await Text.WriteLineAsync(Output.Json(parse, row.GetRawText()));
         else if (RowsOf(json).Any()) PrintTable([.. RowsOf(json)]);
-        else await SayNothingFoundAsync();
-        if (json.TryGetProperty("more", out var more) && more.GetBoolean()) await Error.WriteLineAsync("There are more rows; see --limit.");
-        if (json.TryGetProperty("different", out var values) && values.GetInt64() is var different && different > RowsOf(json).Count())
-            await Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{different:N0} different values; see --limit."));
+        await CheckSizeAsync(json, limit ?? LimitDefault);
         return ExitCodes.Ok;
     }
 
-    private async Task SayNothingFoundAsync()
+    /// <summary>Records whether a count or a table is empty, and warns if it is truncated.</summary>
+    private async Task CheckSizeAsync(JsonElement result, int wanted)
     {
-        if (!IsIncomplete) await Error.WriteLineAsync("No such events.");
-        await SuggestAsync();
+        var rows = request.Kind == SearchKind.Count ? result.GetProperty("count").GetInt64() : RowsOf(result).Count();
+        _isEmpty = rows == 0;
+        var remedy = rows == wanted && wanted < PageMax ? "Raise --limit to get more." : "A core returns no more; narrow the query.";
+        if (result.TryGetProperty("more", out var more) && more.GetBoolean())
+            await Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"Result truncated after row {rows:N0}. {remedy}"));
+        if (result.TryGetProperty("different", out var values) && values.GetInt64() is var all && all > rows)
+        {
+            await Error.WriteLineAsync(
+                string.Create(CultureInfo.InvariantCulture, $"Result truncated to the top {rows:N0} of {all:N0} values. {remedy}"));
+        }
     }
 
-    private async Task SuggestAsync()
+    private async Task ExplainEmptyAsync(CancellationToken cancel)
     {
-        if (request.Where is { } where && CaselessCondition.Of(where) is { } caseless)
-            await Error.WriteLineAsync($"Upper and lower case differ here. To ignore them: {Output.Printable(caseless)}");
+        if (request.Since >= (request.Until ?? TimeProvider.System.GetUtcNow()))
+        {
+            var reason = request.Until is null ? "in the future" : "not before --until";
+            await Error.WriteLineAsync($"The time range is empty: --since is {reason}.");
+            return;
+        }
+
+        var none = request.Kind switch
+        {
+            SearchKind.Rows => "The SQL statement returned no rows",
+            SearchKind.Values => $"No matching events have the field {request.Field}",
+            _ => "No matching events",
+        };
+        if (request.Kind != SearchKind.Count && form is { Json: false, Csv: false, Parquet: null } && !_warnings.IsIncomplete)
+            await Error.WriteLineAsync(_warnings.HasGaps ? $"{none} in the part of the time range that was searched." : $"{none}.");
+
+        // An empty table does not prove that no event matched, and then the case-insensitive form would match too.
+        if (request.Where is null || (request.Kind is SearchKind.Rows or SearchKind.Values && await HasMatchAsync(cancel))) return;
+        if (await CaseCheck.FindAsync(request, client.SearchAsync, cancel) is { } caseless)
+            await Error.WriteLineAsync($"Field comparisons are case-sensitive. This query has matches: {Output.Printable(caseless)}");
     }
+
+    private async Task<bool> HasMatchAsync(CancellationToken cancel) =>
+        (await client.SearchAsync(request with { Kind = SearchKind.Events, Limit = 1, IsUrgent = true }, cancel))
+            .Json?.GetProperty("events").GetArrayLength() != 0;
 
     private void PrintTable(List<JsonElement> rows)
     {
@@ -183,6 +202,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
             if (answer.Json is not { } json) return await RefuseAsync(answer);
             if (request.Kind == SearchKind.Count) rows.Add(json.GetRawText());
             else foreach (var row in RowsOf(json)) rows.Add(row.GetRawText());
+            await CheckSizeAsync(json, limit ?? PageMax);
         }
 
         if (form.Parquet is { } file) rows.WriteParquet(file);
@@ -192,13 +212,10 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private async Task<SearchAnswer> AskAsync(SearchRequest page, CancellationToken cancel)
     {
-        var answer = client.SearchAsync(page, cancel);
+        var answer = _warnings.SearchAsync(page, cancel);
         if (!Console.IsErrorRedirected && await Task.WhenAny(answer, Task.Delay(Patience, cancel)) != answer)
-            await Error.WriteLineAsync("searching ... (Ctrl-C ends it)");
-        var found = await answer;
-        Output.Notes(parse, found.Replicas);
-        if (page.Scope is null) _kept = [.. (await client.KeptSinceAsync(found, cancel)).Where(kept => kept.Concerns(request.Since))];
-        return found;
+            await Error.WriteLineAsync("Searching... (press Ctrl-C to cancel)");
+        return await answer;
     }
 
     private async Task<int> RefuseAsync(SearchAnswer answer)

@@ -50,11 +50,11 @@ public static class AssetFile
                 PlacesMax),
         };
         map.End();
-        if (!map.Has("hosts") && !map.Has("addresses")) map.Error("hosts", "is missing, and so is 'addresses'; an asset has one of them");
+        if (!map.Has("hosts") && !map.Has("addresses")) map.Error("hosts", "is missing; an asset needs 'hosts' or 'addresses'");
         foreach (var (key, place) in asset.Hosts.Select(host => ("hosts", host))
                      .Concat(asset.Networks.Select(network => ("addresses", network.ToString()))))
         {
-            if (!places.TryAdd(place, asset.Name)) map.Error(key, $"has {place}, which '{places[place]}' has already");
+            if (!places.TryAdd(place, asset.Name)) map.Error(key, $"lists {place}, which already belongs to '{places[place]}'");
         }
 
         return asset;
@@ -75,7 +75,7 @@ public static class AssetFile
         foreach (var item in map.List("hosts", 0, PlacesMax))
         {
             if (item is YamlScalar { Text.Length: > 0 } host) hosts.Add(host.Text);
-            else map.Error(item, $"is {item.Kind}", "the name of a host, as in host.name of its events");
+            else map.Error(item, $"is {item.Kind}", "a host name, as it appears in host.name");
         }
 
         return hosts;

@@ -5,7 +5,6 @@ using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Commands;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Microsoft.AspNetCore.Http;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Massif.Mis.Core.Members;
-using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Api;
 

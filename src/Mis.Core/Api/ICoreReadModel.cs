@@ -1,7 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Commands;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Rules;

@@ -35,7 +35,9 @@ internal sealed class CefFormat : IOutputFormat
         pairs.Add("cat"u8, view, EventField.Category);
         pairs.Add("outcome"u8, view, EventField.Outcome);
         pairs.Add("dvchost"u8, view, EventField.Host);
-        pairs.Add("deviceProcessName"u8, view, EventField.App);
+        var isFinding = ProbeFinding.Is(view);
+        if (isFinding) pairs.Add("deviceProcessName"u8, ProbeFinding.ProgramUtf8);
+        pairs.Add(isFinding ? "dproc"u8 : "deviceProcessName"u8, view, EventField.App);
         pairs.Add("app"u8, view, EventField.Protocol);
         AddAddress(ref pairs, view, EventField.SourceAddress);
         pairs.Add("spt"u8, view, EventField.SourcePort);

@@ -38,7 +38,9 @@ internal sealed class LeefFormat : IOutputFormat
         pairs.Add("usrName"u8, view, EventField.UserName);
         // The keys below are our own: LEEF has none for these fields.
         pairs.Add("hostName"u8, view, EventField.Host);
-        pairs.Add("processName"u8, view, EventField.App);
+        var isFinding = ProbeFinding.Is(view);
+        if (isFinding) pairs.Add("processName"u8, ProbeFinding.ProgramUtf8);
+        pairs.Add(isFinding ? "dstProcessName"u8 : "processName"u8, view, EventField.App);
         pairs.Add("applicationProtocol"u8, view, EventField.Protocol);
         pairs.Add("srcHostName"u8, view, EventField.SourceHost);
         pairs.Add("srcUsrName"u8, view, EventField.SourceUser);

@@ -42,13 +42,15 @@ internal sealed class OcsfFormat : JsonFormat
     /// <inheritdoc />
     protected override void Write(Utf8JsonWriter json, in EventView view, EventId id)
     {
-        var activity = ActivityOf(view.Action);
+        var isFinding = ProbeFinding.Is(view);
+        var activity = isFinding ? Other : ActivityOf(view.Action); // A probe may name its finding "login".
         var isLogin = activity is Logon or Logoff;
         Begin(json, isLogin ? Authentication : BaseEvent, activity, view.Time ?? view.TimeObserved, view.Severity);
         if (activity == Other) json.WriteString("activity_name"u8, view.Text(EventField.Action));
         if (view.Outcome != EventOutcome.None) json.WriteNumber("status_id"u8, StatusOf(view.Outcome));
         WriteText(json, "message"u8, view, EventField.Message);
         BeginMetadata(json, Descriptions.IdOf(id, stackalloc byte[Descriptions.EventIdBytesMax]));
+        if (isFinding) json.WriteString("log_provider"u8, ProbeFinding.ProgramUtf8);
         WriteTime(json, "logged_time"u8, view.TimeObserved);
         WriteText(json, "original_time"u8, view, EventField.TimestampText);
         json.WriteEndObject();

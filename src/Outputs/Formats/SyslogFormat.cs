@@ -52,13 +52,14 @@ internal sealed class SyslogFormat(SyslogHeader header, IOutputFormat format) : 
             host = address[..addressLength];
         }
 
+        var isFinding = ProbeFinding.Is(view);
         WriteHeader(destination, new()
         {
             Priority = (view.Facility * 8) + view.Severity,
             Time = view.EventTime,
             Host = host,
-            Program = view.Text(EventField.App),
-            Process = view.Text(EventField.ProcId),
+            Program = isFinding ? ProbeFinding.ProgramUtf8 : view.Text(EventField.App),
+            Process = isFinding ? default : view.Text(EventField.ProcId),
             Kind = view.Text(EventField.MsgId),
             Id = Descriptions.IdOf(id, stackalloc byte[Descriptions.EventIdBytesMax]),
         });

@@ -37,7 +37,7 @@ internal sealed class DirectiveTranslation(EventFinder finder)
             catch (DirectiveException wrong)
             {
                 reasons.Add(wrong);
-                notes.Add($"without an alarm of level {alarm.Path.Count}: {wrong.Message}");
+                notes.Add($"omits the level {alarm.Path.Count} alarm: {wrong.Message}");
             }
         }
 
@@ -61,8 +61,8 @@ internal sealed class DirectiveTranslation(EventFinder finder)
         var product = directive.Priority * surest[^1].Reliability;
         var value = product > 0 ? (RiskDivisor + product - 1) / product : int.MaxValue;
         notes.Add(value > AssetValueMax
-            ? "OSSIM itself would only show an event, because the risk is too low for an alarm"
-            : $"OSSIM itself would raise an alarm only for machines with a value of {value} or more");
+            ? "in OSSIM, the risk is too low to raise an alarm"
+            : $"OSSIM raises this alarm only for an asset value of {value} or more");
         return [new(surest, AlarmSeverity.Low)];
 
         void Walk(IReadOnlyList<DirectiveRule> path, int before)
@@ -98,7 +98,7 @@ internal sealed class DirectiveTranslation(EventFinder finder)
         static int Longest(DirectiveRule one) => one.Next.Select(next => Math.Max(next.Seconds, Longest(next))).DefaultIfEmpty(0).Max();
     }
 
-    private static string SourceOf(Directive directive) => directive.First.PluginIds is [var id, ..] ? $"plugin {id}" : "classes of events";
+    private static string SourceOf(Directive directive) => directive.First.PluginIds is [var id, ..] ? $"plugin {id}" : "event categories";
 
     /// <summary>A way through the directive that raises an alarm.</summary>
     private sealed record AlarmPath(IReadOnlyList<DirectiveRule> Path, AlarmSeverity Severity);

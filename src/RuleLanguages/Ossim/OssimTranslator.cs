@@ -24,7 +24,7 @@ public sealed class OssimTranslator(OssimPlugins plugins, IReadOnlyList<string> 
             foreach (var entry in DirectiveReader.Read(file))
             {
                 var mistake = entry.Directive is { } one && !seen.TryAdd(one.Id, file.File)
-                    ? $"it has the same id as a directive in {seen[one.Id]}"
+                    ? $"duplicates the ID of a directive in {seen[one.Id]}"
                     : entry.Mistake;
                 results.Add(entry.Directive is { } directive && mistake.Length == 0
                     ? _translation.Translate(file.File, directive)

@@ -21,7 +21,7 @@ internal sealed class CorrelationTranslation(IReadOnlyList<SigmaDocument> docume
             foreach (var part in parts.Where(part => part.Correlation is not null)) Translate(part);
             if (parts.Find(part => part.Result.State != RuleState.Active) is { } missing)
             {
-                document.Refuse(missing.Result.State, $"it needs '{missing.Result.Title}': {missing.Result.Reason}");
+                document.Refuse(missing.Result.State, $"depends on '{missing.Result.Title}': {missing.Result.Reason}");
                 return;
             }
 
@@ -42,11 +42,11 @@ internal sealed class CorrelationTranslation(IReadOnlyList<SigmaDocument> docume
         var definition = document.Definition!;
         if (document.Rule is { } rule) return new(rule.Head, definition.Where, 1, field => rules.FieldOf(rule, field));
         if (document.Correlation!.Type != "event_count")
-            throw new SigmaException($"'{document.Result.Title}' is a {document.Correlation.Type}, which cannot be a part of another one");
+            throw new SigmaException($"'{document.Result.Title}' is a {document.Correlation.Type}, which cannot be nested");
         var first = PartOf(Find(document.Correlation.Rules[0]));
         return first with { Head = document.Correlation.Head, Where = definition.Where, Count = (int)definition.Threshold };
     }
 
     private SigmaDocument Find(string name) => documents.FirstOrDefault(document => document.Head?.IsCalled(name) == true)
-        ?? throw new SigmaException($"no rule here has the id or name '{name}'");
+        ?? throw new SigmaException($"no loaded rule has the ID or name '{name}'");
 }

@@ -61,7 +61,7 @@ internal sealed class RuleTranslation(
         }
         catch (EncoderFallbackException)
         {
-            throw new SigmaException("it has half a character: a surrogate without the other one");
+            throw new SigmaException("it contains an unpaired surrogate");
         }
     }
 

@@ -33,7 +33,7 @@ internal sealed class SigmaDocument(TranslatedRule result)
     }
 
     /// <summary>Notes that it raises no alarms of its own, because a correlation uses it.</summary>
-    public void BecomePartOf(string correlation) => Result = Result with { Reason = $"a part of '{correlation}'", Definition = null };
+    public void BecomePartOf(string correlation) => Result = Result with { Reason = $"used by '{correlation}'", Definition = null };
 
     /// <summary>Notes that it cannot raise alarms.</summary>
     public void Refuse(RuleState state, string reason) => Result = Result with { State = state, Reason = reason, Definition = null };

@@ -25,7 +25,7 @@ public sealed class SigmaTranslator(SourceCatalog catalog, IReadOnlyList<SigmaPi
         {
             var result = document.Result;
             if (result.Definition is not { } definition || ids.TryAdd(definition.Id, result.File)) continue;
-            document.Refuse(RuleState.NotUnderstood, $"it has the same id as a rule in {ids[definition.Id]}");
+            document.Refuse(RuleState.NotUnderstood, $"duplicates the ID of a rule in {ids[definition.Id]}");
         }
 
         return [.. documents.Select(document => document.Result)];
@@ -41,7 +41,7 @@ public sealed class SigmaTranslator(SourceCatalog catalog, IReadOnlyList<SigmaPi
 
     private static SigmaDocument Read(YamlMap map)
     {
-        const string unfinished = "it refers to itself"; // Stays only with a correlation that waits for its own result.
+        const string unfinished = "circular reference"; // Stays only with a correlation that waits for its own result.
         var document = new SigmaDocument(new(map.File, RuleReader.Text(map, "title"), "", RuleState.NotUnderstood, unfinished, null));
         try
         {

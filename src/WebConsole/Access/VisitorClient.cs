@@ -50,6 +50,13 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
         return [.. kept.Where(one => one.Channel is null || visitor.Channels is not { } channels || channels.Contains(one.Channel))];
     }
 
+    /// <summary>Returns why a search may have missed recent events; null if it is up to date.</summary>
+    public async Task<SearchLag?> GetLagAsync(SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel)
+    {
+        var lag = await Task.Run(() => client.GetLagAsync(answer, until, cancel), cancel);
+        return lag is null || visitor.Channels is null ? lag : lag with { Events = null }; // The count includes all channels.
+    }
+
     /// <summary>Returns one alarm with its events.</summary>
     public async Task<AlarmDetail> GetAlarmAsync(string id, CancellationToken cancel)
     {

@@ -1,14 +1,21 @@
-using Massif.Cep;
+using Massif.Client.Queries;
 
 namespace Massif.WebConsole.Shared;
 
-/// <summary>What people type into the line of a search.</summary>
+/// <summary>Queries that users type into the console.</summary>
 internal static class Condition
 {
-    /// <summary>Returns the condition that replicas understand, null for all events, and the first mistake, if any.</summary>
+    private static readonly QueryAdvice Advice = new(
+        "Select the time range next to the search box on the Search page.",
+        "To count events by field, use the Fields panel on the Search page.");
+
+    /// <summary>Returns the condition to send to the cores, null for all events, and the first error, if any.</summary>
     public static (string? Where, string? Mistake) Read(string? typed)
     {
-        if (string.IsNullOrWhiteSpace(typed)) return (null, null);
-        return TypedSearch.TryRead(typed, out var where, out var mistake) ? (where, null) : (null, mistake);
+        var query = TypedQuery.Parse(typed, Advice);
+        return (query.Condition, query.Error);
     }
+
+    /// <summary>Returns the warnings for a valid query.</summary>
+    public static IReadOnlyList<QueryHint> HintsFor(string? typed) => TypedQuery.Parse(typed, Advice).Hints;
 }

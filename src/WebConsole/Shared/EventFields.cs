@@ -29,6 +29,9 @@ public sealed class EventFields(string json)
     /// <summary>Gets the edge that received it.</summary>
     public string Edge => Id.Split('/')[0];
 
+    /// <summary>Gets whether a probe generated it, rather than the program in <c>process.name</c>.</summary>
+    public bool IsProbeFinding => this["event.dataset"] == ProbeFinding.Dataset;
+
     /// <summary>Gets the time that rules use: that of the edge, or for a replayed event that of the line.</summary>
     public string Time => (_all.Any(one => one is { Name: "tags", Value: "replayed" }) ? this["@timestamp"] : this["event.created"]) ?? "";
 

@@ -150,7 +150,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
         var (code, text, _) = await It.CheckAsync();
         Assert.Equal(expected, code);
         Assert.Matches("(?m)^outputs +warning +archive: the destination refused 2 records\n +-> read archive.refused.jsonl ", text);
-        Assert.Matches($"(?m)^ +{result} +archive: .*no room\n +-> It goes on by itself", text);
+        Assert.Matches($"(?m)^ +{result} +archive: .*no room\n +-> It resumes automatically", text);
     }
 
     [Fact]

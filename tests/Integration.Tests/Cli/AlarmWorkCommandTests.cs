@@ -89,7 +89,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         var (first, _) = await TwoAlarmsAsync();
         string[] except = ["alarm", "except", first, "--for", "30d", "--reason", "our scanners", "--network"];
         await ExpectAsync(2, "192.0.2.1 is not in 10.1.0.0/16.", [.. except, "10.1.0.0/16"]);
-        await ExpectAsync(2, "\"192.0.2.1\" is not a network; allowed: ", [.. except, "192.0.2.1"]);
+        await ExpectAsync(2, "\"192.0.2.1\" is not a network; use CIDR", [.. except, "192.0.2.1"]);
         await ExpectAsync(2, "192.0.0.0/7 is too wide for an exception; allowed: /8 or narrower", [.. except, "192.0.0.0/7"]);
         var (code, output, error) = await DoAsync([.. except, "192.0.2.77/16"]);
         Assert.Equal((0, ""), (code, error));

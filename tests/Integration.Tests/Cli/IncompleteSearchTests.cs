@@ -6,8 +6,8 @@ namespace Massif.Integration.Tests.Cli;
 [Trait(Tier.Name, Tier.System)]
 public sealed class IncompleteSearchTests : OperatorCommands
 {
-    private const string TooFew = "Events before 1970-01-01 00:00:20Z were not searched: too few cores answered for them";
-    private const string OneIsAway = TooFew + " (have them: 1, did not answer: 1, needed: 2).\n";
+    private const string TooFew = "Events before 1970-01-01 00:00:20Z were not searched: too few cores can confirm them";
+    private const string OneIsAway = TooFew + " (available on: 1, not responding: 1, required: 2).\n";
 
     private volatile int _slowCore = -1;
 
@@ -16,12 +16,12 @@ public sealed class IncompleteSearchTests : OperatorCommands
     {
         Keep(1, 1, 2, 2);
         var (code, output, error) = await RunAsync("search", "--count");
-        Assert.Equal((0, "4\n"), (code, output));
+        Assert.Equal((0, "4\n", ""), (code, output, error)); // The cores that joined later are not worth a warning.
         await StopAsync(1);
 
         (code, output, error) = await RunAsync("search", "192.0.2.1");
         Assert.Equal((1, ""), (code, output));
-        Assert.DoesNotContain("No such events", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("No matching events", error, StringComparison.Ordinal);
         Assert.EndsWith(OneIsAway, error, StringComparison.Ordinal);
         (code, output, error) = await RunAsync("search", "192.0.2.1", "--json");
         Assert.Equal((1, """{"incomplete":{"before":"1970-01-01T00:00:20Z","have":1,"silent":1,"needed":2}}""" + "\n"), (code, output));
@@ -30,6 +30,10 @@ public sealed class IncompleteSearchTests : OperatorCommands
         Assert.Equal((1, "2\n"), (code, output));
         (code, output, _) = await RunAsync("search", "--csv");
         Assert.Equal((1, 3), (code, output.Count(letter => letter == '\n')));
+
+        (code, _, error) = await DoAsync("rules", "backtest", "--from", "1970-01-01T00:00:00Z", "--rules", WriteRule());
+        Assert.Equal(1, code);
+        Assert.EndsWith(OneIsAway, error, StringComparison.Ordinal);
 
         // These answers would be the same with the older events.
         Assert.Equal(0, (await RunAsync("search", "--since", "1970-01-01T00:00:20Z")).Code);
@@ -43,8 +47,11 @@ public sealed class IncompleteSearchTests : OperatorCommands
         await StopAsync(1);
         var (code, _, error) = await RunAsync("search");
         Assert.Equal(1, code);
-        Assert.Equal(
-            "Earlier events were not searched: too few cores answered for them (have them: 1, did not answer: 1, needed: 2).\n", error);
+        Assert.StartsWith("core2: silent: ", error, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "\nEarlier events were not searched: too few cores can confirm them (available on: 1, not responding: 1, required: 2).\n",
+            error,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -52,11 +59,12 @@ public sealed class IncompleteSearchTests : OperatorCommands
     {
         Keep(1, 2, 2, 2);
         Assert.Equal(
-            (0, "2\n", $"{TooFew} (have them: 1, did not answer: 0, needed: 2).\n"),
+            (0, "2\n", $"{TooFew} (available on: 1, not responding: 0, required: 2).\n"),
             OnlyLastNote(await RunAsync("search", "--count", "--json")));
         await StopAsync(0);
         Assert.Equal(
-            (0, "2\n", $"{TooFew} (have them: 0, did not answer: 1, needed: 2).\n"), OnlyLastNote(await RunAsync("search", "--count")));
+            (0, "2\n", $"{TooFew} (available on: 0, not responding: 1, required: 2).\n"),
+            OnlyLastNote(await RunAsync("search", "--count")));
     }
 
     [Fact]
@@ -64,7 +72,8 @@ public sealed class IncompleteSearchTests : OperatorCommands
     {
         Keep(2, 2);
         Assert.Equal(
-            (1, "2\n", $"{TooFew} (have them: 0, did not answer: 2, needed: 2).\n"), OnlyLastNote(await RunAsync("search", "--count")));
+            (1, "2\n", $"{TooFew} (available on: 0, not responding: 2, required: 2).\n"),
+            OnlyLastNote(await RunAsync("search", "--count")));
         foreach (var core in new[] { 2, 3 }) // Their archives were only not open.
         {
             await StopAsync(core);
@@ -72,7 +81,7 @@ public sealed class IncompleteSearchTests : OperatorCommands
         }
 
         Assert.Equal(
-            (0, "2\n", "Events before 1970-01-01 00:00:20Z are not kept any more.\n"), OnlyLastNote(await RunAsync("search", "--count")));
+            (0, "2\n", "Events before 1970-01-01 00:00:20Z are no longer retained.\n"), OnlyLastNote(await RunAsync("search", "--count")));
     }
 
     [Fact]
@@ -87,6 +96,45 @@ public sealed class IncompleteSearchTests : OperatorCommands
         Assert.Equal(whenAllAreFast, await RunAsync("search", "--count"));
     }
 
+    [Fact]
+    public async Task An_empty_archive_that_once_had_events_says_so()
+    {
+        Keep(3, 3, 3, 3);
+        const string Expected = "No matching events in the part of the time range that was searched.\n" +
+            "Earlier events are no longer retained.\n";
+        Assert.Equal((0, "", Expected), await RunAsync("search"));
+    }
+
+    [Fact]
+    public async Task A_search_warns_if_the_archives_are_behind_the_feed()
+    {
+        Keep(1, 1, 1, 1);
+        for (var seq = 1UL; seq <= 2; seq++) Deliver(seq, FakeReplica.Logins(0, 1, $"192.0.2.{seq}"));
+        Replicas[0].Deliver(3, FakeReplica.Logins(0, 1, "192.0.2.3")); // One core alone may be lying.
+        Assert.Equal((0, "4\n", ""), await RunAsync("search", "--count"));
+
+        Replicas[1].Deliver(3, FakeReplica.Logins(0, 1, "192.0.2.3"));
+        const string Behind = "The archive is behind: 1 recent event was not searched. See: massif status\n";
+        string[][] forms = [[], ["--count"], ["--count-by", "source.ip"], ["--sql", "SELECT 1"], ["--json"], ["--csv"]];
+        foreach (var form in forms)
+        {
+            var (code, _, error) = await RunAsync(["search", .. form]);
+            Assert.Equal((0, Behind), (code, error));
+        }
+    }
+
+    [Fact]
+    public async Task A_search_warns_if_too_few_cores_are_running_to_agree_on_new_events()
+    {
+        Keep(1, 1, 1, 1);
+        await StopAsync(2);
+        Assert.DoesNotContain("Recent events", (await RunAsync("search", "--count")).Error, StringComparison.Ordinal);
+        await StopAsync(3);
+        var (code, output, error) = await RunAsync("search", "--count");
+        Assert.Equal((0, "4\n"), (code, output));
+        Assert.Contains("too few cores are responding to agree on new events", error, StringComparison.Ordinal);
+    }
+
     protected override EventArchive? ArchiveOf(int replica)
     {
         if (replica == _slowCore) Thread.Sleep(TimeSpan.FromSeconds(2)); // Longer than a search without --timeout waits for it.
@@ -95,6 +143,13 @@ public sealed class IncompleteSearchTests : OperatorCommands
 
     private static (int, string, string) OnlyLastNote((int Code, string Output, string Error) run) =>
         (run.Code, run.Output, run.Error.TrimEnd().Split('\n')[^1] + "\n");
+
+    private string WriteRule()
+    {
+        var file = Path.Combine(DirectoryPath, "rules.yaml");
+        File.WriteAllText(file, "rules:\n  - {id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}\n");
+        return file;
+    }
 
     private void Keep(params ulong[] firsts)
     {

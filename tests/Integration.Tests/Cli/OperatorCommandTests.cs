@@ -241,6 +241,16 @@ public sealed class OperatorCommandTests : OperatorCommands
         Assert.Equal("CLAIMED edge1 - -: m", TailCommand.EventLine(Live));
     }
 
+    [Fact]
+    public void A_probe_finding_is_not_attributed_to_the_program_that_triggered_it()
+    {
+        const string Finding = """
+            {"event.id":"edge1/7/1/0","@timestamp":"T","event.dataset":"massif.probe","host.name":"web-1","process.name":"sshd",
+             "log.syslog.procid":"200","rule.name":"guessing","message":"m"}
+            """;
+        Assert.Equal("T edge1 web-1 massif-probe: m (probe guessing, triggered by sshd)", TailCommand.EventLine(Finding));
+    }
+
     [Theory]
     [InlineData("massif_path_faults_total{neighbour=\"relay1\",reason=\"bad_mac\"}", "path faults (relay1, bad mac)")]
     [InlineData("massif_evidence_total{kind=\"wrong_payload\"}", "evidence (wrong payload)")]

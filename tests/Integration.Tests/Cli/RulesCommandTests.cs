@@ -126,6 +126,16 @@ public sealed class RulesCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_backtest_reports_matching_events_that_lack_a_key_field()
+    {
+        var rules = _directory.Write(
+            "rules.yaml", "rules:\n  - {id: one, version: 1, title: One, where: user.name == root, key: [destination.ip]}\n");
+        var log = _directory.Write("auth.log", Line(1, 9) + Line(2, 9) + Unit("03", "web-1", "Stopped"));
+        var result = await CommandLineTests.Run("rules", "backtest", "--input", log, "--rules", rules);
+        Assert.Equal((0, "Warning: one skipped 2 matching events with a missing key field (destination.ip).\n"), Refused(result));
+    }
+
+    [Fact]
     public async Task A_backtest_notices_what_did_not_come()
     {
         var rules = _directory.Write("rules.yaml", NotBack);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Replicated.Rules;
 
 namespace Massif.Integration.Tests.Cli;
 
@@ -28,13 +29,14 @@ public sealed class SearchCommandTests : OperatorCommands
         await ArchiveAsync(last: 3); // An alarm has a position too.
 
         var (code, output, error) = await RunAsync("search", "source.ip == 192.0.2.1", "--limit", "2");
-        Assert.Equal((0, "There are earlier ones. --limit N shows more, --count how many.\n"), (code, error));
+        Assert.Equal(0, code);
+        Assert.StartsWith("Result truncated to the newest 2 of the matching events.", error, StringComparison.Ordinal);
         const string Second = "1970-01-01T00:00:01.000000000Z edge1 - -: a, \"b\" \\u001b[31m\n";
         Assert.StartsWith(Second + "1970-01-01T00:00:02", output, StringComparison.Ordinal);
 
         Assert.Equal((0, "5\n", ""), await RunAsync("search", "--count"));
         Assert.Equal((0, "0\n", ""), await RunAsync("search", "--count", "--since", "1d"));
-        Assert.Equal((0, "", "No such events.\n"), await RunAsync("search", "source.ip == 10.0.0.1"));
+        Assert.Equal((0, "", "No matching events.\n"), await RunAsync("search", "source.ip == 10.0.0.1"));
         Assert.Equal((0, "", ""), await RunAsync("search", "source.ip == 10.0.0.1", "--json"));
         Assert.Equal(["edge1/7/1/0", "edge1/7/1/1", "edge1/7/1/2", "edge1/7/2/0", "edge1/7/2/1"], (await RunAsync("search", "--json"))
             .Output.TrimEnd().Split('\n').Select(line => JsonDocument.Parse(line).RootElement.GetProperty("event.id").GetString()));
@@ -62,10 +64,64 @@ public sealed class SearchCommandTests : OperatorCommands
         Assert.Equal((0, "3\n", ""), await RunAsync("search", "192.0.2.1", "--count")); // Not those of 192.0.2.19.
         Assert.Equal((0, "5\n", ""), await RunAsync("search", "192.0.2.0/24", "--count"));
         Assert.Equal((0, "3\n", ""), await RunAsync("search", "source.ip:192.0.2.1 AND event.outcome=failure", "--count"));
-        const string Hint = "Upper and lower case differ here. To ignore them: message like \"*Message*\"\n";
+        const string Hint = "Field comparisons are case-sensitive. This query has matches: message like \"*Message*\"\n";
         Assert.Equal((0, "0\n", Hint), await RunAsync("search", "message contains Message", "--count"));
-        Assert.Equal((0, "", "No such events.\n" + Hint), await RunAsync("search", "message contains Message"));
+        Assert.Equal((0, "", "No matching events.\n" + Hint), await RunAsync("search", "message contains Message"));
         Assert.Equal((0, "2\n", ""), await RunAsync("search", "message like \"*Message*\"", "--count"));
+        Assert.Equal((0, "", "No matching events.\n"), await RunAsync("search", "host.name:nosuchhost")); // Case is not the cause.
+        Assert.Equal(
+            (0, "", "No matching events have the field user.name.\n"),
+            await RunAsync("search", "message contains word", "--count-by", "user.name"));
+    }
+
+    [Fact]
+    public async Task A_mistyped_field_is_reported_on_standard_error_even_if_the_text_is_found()
+    {
+        Deliver(1, FakeReplica.Logins(0, 1, message: "user=root"));
+        await ArchiveAsync(last: 1);
+        const string Warning = "Warning: There is no field 'user', so 'user=root' is searched as text. Did you mean user.name:root?\n";
+        Assert.Equal((0, "1\n", Warning), await RunAsync("search", "user=root", "--count"));
+        var (code, _, error) = await RunAsync("tail", "--from", "beginning", "--count", "1", "--where", "user=root");
+        Assert.Equal(0, code);
+        Assert.StartsWith(Warning, error, StringComparison.Ordinal);
+        Assert.EndsWith(" --where 'user=root'\n", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Every_output_format_reports_truncation()
+    {
+        Deliver(1, FakeReplica.Logins(0, 1));
+        Deliver(2, FakeReplica.Logins(10, 1, "192.0.2.2"));
+        await ArchiveAsync(last: 2);
+        string[][] kinds = [[], ["--count-by", "source.ip"], ["--sql", "SELECT source_ip FROM events ORDER BY 1"]];
+        string[][] formats = [[], ["--json"], ["--csv"]];
+        foreach (var options in kinds.SelectMany(kind => formats.Select(format => (string[])["search", .. kind, .. format, "--limit"])))
+        {
+            var (code, _, error) = await RunAsync([.. options, "1"]);
+            Assert.Equal(0, code);
+            Assert.StartsWith("Result truncated", error, StringComparison.Ordinal);
+            Assert.Equal("", (await RunAsync([.. options, "2"])).Error);
+        }
+    }
+
+    [Fact]
+    public async Task Listing_rules_warns_if_the_cores_run_others_than_the_local_copy()
+    {
+        const string Rules = "rules:\n  - {id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}\n";
+        foreach (var node in Directory.GetDirectories(Path.Combine(DomainDirectory, "nodes")))
+            await File.WriteAllTextAsync(Path.Combine(node, "rules.yaml"), Rules);
+        var local = Convert.ToHexStringLower(RuleFile.Parse("rules", Rules, new())!.Digest.AsSpan());
+        for (var liars = 1; liars <= 2; liars++)
+        {
+            for (var i = 0; i < 4; i++)
+            {
+                var digest = i < liars ? new string('0', local.Length) : local;
+                Replicas[i].Lie = status => status with { RulesDigest = digest };
+            }
+
+            var (code, _, error) = await DoAsync("rules", "ls");
+            Assert.Equal((0, liars == 2), (code, error.Contains("the cores run different rules", StringComparison.Ordinal)));
+        }
     }
 
     [Theory]
@@ -73,8 +129,12 @@ public sealed class SearchCommandTests : OperatorCommands
     [InlineData("--count and --sql cannot be used together.", "--count", "--sql", "SELECT 1")]
     [InlineData("--since is yesterday;", "--since", "yesterday")]
     [InlineData("--count-by: there is no field 'x'", "--count-by", "x")]
-    [InlineData("--count-by: an event has several tags.", "--count-by", "tags")]
-    [InlineData("--limit is 0;", "--limit", "0")]
+    [InlineData("--count-by: there is no field 'source.ipp'. Did you mean source.ip?", "--count-by", "source.ipp")]
+    [InlineData("CONDITION: column 1: a query cannot compare times. Select the time range with --since", "@timestamp>now-1h")]
+    [InlineData("The query must be a single argument. Put it in quotes: massif search 'failed password'", "failed", "password")]
+    [InlineData("The query must be a single argument. Put it in quotes: massif search 'failed -root'", "failed", "-root")]
+    [InlineData("--count-by: tags are not supported.", "--count-by", "tags")]
+    [InlineData("--limit must be between", "--limit", "0")]
     public async Task A_search_with_a_mistake_says_which(string mistake, params string[] arguments)
     {
         var (code, _, error) = await RunAsync(["search", .. arguments]);
@@ -87,7 +147,7 @@ public sealed class SearchCommandTests : OperatorCommands
     {
         var (code, output, error) = await RunAsync("search", "--count");
         Assert.Equal((1, ""), (code, output));
-        Assert.Contains("core1: silent: answers 503: the archive of this replica is not open", error, StringComparison.Ordinal);
-        Assert.EndsWith("massif search: fewer than f + 1 replicas have an archive that answers\n", error, StringComparison.Ordinal);
+        Assert.Contains("core1: silent: HTTP 503: the archive of this replica is not open", error, StringComparison.Ordinal);
+        Assert.EndsWith("massif search: fewer than 2 cores have an archive available\n", error, StringComparison.Ordinal);
     }
 }

@@ -33,7 +33,7 @@ public sealed class SigmaCommandTests : IDisposable
             """
             ^\{"active":1,"no_source":1,"not_understood":2,"errors":
             \[\{"file":"broken\.yml","reason":"broken\.yml:\d: is not valid YAML.*"\},
-            \{"file":"wrong\.yml","reason":"the condition names 'none', which the rule does not have"\}\]\}
+            \{"file":"wrong\.yml","reason":"the condition uses the undefined search identifier 'none'"\}\]\}
             $
             """.ReplaceLineEndings(""),
             result.Output.TrimEnd('\n'));
@@ -46,7 +46,7 @@ public sealed class SigmaCommandTests : IDisposable
         var result = await CommandLineTests.Run("rules", "add", "sigma", _directory["rules"], "--domain", _directory["none"]);
         Assert.Equal(2, result.Code); // The domain that was named does not exist.
         Assert.Matches("all +4 +1 +1 +2\n", result.Output);
-        Assert.Contains("1      no parser gives events of moon process_creation\n", result.Output, StringComparison.Ordinal);
+        Assert.Contains("1      no parser provides events for moon process_creation\n", result.Output, StringComparison.Ordinal);
 
         result = await CommandLineTests.Run("rules", "add", "sigma", _directory["nothing"]);
         Assert.Equal((2, ""), (result.Code, result.Output));

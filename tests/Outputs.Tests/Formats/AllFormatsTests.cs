@@ -91,6 +91,29 @@ public sealed class AllFormatsTests
         Assert.DoesNotContain("tags", Encoding.UTF8.GetString(record.Bytes.Span), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("raw", " web-1 massif-probe: A finding")]
+    [InlineData("rfc5424", " web-1 massif-probe - - [")]
+    [InlineData("rfc3164", " web-1 massif-probe: CEF:")]
+    [InlineData("cef", " deviceProcessName=massif-probe dproc=sshd ")]
+    [InlineData("leef", "\tprocessName=massif-probe\tdstProcessName=sshd\t")]
+    [InlineData("ocsf", "\"log_provider\":\"massif-probe\"")]
+    [InlineData("ecs", "\"event.dataset\":\"massif.probe\"")]
+    [InlineData("otel", "\"massif.probe\"")]
+    public void A_probe_finding_is_attributed_to_the_probe(string name, string attribution)
+    {
+        var (draft, encoded) = (new EventDraft(), new EncodedEvent());
+        draft.Reset([]);
+        (draft.Dataset, draft.Action) = (EventWord.Of("massif.probe"), EventWord.Of("login_after_guessing"));
+        draft.SetText(EventField.Host, "web-1"u8);
+        draft.SetText(EventField.App, "sshd"u8);
+        draft.SetText(EventField.ProcId, "200"u8);
+        draft.SetText(EventField.Message, "A finding"u8);
+        encoded.Set(draft);
+        var record = Samples.Text(to => Create(name).Write(to, encoded.View, new("edge1", 7, 1, 0)));
+        Assert.Contains(attribution, record, StringComparison.Ordinal);
+    }
+
     private static void AssertOne(string record, string id, string text)
     {
         Assert.Contains(id, record, StringComparison.Ordinal);

@@ -21,19 +21,19 @@ public class DirectiveFileTests
     }
 
     [Theory]
-    [InlineData($"{Second}<rules>{Rule}</rules></directive>", "line 2: <rules> is in the wrong place")]
-    [InlineData($"{Second}{Rule}{Rule}</directive>", "line 2: a directive has one <rule>")]
-    [InlineData($"{Second}{First}</directive>", "line 2: <directive> is in the wrong place")]
-    [InlineData($"{Second}<rule plugin_id='1'>\n{Rule}</rule></directive>", "line 3: <rule> is in the wrong place")]
-    [InlineData($"{Second}<rule colour='red'/></directive>", "line 2: a rule has no attribute 'colour'")]
+    [InlineData($"{Second}<rules>{Rule}</rules></directive>", "line 2: <rules> is not allowed here")]
+    [InlineData($"{Second}{Rule}{Rule}</directive>", "line 2: a directive must contain exactly one <rule>")]
+    [InlineData($"{Second}{First}</directive>", "line 2: <directive> is not allowed here")]
+    [InlineData($"{Second}<rule plugin_id='1'>\n{Rule}</rule></directive>", "line 3: <rule> is not allowed here")]
+    [InlineData($"{Second}<rule colour='red'/></directive>", "line 2: unknown rule attribute 'colour'")]
     [InlineData("<directive id='2' name='B' priority='6'><rule/></directive>", "line 2: priority is '6', not a number from 0 to 5")]
     [InlineData($"{Second}<rule from='1:SRC_IP'/></directive>", "line 2: '1:SRC_IP' does not refer to an earlier level")]
-    [InlineData($"{Second}<rule type='monitor'/></directive>", "line 2: a rule of type 'monitor' is not possible")]
+    [InlineData($"{Second}<rule type='monitor'/></directive>", "line 2: unsupported rule type 'monitor'")]
     [InlineData(
         $"{Second}<rule plugin_id='1001' plugin_sid='1' from='1.2' reliability='9'/></directive>",
         "where: '1.2' is not an IP address")]
-    [InlineData("<rule/>", "line 2: <rule> is in the wrong place: a file has directives")]
-    [InlineData(First, "it has the same id as a directive in user.xml")]
+    [InlineData("<rule/>", "line 2: <rule> is not allowed here: expected <directive>")]
+    [InlineData(First, "duplicates the ID of a directive in user.xml")]
     [InlineData("<directive id='2'", "is not valid XML")]
     [InlineData("<directive id='2' name='&user;'/>", "is not valid XML: Reference to undeclared entity 'user'")]
     public void A_mistake_concerns_only_its_directive(string second, string reason)

@@ -102,10 +102,10 @@ public class DirectiveTests
     }
 
     [Theory]
-    [InlineData("""<rule plugin_id="99" plugin_sid="5" reliability="9"/>""", "no parser gives the events of plugin 99 with plugin_sid 5")]
+    [InlineData("""<rule plugin_id="99" plugin_sid="5" reliability="9"/>""", "no parser provides events for plugin 99 with plugin_sid 5")]
     [InlineData("""<rule plugin_id="4003" plugin_sid="1" userdata3="x" reliability="9"/>""", "events of sshd have no USERDATA3")]
     [InlineData("""<rule plugin_id="4003" plugin_sid="1" protocol="UDP" reliability="9"/>""", "events of sshd always have PROTOCOL tcp")]
-    [InlineData("""<rule category="1" reliability="9"/>""", "no parser gives the classes of OSSIM by which it names events (category)")]
+    [InlineData("""<rule category="1" reliability="9"/>""", "no parser provides OSSIM's event categories")]
     public void What_no_parser_gives_has_no_source(string rule, string reason)
     {
         var result = Translate(rule, isActive: false);
@@ -117,7 +117,7 @@ public class DirectiveTests
     public void A_directive_that_OSSIM_only_shows_is_an_alarm_with_a_remark()
     {
         var rule = Translate("""<rule name="Small" plugin_id="1001" plugin_sid="10" reliability="3"/>""");
-        Assert.Equal("OSSIM itself would raise an alarm only for machines with a value of 3 or more", rule.Reason);
+        Assert.Equal("OSSIM raises this alarm only for an asset value of 3 or more", rule.Reason);
         Assert.Equal(["10.1.1.7 10.1.1.8"], new[] { rule }.Alarms((0, Alert(10, "10.1.1.7", "10.1.1.8"))));
     }
 

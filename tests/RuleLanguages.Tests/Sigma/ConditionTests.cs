@@ -40,13 +40,13 @@ public class ConditionTests
     }
 
     [Theory]
-    [InlineData("sel_x", "the condition names 'sel_x'")]
-    [InlineData("sel_a and", "the name of a part of the rule was expected")]
+    [InlineData("sel_x", "undefined search identifier 'sel_x'")]
+    [InlineData("sel_a and", "expected a search identifier")]
     [InlineData("(sel_a", "')' was expected")]
     [InlineData("sel_a sel_b", "'and', 'or' or the end was expected")]
     [InlineData("2 of sel_*", "'2 of'")]
-    [InlineData("1 of none_*", "no part of the rule is called 'none_*'")]
-    [InlineData("sel_a | count() > 5", "write a correlation instead")]
+    [InlineData("1 of none_*", "no search identifier matches 'none_*'")]
+    [InlineData("sel_a | count() > 5", "write a correlation rule instead")]
     public void A_wrong_condition_says_what_is_wrong(string condition, string reason)
     {
         var rule = SigmaEvents.Translate(SigmaEvents.OnCommands(Parts, condition));

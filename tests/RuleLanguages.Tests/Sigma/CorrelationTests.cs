@@ -122,11 +122,11 @@ public class CorrelationTests
     }
 
     [Theory]
-    [InlineData("type: event_count, rules: [nobody], timespan: 1m, condition: {gte: 2}", "no rule here has the id or name 'nobody'")]
-    [InlineData("type: event_count, rules: [failed], timespan: 1m, condition: {lt: 2}", "a number that is reached")]
+    [InlineData("type: event_count, rules: [nobody], timespan: 1m, condition: {gte: 2}", "no loaded rule has the ID or name 'nobody'")]
+    [InlineData("type: event_count, rules: [failed], timespan: 1m, condition: {lt: 2}", "needs a lower bound")]
     [InlineData("type: event_count, rules: [failed], timespan: 1x, condition: {gte: 2}", "timespan is '1x'")]
-    [InlineData("type: event_count, rules: [A correlation], timespan: 1m, condition: {gte: 2}", "it refers to itself")]
-    [InlineData("type: unheard_of, rules: [failed], timespan: 1m, condition: {field: a, gte: 2}", "there is no correlation 'unheard_of'")]
+    [InlineData("type: event_count, rules: [A correlation], timespan: 1m, condition: {gte: 2}", "circular reference")]
+    [InlineData("type: unheard_of, rules: [failed], timespan: 1m, condition: {field: a, gte: 2}", "unknown correlation type 'unheard_of'")]
     public void A_wrong_correlation_says_what_is_wrong(string correlation, string reason)
     {
         var rule = Translate(correlation, Failed)[^1];

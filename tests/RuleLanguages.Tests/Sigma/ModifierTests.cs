@@ -104,11 +104,11 @@ public class ModifierTests
     }
 
     [Theory]
-    [InlineData("CommandLine|never: x", "there is no modifier 'never'")]
+    [InlineData("CommandLine|never: x", "unknown modifier 'never'")]
     [InlineData("CommandLine|re: '(?=x)'", "this regular expression could take very long")]
-    [InlineData("CommandLine|lt: x", "'lt' needs a number")]
+    [InlineData("CommandLine|lt: x", "'lt' requires a number")]
     [InlineData("CommandLine|hour: 99999999999999", "there is no hour")]
-    [InlineData("CommandLine|base64: 'a*'", "'base64' needs a text without * and ?")]
+    [InlineData("CommandLine|base64: 'a*'", "'base64' requires a string without wildcards")]
     [InlineData("CommandLine: {a: b}", "is a map, not a value")]
     public void What_is_not_understood_says_why(string test, string reason)
     {

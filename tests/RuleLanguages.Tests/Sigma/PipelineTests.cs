@@ -52,15 +52,15 @@ public class PipelineTests
     public void A_placeholder_without_values_needs_a_pipeline()
     {
         var rule = SigmaEvents.Translate(SigmaEvents.OnCommands(Rule.Replace("contains", "contains|expand", StringComparison.Ordinal)));
-        Assert.Equal((RuleState.NoSource, "no parser gives Cmd for linux process_creation"), (rule.State, rule.Reason));
+        Assert.Equal((RuleState.NoSource, "no parser provides Cmd for linux process_creation"), (rule.State, rule.Reason));
         rule = SigmaEvents.Translate(SigmaEvents.OnCommands("selection: {CommandLine|expand: '%none%'}"));
-        Assert.Equal((RuleState.NoSource, "no pipeline has values for %none%"), (rule.State, rule.Reason));
+        Assert.Equal((RuleState.NoSource, "no pipeline defines %none%"), (rule.State, rule.Reason));
     }
 
     [Theory]
-    [InlineData("{type: unheard_of}", "'unheard_of' is not a transformation")]
+    [InlineData("{type: unheard_of}", "'unheard_of' is not a supported transformation")]
     [InlineData("{type: replace_string, regex: '(?=a)'}", "is not a regular expression")]
-    [InlineData("{type: rule_failure, message: x, rule_conditions: [{type: moon}]}", "'moon' is not a condition")]
+    [InlineData("{type: rule_failure, message: x, rule_conditions: [{type: moon}]}", "'moon' is not a supported rule condition")]
     public void A_mistake_in_a_pipeline_is_reported_with_its_line(string step, string message)
     {
         var errors = new ConfigErrors();

@@ -118,6 +118,6 @@ public sealed class OssimPlugins
         const string name = "ossim/plugins.yaml";
         using var reader = new StreamReader(typeof(OssimPlugins).Assembly.GetManifestResourceStream(name)!);
         return Parse(name, reader.ReadToEnd(), errors)
-            ?? throw new InvalidDataException($"The plugins of the program are wrong: {errors.Items[0]}");
+            ?? throw new InvalidDataException($"The built-in plugins are invalid: {errors.Items[0]}");
     }
 }

@@ -38,14 +38,14 @@ internal static class DirectiveReader
                 if (reader.NodeType != XmlNodeType.Element || reader.Name == "directives") continue;
                 var element = Load(reader);
                 if (element.Name == "groups") continue; // They only sort the directives for people.
-                entries.Add(element.Name == "directive" ? Read(element) : new(name, null, Misplaced(element, "a file has directives")));
+                entries.Add(element.Name == "directive" ? Read(element) : new(name, null, Misplaced(element, "expected <directive>")));
             }
         }
         catch (XmlException wrong)
         {
             var line = file.Text.Split('\n').ElementAtOrDefault(wrong.LineNumber - 1) ?? "";
             var reason = line.Contains("<!DOCTYPE", StringComparison.Ordinal)
-                ? $"line {wrong.LineNumber}: a DTD (<!DOCTYPE) is refused, because its entities can name other files; remove it"
+                ? $"line {wrong.LineNumber}: a DTD (<!DOCTYPE) is not allowed, because its entities can reference other files; remove it"
                 : $"is not valid XML: {wrong.Message}";
             entries.Add(new(name, null, reason));
         }
@@ -55,7 +55,7 @@ internal static class DirectiveReader
 
     /// <summary>Returns the message for an element that is in the wrong place.</summary>
     public static string Misplaced(XElement element, string allowed) =>
-        $"line {((IXmlLineInfo)element).LineNumber}: <{element.Name}> is in the wrong place: {allowed}";
+        $"line {((IXmlLineInfo)element).LineNumber}: <{element.Name}> is not allowed here: {allowed}";
 
     private static XElement Load(XmlReader reader)
     {
@@ -70,8 +70,9 @@ internal static class DirectiveReader
         {
             var rules = element.Elements().ToList();
             if (rules.Find(rule => rule.Name != "rule") is { } other)
-                throw new DirectiveException(Misplaced(other, "a directive has one <rule>, and that can have <rules>"));
-            if (rules.Count != 1) throw new DirectiveException($"line {((IXmlLineInfo)element).LineNumber}: a directive has one <rule>");
+                throw new DirectiveException(Misplaced(other, "a directive contains one <rule>, which may contain <rules>"));
+            if (rules.Count != 1)
+                throw new DirectiveException($"line {((IXmlLineInfo)element).LineNumber}: a directive must contain exactly one <rule>");
             var id = RuleReader.Number(element, "id", 1, int.MaxValue);
             if (title.Length == 0) throw new DirectiveException($"line {((IXmlLineInfo)element).LineNumber}: the directive has no name");
             var priority = RuleReader.Number(element, "priority", 0, 5);

@@ -27,7 +27,7 @@ internal static partial class RuleReader
     {
         if (level > LevelsMax) throw new DirectiveException($"{At(element)} there are more than {LevelsMax} levels");
         if (Text(element, "type") is not ("" or "detector"))
-            throw new DirectiveException($"{At(element)} a rule of type '{Text(element, "type")}' is not possible, only 'detector'");
+            throw new DirectiveException($"{At(element)} unsupported rule type '{Text(element, "type")}'; use 'detector'");
         var reliability = ReliabilityOf(element, before);
         var (plugins, kinds) = (Values(element, "plugin_id"), Values(element, "plugin_sid"));
         if (plugins.Find(plugin => plugin.IsNot || plugin.Level > 0) is { Text: not null } wrong)
@@ -56,10 +56,10 @@ internal static partial class RuleReader
     {
         var groups = element.Elements().ToList();
         if (groups.Find(group => group.Name != "rules") is { } other)
-            throw new DirectiveException(DirectiveReader.Misplaced(other, "the rules after a <rule> are in its <rules>"));
+            throw new DirectiveException(DirectiveReader.Misplaced(other, "nested rules must be inside <rules>"));
         var rules = groups.SelectMany(group => group.Elements()).ToList();
         if (rules.Find(rule => rule.Name != "rule") is { } wrong)
-            throw new DirectiveException(DirectiveReader.Misplaced(wrong, "<rules> has only <rule>"));
+            throw new DirectiveException(DirectiveReader.Misplaced(wrong, "<rules> may contain only <rule>"));
         return [.. rules.Select(rule => Read(rule, level + 1, reliability))];
     }
 
@@ -78,7 +78,7 @@ internal static partial class RuleReader
         var tests = new Dictionary<string, IReadOnlyList<DirectiveValue>>(StringComparer.Ordinal);
         foreach (var name in element.Attributes().Select(attribute => attribute.Name.LocalName).Where(name => !OfRule.Contains(name)))
         {
-            var variable = VariableOf(name) ?? throw new DirectiveException($"{At(element)} a rule has no attribute '{name}'");
+            var variable = VariableOf(name) ?? throw new DirectiveException($"{At(element)} unknown rule attribute '{name}'");
             if (Values(element, name) is { Count: > 0 } values) tests.Add(variable, values);
         }
 

@@ -22,7 +22,7 @@ internal sealed class EventFinder(OssimPlugins plugins, IReadOnlyList<string> ho
     public FoundEvents Find(DirectiveRule rule)
     {
         if (rule.PluginIds.Count == 0 && rule.Tests.ContainsKey("CATEGORY"))
-            throw new DirectiveException(RuleState.NoSource, "no parser gives the classes of OSSIM by which it names events (category)");
+            throw new DirectiveException(RuleState.NoSource, "no parser provides OSSIM's event categories");
         if (rule.PluginIds.Count == 0) throw new DirectiveException("a rule has no plugin_id");
 
         var found = new List<FoundEvents>();
@@ -47,11 +47,11 @@ internal sealed class EventFinder(OssimPlugins plugins, IReadOnlyList<string> ho
         {
             var (ids, kinds) = (string.Join(", ", rule.PluginIds), string.Join(", ", rule.PluginSids.Select(kind => kind.Text).Take(3)));
             throw new DirectiveException(
-                RuleState.NoSource, $"no parser gives the events of plugin {ids}{(kinds.Length > 0 ? $" with plugin_sid {kinds}" : "")}");
+                RuleState.NoSource, $"no parser provides events for plugin {ids}{(kinds.Length > 0 ? $" with plugin_sid {kinds}" : "")}");
         }
 
         if (found.Exists(events => events.Count != found[0].Count || !HaveSameFields(events.Plugin, found[0].Plugin)))
-            throw new DirectiveException("it counts events of plugins together that have different fields in Massif");
+            throw new DirectiveException("it combines plugins whose events have different fields in Massif");
         if (found.Count == 1) return found[0];
         return found[0] with { Where = $"({string.Join(" or ", found.Select(events => $"({events.Where})"))})" };
     }
@@ -65,7 +65,7 @@ internal sealed class EventFinder(OssimPlugins plugins, IReadOnlyList<string> ho
         {
             var named = values.Where(value => value.Text.Equals(constant, StringComparison.OrdinalIgnoreCase)).ToList();
             if (named.Exists(value => value.IsNot) || (named.Count == 0 && values.Any(value => !value.IsNot)))
-                throw new DirectiveException(RuleState.NoSource, $"events of {plugin.Name} always have {variable} {constant}");
+                throw new DirectiveException(RuleState.NoSource, $"{plugin.Name} events always have {variable} {constant}");
             return "";
         }
 
@@ -73,7 +73,7 @@ internal sealed class EventFinder(OssimPlugins plugins, IReadOnlyList<string> ho
         if (variable is "SRC_IP" or "DST_IP" && !IsAddress(field))
         {
             if (values.All(value => value is { Text: Home, IsNot: false })) return ""; // Who sends logs is one of the own machines.
-            throw new DirectiveException(RuleState.NoSource, $"events of {plugin.Name} have a name for {variable}, not an address");
+            throw new DirectiveException(RuleState.NoSource, $"{plugin.Name} events have a name for {variable}, not an address");
         }
 
         var texts = values.ToLookup(value => value.IsNot, value => Written(variable, value.Text));
@@ -87,7 +87,7 @@ internal sealed class EventFinder(OssimPlugins plugins, IReadOnlyList<string> ho
     /// <summary>Returns the field that has a variable.</summary>
     /// <exception cref="DirectiveException">There is none.</exception>
     public static string FieldOf(Plugin plugin, string variable) => plugin.Fields.GetValueOrDefault(variable)
-        ?? throw new DirectiveException(RuleState.NoSource, $"events of {plugin.Name} have no {variable}");
+        ?? throw new DirectiveException(RuleState.NoSource, $"{plugin.Name} events have no {variable}");
 
     /// <summary>Returns whether a field has an address.</summary>
     public static bool IsAddress(string field) => field.EndsWith(".ip", StringComparison.Ordinal);

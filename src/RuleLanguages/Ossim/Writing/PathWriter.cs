@@ -71,18 +71,18 @@ internal sealed class PathWriter
         var isDistinct = step.Different.Length > 0;
         var needed = isDistinct ? step.DifferentCount : step.Count;
         var most = isDistinct ? RuleDefinition.DistinctMax : RuleDefinition.ThresholdMax;
-        if (needed > most) throw new DirectiveException($"it needs {needed} events, and a rule counts at most {most}");
+        if (needed > most) throw new DirectiveException($"it requires {needed} events; the limit for a rule is {most}");
         if (step.Key.Contains(step.Different))
-            throw new DirectiveException("it never raises an alarm: it wants different values of an address that must stay the same");
+            throw new DirectiveException("it can never match: it requires distinct values of an address that must stay constant");
         return Named with { Where = step.Where, Key = step.Key, Threshold = needed, Distinct = step.Different };
     }
 
     private RuleDefinition OfSteps(List<Step> steps)
     {
         if (steps.Sum(step => step.Count) is > EventsMax and var sum)
-            throw new DirectiveException($"it needs {sum} events of several kinds, and a rule waits for at most {EventsMax}");
+            throw new DirectiveException($"it requires {sum} events across its steps; the limit is {EventsMax}");
         if (steps.Find(step => step.Count > RuleStep.CountMax) is { } large)
-            throw new DirectiveException($"it needs {large.Count} events for one step, and a step counts at most {RuleStep.CountMax}");
+            throw new DirectiveException($"it requires {large.Count} events in one step; the limit is {RuleStep.CountMax}");
         if (steps.Exists(step => step.Different.Length > 0)) _notes.Add("counts all events of a level with sticky_different");
         var key = steps[0].Key;
         return Named with

@@ -30,8 +30,8 @@ internal sealed class Variables(IReadOnlyList<DirectiveRule> path)
         {
             var values = path[variable.Level - 1].Tests.GetValueOrDefault(variable.Name) ?? [];
             if (values.FirstOrDefault(value => value.Level > 0) is not { Level: > 0 } one) return variable;
-            if (one.IsNot) throw new DirectiveException($"it wants a value that is different from {one.Level}:{one.Text}");
-            if (values.Count > 1) throw new DirectiveException($"it wants {one.Level}:{one.Text} or another value");
+            if (one.IsNot) throw new DirectiveException($"a negated reference to {one.Level}:{one.Text} is not supported");
+            if (values.Count > 1) throw new DirectiveException($"a reference to {one.Level}:{one.Text} in a list is not supported");
             variable = new(one.Level, one.Text);
         }
     }

@@ -36,7 +36,7 @@ internal static class ItemConditions
                 var tag = map.Text("tag");
                 return (run, _) => run.Rule.Head.Tags.Contains(tag, StringComparer.OrdinalIgnoreCase);
             default:
-                map.Error("type", $"'{type}' is not a condition on rules that Massif knows");
+                map.Error("type", $"'{type}' is not a supported rule condition");
                 return null;
         }
     }
@@ -61,7 +61,7 @@ internal static class ItemConditions
             case "processing_state":
                 return State(map);
             default:
-                map.Error("type", $"'{type}' is not a condition on values that Massif knows");
+                map.Error("type", $"'{type}' is not a supported detection item condition");
                 return null;
         }
 
@@ -76,7 +76,7 @@ internal static class ItemConditions
         if (type == "processing_state") return State(map);
         if (type is not ("include_fields" or "exclude_fields"))
         {
-            map.Error("type", $"'{type}' is not a condition on names of fields that Massif knows");
+            map.Error("type", $"'{type}' is not a supported field name condition");
             return null;
         }
 
@@ -96,7 +96,7 @@ internal static class ItemConditions
         }
         catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
         {
-            map.Error(key, $"is not a regular expression that Massif can use: {wrong.Message}");
+            map.Error(key, $"is not a supported regular expression: {wrong.Message}");
             return null;
         }
     }

@@ -62,6 +62,6 @@ public sealed class SigmaPipeline
         const string name = "sigma/fields.yaml";
         using var reader = new StreamReader(typeof(SigmaPipeline).Assembly.GetManifestResourceStream(name)!);
         return Parse(name, reader.ReadToEnd(), errors)
-            ?? throw new InvalidDataException($"The pipeline of the program is wrong: {errors.Items[0]}");
+            ?? throw new InvalidDataException($"The built-in pipeline is invalid: {errors.Items[0]}");
     }
 }

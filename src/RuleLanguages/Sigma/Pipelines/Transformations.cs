@@ -65,7 +65,7 @@ internal static class Transformations
         foreach (var name in section.Entries.Keys)
         {
             if (ItemReader.Texts(section, name) is { Count: > 0 } others) names[name is "null" or "~" ? "" : name] = others;
-            else section.Error(name, "has no name of a field");
+            else section.Error(name, "has no field name");
         }
 
         return names;
@@ -137,7 +137,7 @@ internal static class Transformations
 
     private static Action<PipelineRun, Func<Test, bool>> Unknown(YamlMap map, string type)
     {
-        map.Error("type", $"'{type}' is not a transformation that Massif knows");
+        map.Error("type", $"'{type}' is not a supported transformation");
         return Nothing;
     }
 

@@ -13,7 +13,7 @@ internal static class ValueTransformations
     public static Func<PipelineRun, Test, Expression>? Read(YamlMap map) => map.Text("type") switch
     {
         "value_placeholders" => Placeholders(map, static (run, name) => run.ValuesOf(name)?.Select(SigmaText.Parse)
-            ?? throw new SigmaException($"no pipeline has values for %{name}%")),
+            ?? throw new SigmaException($"no pipeline defines %{name}%")),
         "wildcard_placeholders" => Placeholders(map, static (_, _) => [new SigmaText([Piece.Any])]),
         "replace_string" => ReplaceText(map),
         "map_string" => MapText(map),

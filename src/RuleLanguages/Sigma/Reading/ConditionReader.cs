@@ -26,7 +26,7 @@ internal sealed partial class ConditionReader
     public static Expression Read(string text, IReadOnlyDictionary<string, Expression> parts, string prefix = "")
     {
         if (text.Contains('|', StringComparison.Ordinal))
-            throw new SigmaException("the condition counts events in the way of Sigma 1; write a correlation instead");
+            throw new SigmaException("Sigma 1 aggregations are not supported; write a correlation rule instead");
         var reader = new ConditionReader(text, parts, prefix);
         var read = reader.Any();
         return reader._at == reader._words.Count ? read : throw reader.Expected("'and', 'or' or the end");
@@ -66,10 +66,10 @@ internal sealed partial class ConditionReader
         }
 
         if (_at + 1 < _words.Count && Is(_at + 1, "of")) return Some();
-        if (_at == _words.Count || _words[_at] is ")") throw Expected("the name of a part of the rule");
+        if (_at == _words.Count || _words[_at] is ")") throw Expected("a search identifier");
         var name = _words[_at];
         if (!_parts.TryGetValue(name, out var part))
-            throw new SigmaException($"the condition names '{name}', which the rule does not have");
+            throw new SigmaException($"the condition uses the undefined search identifier '{name}'");
         _at++;
         return new Named(_prefix + name, part);
     }
@@ -81,7 +81,7 @@ internal sealed partial class ConditionReader
         _at += 3;
         var isAll = count.Equals("all", StringComparison.OrdinalIgnoreCase);
         if (!isAll && !count.Equals("any", StringComparison.OrdinalIgnoreCase) && count != "1")
-            throw new SigmaException($"the condition has '{count} of'; Sigma knows '1 of', 'any of' and 'all of'");
+            throw new SigmaException($"'{count} of' is not supported; use '1 of', 'any of' or 'all of'");
         var wanted = pattern.Equals("them", StringComparison.OrdinalIgnoreCase) ? "*" : pattern;
         var expression = $"^{Regex.Escape(wanted).Replace("\\*", ".*", StringComparison.Ordinal)}$";
         var chosen = _parts
@@ -89,7 +89,7 @@ internal sealed partial class ConditionReader
             .Where(part => Regex.IsMatch(part.Key, expression, RegexOptions.NonBacktracking))
             .Select(Expression (part) => new Named(_prefix + part.Key, part.Value))
             .ToList();
-        if (chosen.Count == 0) throw new SigmaException($"no part of the rule is called '{pattern}'");
+        if (chosen.Count == 0) throw new SigmaException($"no search identifier matches '{pattern}'");
         return isAll ? new AllOf(chosen) : new AnyOf(chosen);
     }
 
@@ -103,7 +103,7 @@ internal sealed partial class ConditionReader
     }
 
     private SigmaException Expected(string what) =>
-        new($"{what} was expected in the condition instead of {(_at < _words.Count ? $"'{_words[_at]}'" : "the end")}");
+        new($"expected {what} in the condition, but found {(_at < _words.Count ? $"'{_words[_at]}'" : "the end")}");
 
     [GeneratedRegex(@"[()]|[^\s()]+")]
     private static partial Regex Word();

@@ -15,7 +15,7 @@ internal static class CorrelationReader
         var head = RuleReader.Head(map);
         var body = map.Entries.GetValueOrDefault("correlation") as YamlMap ?? throw new SigmaException("the correlation is not a map");
         var (type, rules) = (RuleReader.Text(body, "type"), RuleReader.Texts(body, "rules"));
-        if (rules.Count == 0) throw new SigmaException("the correlation names no rules");
+        if (rules.Count == 0) throw new SigmaException("the correlation references no rules");
         return new(
             head, type, rules, RuleReader.Texts(body, "group-by"), Seconds(RuleReader.Text(body, "timespan")), Limit(body, type))
         {
@@ -43,7 +43,7 @@ internal static class CorrelationReader
         return unit > 0 && int.TryParse(text[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             && (long)number * unit is > 0 and <= int.MaxValue
             ? number * unit
-            : throw new SigmaException($"timespan is '{text}', not a time such as 30s, 15m, 1h or 2d");
+            : throw new SigmaException($"timespan is '{text}', not a duration such as 30s, 15m, 1h or 2d");
     }
 
     private static CorrelationLimit Limit(YamlMap body, string type)
@@ -51,15 +51,15 @@ internal static class CorrelationReader
         if (body.Entries.GetValueOrDefault("condition") is not YamlMap condition)
         {
             if (RuleReader.Text(body, "condition").Length > 0)
-                throw new SigmaException("a condition that joins rules by words cannot be tested");
+                throw new SigmaException("boolean expressions in correlation conditions are not supported");
             return new(null, "", Median);
         }
 
         var fields = RuleReader.Texts(condition, "field");
-        if (fields.Count > 1) throw new SigmaException("the values of several fields together cannot be counted");
+        if (fields.Count > 1) throw new SigmaException("counting the values of several fields is not supported");
         var (above, from) = (Number(condition, "gt"), Number(condition, "gte") ?? Number(condition, "eq"));
         var least = above is { } number ? (long)Math.Floor(number) + 1 : from is { } first ? (long)Math.Ceiling(first) : (long?)null;
-        if (least is null) throw new SigmaException("an alarm needs a number that is reached: gt, gte or eq");
+        if (least is null) throw new SigmaException("the condition needs a lower bound: gt, gte or eq");
         var percentile = type == "value_median"
             ? Median
             : (int)Math.Clamp(Number(condition, "percentile") ?? DefaultPercentile, 0, int.MaxValue);

@@ -16,7 +16,7 @@ internal static class DetectionReader
         YamlList { Items.Count: > 0 } list when list.Items.All(item => item is YamlScalar) => Field("", list),
         YamlList { Items.Count: > 0 } list => new AnyOf([.. list.Items.Select(Read)]),
         YamlScalar { IsNull: false } => Field("", node),
-        _ => throw new SigmaException($"line {node.Line}: a part of the detection is empty"),
+        _ => throw new SigmaException($"line {node.Line}: a search in the detection is empty"),
     };
 
     private static Expression Field(string key, YamlNode value)

@@ -11,7 +11,7 @@ internal static class FilterReader
     {
         var filter = map.Entries.GetValueOrDefault("filter") as YamlMap ?? throw new SigmaException("the filter is not a map");
         var rules = RuleReader.Texts(filter, "rules");
-        if (rules.Count == 0) throw new SigmaException("the filter names no rules; 'any' is for all");
+        if (rules.Count == 0) throw new SigmaException("the filter references no rules; use 'any' for all rules");
         var isForAll = rules is [var one] && one.Equals("any", StringComparison.OrdinalIgnoreCase);
         return new(RuleReader.Head(map), RuleReader.Source(map), isForAll ? [] : rules, RuleReader.Condition(filter, "filter_"));
     }

@@ -48,7 +48,7 @@ internal static partial class Modifiers
         "startswith" => [value with { Now = Open(value.Now, atStart: false, atEnd: true) }],
         "endswith" => [value with { Now = Open(value.Now, atStart: true, atEnd: false) }],
         "cased" => [value with { Now = TextOf(modifier, value) with { IsCased = true } }],
-        "exists" when field.Length == 0 => throw new SigmaException("'exists' needs the name of a field"),
+        "exists" when field.Length == 0 => throw new SigmaException("'exists' requires a field name"),
         "exists" => [value with { Now = new ExistsValue(FlagOf(modifier, value.Raw)) }],
         "re" => [value with { Now = new ExpressionValue(value.Raw) }],
         "i" or "ignorecase" => [value with { Now = WithOption(modifier, value.Now, 'i') }],
@@ -70,7 +70,7 @@ internal static partial class Modifiers
         "base64" => [value with { Now = new TextValue(SigmaText.Of(Convert.ToBase64String(BytesOf(modifier, value)))), IsBytes = false }],
         "base64offset" => AtAllOffsets(BytesOf(modifier, value))
             .Select(text => value with { Now = new TextValue(SigmaText.Of(text)), IsBytes = false }),
-        _ => throw new SigmaException($"there is no modifier '{modifier}'"),
+        _ => throw new SigmaException($"unknown modifier '{modifier}'"),
     };
 
     /// <summary>Keywords can stand anywhere in an event.</summary>
@@ -82,31 +82,31 @@ internal static partial class Modifiers
         TextValue text => text with { Text = text.Text.Open(atStart, atEnd) },
         FieldValue field => field with { IsOpenAtStart = field.IsOpenAtStart || atStart, IsOpenAtEnd = field.IsOpenAtEnd || atEnd },
         ExpressionValue => value, // It is looked for anywhere.
-        _ => throw new SigmaException("'contains', 'startswith' and 'endswith' need a text"),
+        _ => throw new SigmaException("'contains', 'startswith' and 'endswith' require a string"),
     };
 
     private static ExpressionValue WithOption(string modifier, SigmaValue value, char option) => value is ExpressionValue expression
         ? expression with { Options = expression.Options + option }
-        : throw new SigmaException($"'{modifier}' comes after 're'");
+        : throw new SigmaException($"'{modifier}' must follow 're'");
 
     private static TextValue TextOf(string modifier, Value value) =>
-        value.Now as TextValue ?? throw new SigmaException($"'{modifier}' needs a text");
+        value.Now as TextValue ?? throw new SigmaException($"'{modifier}' requires a string");
 
     private static string PlainOf(string modifier, Value value) => TextOf(modifier, value).Text is { IsPlain: true } text
         ? text.Plain
-        : throw new SigmaException($"'{modifier}' needs a text without * and ?");
+        : throw new SigmaException($"'{modifier}' requires a string without wildcards");
 
     private static bool FlagOf(string modifier, string text) => text.ToLowerInvariant() switch
     {
         "true" or "yes" => true,
         "false" or "no" => false,
-        _ => throw new SigmaException($"'{modifier}' needs true or false instead of '{text}'"),
+        _ => throw new SigmaException($"'{modifier}' requires true or false, not '{text}'"),
     };
 
     private static decimal NumberOf(string modifier, string text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && Math.Abs(number) < long.MaxValue
             ? number
-            : throw new SigmaException($"'{modifier}' needs a number instead of '{text}'");
+            : throw new SigmaException($"'{modifier}' requires a number, not '{text}'");
 
     private static SigmaText WithPlaceholders(SigmaText text) => new(
     [

@@ -81,7 +81,7 @@ internal static class RuleReader
         "high" => AlarmSeverity.High,
         "low" or "informational" => AlarmSeverity.Low,
         "medium" or "" => AlarmSeverity.Medium,
-        _ => throw new SigmaException($"there is no level '{level}'"),
+        _ => throw new SigmaException($"unknown level '{level}'"),
     };
 
     private static int VersionOf(string date)

@@ -25,9 +25,9 @@ internal static class CorrelationWriter
         };
         if (correlation.Type is "temporal" or "temporal_ordered") return WithSteps(correlation, rules, rule);
 
-        if (rules.Any(one => one.Count > 1)) throw new SigmaException($"a {correlation.Type} of another correlation cannot be counted");
+        if (rules.Any(one => one.Count > 1)) throw new SigmaException($"a {correlation.Type} over another correlation is not supported");
         if (rules.Any(one => !KeyOf(correlation, one).SequenceEqual(rule.Key)))
-            throw new SigmaException("the fields of group-by have other names in each rule, so the events cannot be counted together");
+            throw new SigmaException("the group-by fields differ between the rules, so their events cannot be counted together");
         if (correlation.Condition.Least is not { } least) throw new SigmaException("the correlation has no condition");
         var where = rules.Count == 1 ? rules[0].Where : string.Join(" or ", rules.Select(one => $"({one.Where})"));
         rule = rule with { Where = where, Threshold = least };
@@ -40,14 +40,14 @@ internal static class CorrelationWriter
             "value_sum" => rule with { Sum = field },
             "value_avg" => rule with { Average = field },
             "value_percentile" or "value_median" => rule with { Percentile = field, PercentileOf = correlation.Condition.Percentile },
-            _ => throw new SigmaException($"there is no correlation '{correlation.Type}'"),
+            _ => throw new SigmaException($"unknown correlation type '{correlation.Type}'"),
         };
     }
 
     private static RuleDefinition WithSteps(SigmaCorrelation correlation, IReadOnlyList<CorrelatedRule> rules, RuleDefinition rule)
     {
         if (correlation.Condition.Least is { } least && least != rules.Count)
-            throw new SigmaException("only some of its rules have to match, but Massif waits for all");
+            throw new SigmaException("matching only some of the referenced rules is not supported");
         return rule with
         {
             InOrder = correlation.Type == "temporal_ordered",

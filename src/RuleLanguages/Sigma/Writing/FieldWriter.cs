@@ -58,7 +58,7 @@ internal static class FieldWriter
         ExpressionValue expression => $"{field} matches {ConditionText.Text(ExpressionOf(expression))}",
         LimitValue limit => $"{field} {limit.Operator} {WholeNumber(limit)}",
         FieldValue { IsOpenAtStart: false, IsOpenAtEnd: false } other => $"{field} same_as {other.Field}",
-        FieldValue => throw new SigmaException("'fieldref' together with 'contains', 'startswith' or 'endswith' cannot be tested"),
+        FieldValue => throw new SigmaException("'fieldref' cannot be combined with 'contains', 'startswith' or 'endswith'"),
         ExistsValue exists => exists.Exists ? $"exists {field}" : $"not exists {field}",
         _ => throw new InvalidOperationException($"There is no way to write {value}."),
     };

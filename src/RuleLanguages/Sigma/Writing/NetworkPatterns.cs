@@ -13,7 +13,7 @@ internal static class NetworkPatterns
     {
         if (!IPNetwork.TryParse(network, out var parsed)) throw new SigmaException($"'{network}' is not a network such as 10.0.0.0/8");
         if (parsed.BaseAddress.AddressFamily != AddressFamily.InterNetwork)
-            throw new SigmaException($"'{network}': a network of IPv6 needs a field for addresses, not one for texts");
+            throw new SigmaException($"'{network}': an IPv6 network requires an address field, not a text field");
         var bytes = parsed.BaseAddress.GetAddressBytes();
         var (whole, rest) = (parsed.PrefixLength / 8, parsed.PrefixLength % 8);
         var start = string.Concat(bytes.Take(whole).Select(one => string.Create(CultureInfo.InvariantCulture, $"{one}.")));

@@ -13,7 +13,7 @@ internal static class Quoted
         var pattern = new StringBuilder();
         foreach (var piece in text.Pieces)
         {
-            if (piece.Kind == PieceKind.Placeholder) throw new SigmaException($"no pipeline has values for %{piece.Text}%");
+            if (piece.Kind == PieceKind.Placeholder) throw new SigmaException($"no pipeline defines %{piece.Text}%");
             if (piece.Kind != PieceKind.Text) pattern.Append(piece.Kind == PieceKind.Any ? '*' : '?');
             foreach (var c in piece.Text) pattern.Append(c is '*' or '?' or '\\' ? "\\" : "").Append(c);
         }

@@ -20,7 +20,7 @@ internal static partial class RuleWriter
     /// <exception cref="SigmaException">It says something that Massif cannot do.</exception>
     public static WrittenRule Condition(SigmaRule rule, SourceCatalog catalog)
     {
-        if (rule.Condition.Tests.All(test => test.Field != "event.dataset")) return new("", $"no parser gives events of {rule.Source}");
+        if (rule.Condition.Tests.All(test => test.Field != "event.dataset")) return new("", $"no parser provides events for {rule.Source}");
         var groups = new Dictionary<string, List<string>>(StringComparer.Ordinal);
         var isSame = rule.Condition.Tests.Count(test => test.Field == "event.dataset") == 1;
         var (ignored, missing) = (new SortedSet<string>(StringComparer.Ordinal), (IReadOnlyList<string>?)null);
@@ -52,7 +52,7 @@ internal static partial class RuleWriter
         var where = groups.Count == 1
             ? $"{all} and {groups.Keys.First()}"
             : $"{all} and ({string.Join(" or ", groups.Select(group => $"{Datasets(group.Value)} and {group.Key}"))})";
-        return new(where, ignored.Count == 0 ? "" : $"does not leave out what needs {string.Join(", ", ignored)}", names);
+        return new(where, ignored.Count == 0 ? "" : $"omits exclusions that need {string.Join(", ", ignored)}", names);
     }
 
     /// <summary>Writes a rule that raises an alarm for the first event of each key.</summary>
@@ -81,10 +81,10 @@ internal static partial class RuleWriter
 
     private static string WhyNone(SigmaRule rule, IReadOnlyList<string>? missing)
     {
-        if (missing is null) return $"no parser gives events of {rule.Source}";
+        if (missing is null) return $"no parser provides events for {rule.Source}";
         return missing.FirstOrDefault(name => name.StartsWith('%')) is { } placeholder
-            ? $"no pipeline has values for {placeholder}"
-            : $"no parser gives {string.Join(", ", missing)} for {rule.Source}";
+            ? $"no pipeline defines {placeholder}"
+            : $"no parser provides {string.Join(", ", missing)} for {rule.Source}";
     }
 
     private static string Datasets(IEnumerable<string> names) =>

@@ -20,7 +20,7 @@ internal static class TimePatterns
             "week" when number is > 0 and <= 53 => DaysOf(number),
             "month" when number is > 0 and <= 12 => [$"????-{two}-*"],
             "year" when number is > 0 and < 10_000 => [$"{number.ToString("0000", CultureInfo.InvariantCulture)}-*"],
-            _ => throw new SigmaException(string.Create(CultureInfo.InvariantCulture, $"there is no {unit} {number}")),
+            _ => throw new SigmaException(string.Create(CultureInfo.InvariantCulture, $"invalid {unit}: {number}")),
         };
     }
 

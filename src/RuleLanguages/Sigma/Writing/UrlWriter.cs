@@ -29,7 +29,7 @@ internal sealed class UrlWriter(Func<string, bool> gives)
 
     private static SigmaValue WithDot(SigmaValue value) => value is TextValue text
         ? text with { Text = new([Piece.Any, new(PieceKind.Text, "."), .. text.Text.Pieces]) }
-        : throw new SigmaException("the extension of a URL can only be compared with texts");
+        : throw new SigmaException("a URL extension can only be compared with strings");
 
     private IEnumerable<string> OfTexts(List<SigmaText> texts)
     {
@@ -86,7 +86,7 @@ internal sealed class UrlWriter(Func<string, bool> gives)
             // The line has path and query together, but more before and after them.
             ExpressionValue expression when !expression.Expression.AsSpan().ContainsAny('^', '$') => Matches("message", expression),
             ExpressionValue expression => $"{Matches(Path, expression)} or {Matches(Query, expression)}",
-            _ => throw new SigmaException("a URL can only be compared with texts and regular expressions"),
+            _ => throw new SigmaException("a URL can only be compared with strings and regular expressions"),
         };
     }
 

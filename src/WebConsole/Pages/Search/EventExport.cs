@@ -15,7 +15,10 @@ internal static class EventExport
 
     private const int PageSize = 2_000;
     private static readonly string[] Columns =
-        ["event.created", "event.id", "host.name", "process.name", "event.action", "event.outcome", "user.name", "source.ip", "message"];
+    [
+        "event.created", "event.id", "host.name", "process.name", "event.action", "event.outcome", "user.name", "source.ip", "message",
+        "event.dataset", // Distinguishes a probe's finding from a line of the program in process.name.
+    ];
 
     /// <summary>Answers <c>GET /export</c> with the parameters of a search and <c>format</c>.</summary>
     public static async Task SendAsync(HttpContext context, VisitorClient client, TimeProvider clock)
@@ -41,7 +44,7 @@ internal static class EventExport
         for (var sent = 0; sent < EventsMax;)
         {
             var answer = await client.SearchAsync(request, cancel);
-            var gap = request.Scope is null
+            var gap = request.Scope != answer.Scope
                 ? (await client.KeptSinceAsync(answer, cancel)).FirstOrDefault(kept => kept.IsIncomplete && kept.Concerns(span.Since))
                 : null;
             if (answer.Json is not { } page || gap is not null)

@@ -1,0 +1,62 @@
+using System.CommandLine;
+using System.Globalization;
+using Massif.Cli.Commands;
+using Massif.Client;
+
+namespace Massif.Cli.Search;
+
+/// <summary>Runs the requests of one search, and collects the reasons why its result may be incomplete.</summary>
+internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
+{
+    private readonly HashSet<string> _reported = [];
+    private readonly Dictionary<string, ReplicaStatus> _abstained = [];
+    private SearchLag? _lag;
+
+    /// <summary>Gets the limits of the searched history that fall within the time range.</summary>
+    public IReadOnlyList<KeptSince> Limits { get; private set; } = [];
+
+    /// <summary>Gets whether older events exist that too few cores returned. The command then fails.</summary>
+    public bool IsIncomplete => Limits.Any(limit => limit.IsIncomplete);
+
+    /// <summary>Gets whether part of the time range was not searched, for any reason.</summary>
+    public bool HasGaps => Limits.Count > 0 || _lag is not null;
+
+    /// <summary>Requests one page, and reports each faulty or unresponsive core once.</summary>
+    public async Task<SearchAnswer> SearchAsync(SearchRequest page, CancellationToken cancel)
+    {
+        var answer = await client.SearchAsync(page, cancel);
+        foreach (var core in answer.Replicas.Where(core => core.State != ReplicaState.Agrees))
+        {
+            // A core without these events, such as a new one, matters only if the others could not confirm the result.
+            if (core.State == ReplicaState.Behind) _abstained[core.Id] = core;
+            else if (_reported.Add($"{core.Id} {core.State}")) Output.Notes(parse, [core]);
+        }
+
+        if (answer.Json is null) ReportAbstentions();
+        if (answer.Json is null || answer.Scope == page.Scope) return answer;
+
+        // This is the first page, or cores have failed or deleted events since then.
+        var lag = client.GetLagAsync(answer, page.Until, cancel);
+        Limits = [.. (await client.KeptSinceAsync(answer, cancel)).Where(limit => limit.Concerns(page.Since))];
+        _lag = await lag;
+        return answer;
+    }
+
+    /// <summary>Drops the warnings about events before a time, for a result that only wants later ones.</summary>
+    public void IgnoreBefore(DateTimeOffset time) => Limits = [.. Limits.Where(limit => limit.Concerns(time))];
+
+    /// <summary>Prints the warnings on standard error.</summary>
+    public void Print()
+    {
+        var error = parse.InvocationConfiguration.Error;
+        if (IsIncomplete || _lag is not null) ReportAbstentions();
+        if (_lag is not null) error.WriteLine($"{_lag.Message} See: massif status");
+        foreach (var limit in Limits) error.WriteLine(limit.Sentence(time => time.ToString("u", CultureInfo.InvariantCulture)));
+    }
+
+    private void ReportAbstentions()
+    {
+        foreach (var core in _abstained.Values) parse.InvocationConfiguration.Error.WriteLine($"{core.Id}: {core.Note}");
+        _abstained.Clear();
+    }
+}
