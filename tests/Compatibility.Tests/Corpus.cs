@@ -12,5 +12,12 @@ internal static class Corpus
         Releases.SelectMany(release => Directory.GetFiles(PathOf(release, folder), pattern).Order())
             .Select(path => Path.GetRelativePath(Root, path));
 
+    public static string[] Lines(string release, string file)
+    {
+        var lines = File.ReadAllLines(PathOf(release, file));
+        Assert.NotEmpty(lines);
+        return lines;
+    }
+
     public static string PathOf(params string[] parts) => Path.Combine([Root, .. parts]);
 }

@@ -1,0 +1,141 @@
+using System.Collections.Concurrent;
+using System.Formats.Tar;
+using System.IO.Compression;
+using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Massif.Cli;
+using Massif.Domain;
+using Massif.Hosting;
+using Massif.Mis.Core;
+using Massif.Mis.Edge;
+using Massif.Mis.Edge.Agent;
+using Massif.Outputs.Gateway;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Compatibility.Tests.Data;
+
+/// <summary>
+/// The directories of a release, unpacked into a temporary directory, with nodes of this version running on them in this process. That
+/// directory becomes the working directory, because the recorded outputs write below it.
+/// </summary>
+internal sealed class RecordedDomain : IAsyncDisposable
+{
+    private const string RecordedHost = "127.28.0.1", RecordedPartner = "127.28.0.2";
+
+    private readonly string _previous = Environment.CurrentDirectory;
+    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("massif-corpus-");
+    private readonly List<NodeHost> _nodes = [];
+    private readonly ConcurrentQueue<string> _log = new();
+
+    public RecordedDomain(string release)
+    {
+        using (var archive = new GZipStream(File.OpenRead(Corpus.PathOf(release, "domain.tar.gz")), CompressionMode.Decompress))
+            TarFile.ExtractToDirectory(archive, _root.FullName, overwriteFiles: false);
+        Environment.CurrentDirectory = _root.FullName;
+        Relocate(".");
+    }
+
+    public static string Host { get; } = OwnAddress.Value.ToString();
+
+    /// <summary>Gets the warnings and errors of all nodes.</summary>
+    public string Log => string.Join(Environment.NewLine, _log.TakeLast(60));
+
+    private static string Partner { get; } = new IPAddress([127, .. OwnAddress.Value.GetAddressBytes()[1..]
+        .Select((part, i) => i == 0 ? (byte)(part | 128) : part)]).ToString();
+
+    /// <summary>Replaces the recorded addresses by those of this process, so that test runs do not collide.</summary>
+    public static string WithOwnAddresses(string text) =>
+        text.Replace(RecordedHost, Host, StringComparison.Ordinal).Replace(RecordedPartner, Partner, StringComparison.Ordinal);
+
+    /// <summary>Makes the files below a directory independent of the addresses and the date of the recording.</summary>
+    public static void Relocate(string directory)
+    {
+        foreach (var file in Directory.GetFiles(directory, "*.yaml", SearchOption.AllDirectories))
+            File.WriteAllText(file, WithOwnAddresses(File.ReadAllText(file)));
+
+        // Only the certificates of clients and of their CA can expire: those of nodes are pinned by key.
+        var clients = Directory.GetFiles(directory, "cert.pem", SearchOption.AllDirectories)
+            .Where(file => file.Contains("/clients/", StringComparison.Ordinal));
+        foreach (var file in Directory.GetFiles(directory, "ca.pem", SearchOption.AllDirectories).Concat(clients)) Redate(file);
+    }
+
+    public static async Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments)
+    {
+        using StringWriter output = new(), error = new();
+        return (await CommandLine.RunAsync(arguments, output, error), output.ToString(), error.ToString());
+    }
+
+    public async Task StartAsync(params string[] directories)
+    {
+        foreach (var directory in directories)
+        {
+            var (config, errors) = NodeConfig.Load(Path.GetFullPath(Path.Combine(directory, "node.yaml")), EdgeOptions.Read);
+            Assert.Empty(errors);
+            var logger = new Logger(directory, _log);
+            _nodes.Add(await NodeHost.StartAsync(config!.Self.Id, (actors, _) => StartAsync(config, actors, logger), logger));
+        }
+    }
+
+    public async Task StartAgentAsync(string file)
+    {
+        var (options, errors) = AgentOptions.Load(Path.GetFullPath(file));
+        Assert.Empty(errors);
+        var logger = new Logger(file, _log);
+        _nodes.Add(await NodeHost.StartAsync("agent", (actors, _) => AgentNode.StartAsync(options!, actors, logger), logger));
+    }
+
+    /// <summary>Waits for a condition, and fails at once if a node has stopped.</summary>
+    public Task WaitAsync(Func<Task<bool>> holds, Func<string> why) => Wait.UntilAsync(
+        () =>
+        {
+            if (_nodes.Find(node => node.Completion.IsCompleted) is { } stopped)
+                Assert.Fail($"A node has stopped: {stopped.Completion.Exception}{Environment.NewLine}{Log}");
+            return holds();
+        },
+        () => $"{why()}{Environment.NewLine}{Log}");
+
+    public async ValueTask DisposeAsync()
+    {
+        await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
+        Environment.CurrentDirectory = _previous;
+        _root.Delete(recursive: true);
+    }
+
+    private static Task<INode> StartAsync(NodeConfig config, NodeSupervisor actors, ILogger logger) => config.Self.Role switch
+    {
+        NodeRole.Core => CoreNode.StartAsync(config, actors, LocalRules.Load(config.Options.Core!.RulesFile, new())!, logger),
+        NodeRole.Edge => EdgeNode.StartAsync(config, actors, logger),
+        NodeRole.Gateway => GatewayNode.StartAsync(config, actors, logger),
+        _ => RelayNode.StartAsync(config, actors, default, () => false, logger),
+    };
+
+    /// <summary>Signs a certificate again with the recorded CA key, unchanged except that it is valid today.</summary>
+    private static void Redate(string file)
+    {
+        using var key = ECDsa.Create();
+        key.ImportFromPem(File.ReadAllText("dom/ca.key"));
+        using var recorded = X509Certificate2.CreateFromPem(File.ReadAllText(file));
+        var request = new CertificateRequest(recorded.SubjectName, recorded.PublicKey, HashAlgorithmName.SHA256);
+        foreach (var extension in recorded.Extensions) request.CertificateExtensions.Add(extension);
+        var now = DateTimeOffset.UtcNow;
+        using var valid = request.Create(
+            recorded.IssuerName, X509SignatureGenerator.CreateForECDsa(key), now.AddDays(-1), now.AddYears(1),
+            recorded.SerialNumberBytes.Span);
+        File.WriteAllText(file, valid.ExportCertificatePem() + "\n");
+    }
+
+    private sealed class Logger(string node, ConcurrentQueue<string> lines) : ILogger
+    {
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        {
+            if (IsEnabled(logLevel)) lines.Enqueue($"{node}: {formatter(state, exception)} {exception}");
+        }
+    }
+}

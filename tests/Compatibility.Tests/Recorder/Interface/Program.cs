@@ -1,0 +1,85 @@
+using System.CommandLine;
+using System.Text.RegularExpressions;
+using Massif.Cli;
+using Massif.Compatibility.Tests.Interface;
+using Massif.Mis.Edge.Pipeline;
+using Massif.Outputs;
+
+// Usage: recorder CHECKOUT OUTPUT. Writes commands.txt and configuration-keys.tsv.
+var (checkout, output) = (args[0], args[1]);
+File.WriteAllLines(Path.Combine(output, "commands.txt"), Commands(CommandLine.Create(), "massif"));
+
+// Every string literal of the release that could be a key.
+var candidates = Directory.GetFiles(Path.Combine(checkout, "src"), "*.cs", SearchOption.AllDirectories)
+    .Select(File.ReadAllText).Where(source => Regex.IsMatch(source, "YamlMap|YamlDocument|Kinds|ProtocolConstant"))
+    .SelectMany(source => Regex.Matches(source, "\"([a-z][a-z0-9_]*)\"").Select(match => match.Groups[1].Value))
+    .Distinct().Order(StringComparer.Ordinal).ToList();
+
+// Sections below these are found automatically, unless their keys depend on a value such as "kind" or they have free names.
+(string File, string Template)[] roots =
+[
+    ("node.yaml", "role: edge; @"), ("domain.yaml", "nodes: []; @"), ("domain.yaml", "nodes: [{role: core, @}]"),
+    ("agent.yaml", "send_to: edge.invalid:2514; @"), ("console.yaml", "listen: 127.0.0.1:7700; @"),
+    ("pair.yaml", "@"), ("member.yaml", "@"), ("members.yaml", "@"), ("assets.yaml", "assets: [{@}]"), ("rules.yaml", "rules: [{@}]"),
+    ("probe.yaml", "probe: x; @"), ("probe.yaml", "probe: x; states: {start: {@}}"),
+    ("probe.yaml", "probe: x; events: {e: exists message}; states: {start: {allow: {e: {@}}}}"),
+    ("parser.yaml", "parser: x; @"), ("parser.yaml", "parser: x; messages: [{text: x, @}]"),
+    ("outputs.yaml", "outputs: [{@}]"),
+    .. DestinationKinds.All.Select(kind => Output("events", kind.Name)),
+    .. NotificationKinds.All.Select(kind => Output("incidents", kind.Name)),
+];
+var steps = PipelineSteps.All.Select(step => step.Key).ToList();
+var directory = Directory.CreateTempSubdirectory();
+var lines = new List<string>();
+foreach (var (file, template) in roots)
+{
+    // check-config takes a file with one of these top-level keys for another kind of file.
+    var words = file == "node.yaml" ? candidates.Except(["nodes", "rules", "probe", "parser", "listen", "send_to", "assets"]) : candidates;
+    if (!await ExploreAsync(file, template, words)) Console.Error.WriteLine($"No keys for {file}: {template}");
+}
+
+// Its alias suppress_seconds hides this key.
+await ExploreAsync("rules.yaml", "rules: [{@}]", ["close_seconds"]);
+
+// A pipeline step has exactly one of these keys.
+foreach (var step in steps)
+{
+    await ExploreAsync("node.yaml", $"role: edge; edge: {{pipeline: [{{{step}: 1, @}}]}}", candidates.Except(steps));
+    await ExploreAsync("node.yaml", $"role: edge; edge: {{pipeline: [{{{step}: {{@}}}}]}}", candidates);
+}
+
+directory.Delete(recursive: true);
+File.WriteAllLines(Path.Combine(output, "configuration-keys.tsv"), lines);
+
+async Task<bool> ExploreAsync(string file, string template, IEnumerable<string> words)
+{
+    if (await ConfigProbe.UnknownKeysAsync(directory.FullName, file, template, []) is not []) return false;
+    var section = template[(template.LastIndexOf('{') + 1)..];
+    var keys = words.Except(Regex.Matches(section, @"(\w+): ").Select(match => match.Groups[1].Value)).ToList();
+    var unknown = await ConfigProbe.UnknownKeysAsync(directory.FullName, file, template, keys);
+    if (unknown is null)
+    {
+        Console.Error.WriteLine($"Some candidate hides the unknown keys in {file}: {template}");
+        return false;
+    }
+
+    keys = [.. keys.Except(unknown)];
+    lines.Add($"{file}\t{template}\t{string.Join(' ', keys)}");
+    foreach (var key in keys)
+    {
+        if (!await ExploreAsync(file, template.Replace("@", $"{key}: {{@}}"), candidates))
+            await ExploreAsync(file, template.Replace("@", $"{key}: [{{@}}]"), candidates);
+    }
+
+    return true;
+}
+
+static (string, string) Output(string content, string kind) =>
+    ("outputs.yaml", $"outputs: [{{name: a, gateway: g, send: {content}, to: {{kind: {kind}, @}}}}]");
+
+static IEnumerable<string> Commands(Command command, string path) =>
+[
+    path,
+    .. command.Options.SelectMany(option => option.Aliases.Prepend(option.Name)).Select(name => $"{path} {name}"),
+    .. command.Subcommands.SelectMany(child => child.Aliases.Prepend(child.Name).SelectMany(name => Commands(child, $"{path} {name}"))),
+];
