@@ -11,7 +11,6 @@ using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
-using Massif.Replicated.Feeds;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Users;

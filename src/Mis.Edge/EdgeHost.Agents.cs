@@ -45,7 +45,7 @@ public sealed partial class EdgeHost
     }
 
     /// <summary>Makes the event that an input of this edge would have made. False if the message has another form.</summary>
-    private bool TryTakeOfAgent(in MessageFrame frame, in Receipt connection)
+    private bool TryTakeOfAgent(in MessageFrame frame, in AccessPoints.Receipt connection)
     {
         if (!AgentMessage.TryRead(frame.Bytes, out var text, out var known)) return false;
         var isCut = (frame.Flags & EventFlags.Truncated) != 0;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Domain;

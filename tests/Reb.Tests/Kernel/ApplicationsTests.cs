@@ -1,8 +1,6 @@
 using System.Buffers;
-using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
-using Massif.Telemetry;
 
 namespace Massif.Reb.Tests.Kernel;
 
