@@ -1,11 +1,13 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Provisioning;
 using Massif.Telemetry;
 
 namespace Massif.Benchmarks;

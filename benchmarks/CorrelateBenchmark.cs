@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;

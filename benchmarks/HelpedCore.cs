@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Members;
+using Massif.Provisioning;
 
 namespace Massif.Benchmarks;
 

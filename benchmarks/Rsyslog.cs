@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Benchmarks;
 

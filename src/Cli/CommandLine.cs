@@ -1,22 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
-using Massif.Cli.Agents;
-using Massif.Cli.Alarms;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Cli.Completion;
-using Massif.Cli.Consoles;
-using Massif.Cli.EdgeCommands;
-using Massif.Cli.Get;
-using Massif.Cli.Manual;
-using Massif.Cli.Members;
-using Massif.Cli.Outputs;
-using Massif.Cli.Parsing;
-using Massif.Cli.People;
-using Massif.Cli.Pipeline;
-using Massif.Cli.Rules;
-using Massif.Cli.Search;
+using Massif.Admin;
 
 namespace Massif.Cli;
 

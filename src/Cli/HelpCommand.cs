@@ -1,6 +1,5 @@
 using System.CommandLine;
-using Massif.Cli.Manual;
-using Massif.Cli.Parsing;
+using Massif.Admin;
 
 namespace Massif.Cli;
 

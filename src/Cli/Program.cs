@@ -1,5 +1,5 @@
+using Massif.Admin;
 using Massif.Cli;
-using Massif.Cli.Agents;
 
 RuntimeSettings.Apply(args);
 if (AgentPackage.Reject(args) is not { } error) return await CommandLine.RunAsync(args);

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Massif.Admin;
 
 namespace Massif.Cli;
 

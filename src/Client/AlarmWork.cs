@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Contracts;
 
 namespace Massif.Client;
 

@@ -1,4 +1,5 @@
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 
 namespace Massif.Client;
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Massif.Domain;
 
 namespace Massif.Client;
 
@@ -63,4 +64,11 @@ public sealed record ClientOptions(
 
     /// <summary>Gets how many replicas answer if at most f are faulty: n - f.</summary>
     public int AllCorrect => Replicas.Count - Faults;
+
+    /// <summary>Returns the default options for the cores of a domain description.</summary>
+    public static ClientOptions For(DomainDescription domain, X509Certificate2 certificate) =>
+        new(domain.Name, domain.Quorums.Faults, [.. domain.Replicas.Select(AddressOf)], certificate);
+
+    private static ReplicaAddress AddressOf(DomainNode node) =>
+        new(node.Id, node.ApiAddress!.Value.Host, node.ApiAddress.Value.Port) { PublicKey = node.PublicKey };
 }

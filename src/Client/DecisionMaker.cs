@@ -1,4 +1,5 @@
 using Massif.Client.Level1;
+using Massif.Contracts;
 using Massif.Domain;
 using NSec.Cryptography;
 

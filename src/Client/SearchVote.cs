@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Contracts;
 
 namespace Massif.Client;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Client;

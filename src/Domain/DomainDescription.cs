@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Massif.Configuration;
 using Massif.Reb.Protocol;
 using NSec.Cryptography;
 
@@ -91,6 +92,9 @@ public sealed record DomainNode(
 /// <summary>The domain description: the settings that must be equal on every node, checked and immutable.</summary>
 public sealed class DomainDescription
 {
+    /// <summary>The maximum number of outputs of a domain.</summary>
+    public const int OutputsMax = 64;
+
     private static readonly ReadDescription?[] LatelyRead = new ReadDescription?[16];
     private static int _read;
 

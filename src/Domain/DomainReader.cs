@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using Massif.Configuration;
 using Massif.Reb.Protocol;
 using NSec.Cryptography;
 

@@ -1,3 +1,4 @@
+using Massif.Configuration;
 using NSec.Cryptography;
 
 namespace Massif.Domain;

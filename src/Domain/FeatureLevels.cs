@@ -1,3 +1,5 @@
+using Massif.Configuration;
+
 namespace Massif.Domain;
 
 /// <summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Outputs;

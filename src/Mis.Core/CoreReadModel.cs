@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Collections.Immutable;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Members;

@@ -1,4 +1,5 @@
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Hosting;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;

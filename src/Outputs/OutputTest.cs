@@ -1,5 +1,5 @@
 using System.Buffers;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Files;
 using Massif.Outputs.Notifications;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.RuleLanguages;
 

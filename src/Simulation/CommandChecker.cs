@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Commands;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Edge.Commands;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Massif.Cep;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Inputs;

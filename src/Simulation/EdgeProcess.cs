@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge;

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Outputs;
 using Massif.Outputs.Gateway;

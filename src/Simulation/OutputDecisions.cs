@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Simulation;

@@ -1,3 +1,6 @@
+using Massif.Configuration;
+using Massif.Contracts;
+
 namespace Massif.Domain.Tests;
 
 /// <summary>What people do with alarms, as a text that they sign.</summary>

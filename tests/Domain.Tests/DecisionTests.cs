@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Contracts;
 using Massif.Reb.Protocol;
 using NSec.Cryptography;
 

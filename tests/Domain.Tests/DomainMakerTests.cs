@@ -1,5 +1,6 @@
 using System.Runtime.Versioning;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Provisioning;
 
 namespace Massif.Domain.Tests;
 

@@ -1,3 +1,4 @@
+using Massif.Configuration;
 using Massif.Reb.Protocol;
 
 namespace Massif.Domain.Tests;

@@ -1,3 +1,5 @@
+using Massif.Contracts;
+
 namespace Massif.Domain.Tests;
 
 public sealed class FeatureLevelTests : IDisposable

@@ -1,3 +1,6 @@
+using Massif.Configuration;
+using Massif.Provisioning;
+
 namespace Massif.Domain.Tests;
 
 /// <summary>A domain on disk, created as by massif init and removed after the test.</summary>

@@ -1,3 +1,6 @@
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Provisioning;
 using NSec.Cryptography;
 
 namespace Massif.Domain.Tests;

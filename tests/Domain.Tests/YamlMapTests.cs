@@ -1,3 +1,5 @@
+using Massif.Configuration;
+
 namespace Massif.Domain.Tests;
 
 public sealed class YamlMapTests

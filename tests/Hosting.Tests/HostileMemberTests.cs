@@ -2,8 +2,10 @@ using System.Runtime.Serialization;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Actor;
 using Akka.Dispatch.SysMsg;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting.Members;
+using Massif.Provisioning;
 
 namespace Massif.Hosting.Tests;
 

@@ -4,8 +4,10 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Akka.Actor;
 using Akka.Remote;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting.Members;
+using Massif.Provisioning;
 
 namespace Massif.Hosting.Tests;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using Massif.Cep;
-using Massif.Cli.Demo;
-using Massif.Domain;
+using Massif.Cli;
+using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;

@@ -1,6 +1,5 @@
 using System.Buffers;
 using Massif.Cep;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Detection;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Alarms;

@@ -1,3 +1,5 @@
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;

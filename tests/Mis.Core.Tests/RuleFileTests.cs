@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Tests;

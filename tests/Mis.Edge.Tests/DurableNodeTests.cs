@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
+using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Edge.Tests;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Events;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
 using Massif.Mis.Edge.Tests.Agent;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Get.Parsers;

@@ -1,5 +1,5 @@
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Replicated.Rules;
 
 namespace Massif.RuleLanguages.Tests;

@@ -1,5 +1,5 @@
 using Massif.Archive.Tests;
-using Massif.Domain;
+using Massif.Contracts;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Contracts;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Archive.Tests;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.WebConsole.Access;

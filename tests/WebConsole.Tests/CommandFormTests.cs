@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.WebConsole.Pages.Commands;

@@ -1,4 +1,6 @@
+using Massif.Contracts;
 using Massif.Domain;
+using Massif.Reb.Protocol;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.SignIn;
 
@@ -32,7 +33,7 @@ public sealed class HttpsTests : IDisposable
     {
         await using var team = await TestTeam.StartAsync(isEncrypted: true);
         using var browser = team.NewBrowser();
-        var key = TestTeam.KeyOf(await team.AddAsync("bob", Domain.PersonRole.Viewer));
+        var key = TestTeam.KeyOf(await team.AddAsync("bob", PersonRole.Viewer));
         using var answer = await System.Net.Http.Json.HttpClientJsonExtensions.PostAsJsonAsync(
             browser, "/join/password", new { key, password = TestTeam.Password });
         var cookie = Assert.Single(answer.Headers.GetValues("Set-Cookie"));

@@ -3,6 +3,8 @@ using System.Net.Http.Json;
 using System.Text;
 using Massif.Archive;
 using Massif.Client.Tests;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;

@@ -1,11 +1,12 @@
 using System.CommandLine;
-using Massif.Cli.Commands;
+using Massif.Admin;
+using Massif.Configuration;
 using Massif.Hosting;
 using Massif.Mis.Edge.Agent;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
-namespace Massif.Cli.Agents;
+namespace Massif.Cli;
 
 /// <summary><c>massif agent</c>: sends what happens on a machine to an edge, until SIGTERM or Ctrl-C.</summary>
 internal static partial class AgentCommand
@@ -74,5 +75,5 @@ internal static partial class AgentCommand
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "agent for the edge {Edge} runs as process {ProcessId}")]
-    private static partial void LogStarted(ILogger logger, Domain.HostPort edge, int processId);
+    private static partial void LogStarted(ILogger logger, HostPort edge, int processId);
 }

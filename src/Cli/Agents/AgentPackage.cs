@@ -1,4 +1,4 @@
-namespace Massif.Cli.Agents;
+namespace Massif.Cli;
 
 /// <summary>The package massif-agent has this program without the console, DuckDB and librdkafka.</summary>
 internal static class AgentPackage

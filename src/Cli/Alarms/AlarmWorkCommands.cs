@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 
-namespace Massif.Cli.Alarms;
+namespace Massif.Cli;
 
 /// <summary>
 /// What a person can do with alarms: <c>massif alarm ack</c> and others, and <c>massif incident ack</c> for all alarms of an incident.
@@ -146,7 +147,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
         command.Add(domain);
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (make(parse, session) is not { } action) return ExitCodes.Usage;
             using var client = session.Connect();
             if (action.To is { } name && !await IsKnownAsync(session, client, name, cancel)) return ExitCodes.Failed;

@@ -2,12 +2,11 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Contracts;
 
-namespace Massif.Cli.Alarms;
+namespace Massif.Cli;
 
 /// <summary>Exceptions: <c>massif alarm except</c>, <c>exceptions</c> and <c>unexcept</c>.</summary>
 internal static class ExceptionCommands
@@ -46,7 +45,7 @@ internal static class ExceptionCommands
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             using var client = session.Connect();
             if (await AlarmChoice.FindAsync(client, [parse.GetValue(id)!], session.Say, cancel) is not [var alarm]) return ExitCodes.Failed;
             if (KeyOf(alarm, parse.GetValue(fields) ?? [], parse.GetValue(network), session.Say) is not { } key) return ExitCodes.Usage;
@@ -145,7 +144,7 @@ internal static class ExceptionCommands
         var (text, domain) = (AlarmWorkCommands.TextOption("Reason for ending the exception."), OperatorAccess.DomainOption());
         var command = new Command("unexcept", "End an exception before it expires.") { number, text, domain };
         command.SetAction(async (parse, cancel) =>
-            await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is { } session
+            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
                 ? await AlarmWorkCommands.DoAsync(
                     parse, session, new(AlarmDeed.Unexcept) { Exception = parse.GetValue(number), Text = parse.GetValue(text) }, cancel)
                 : ExitCodes.Usage);

@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Massif.Cli.Commands;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Contracts;
 
-namespace Massif.Cli.Alarms;
+namespace Massif.Cli;
 
 /// <summary>What a command line names to work with alarms: alarms themselves, or incidents.</summary>
 internal interface IWorkChoice

@@ -1,6 +1,7 @@
-using static Massif.Cli.Completion.CompletionTable;
+using Massif.Reb.Protocol;
+using static Massif.Cli.CompletionTable;
 
-namespace Massif.Cli.Completion;
+namespace Massif.Cli;
 
 /// <summary>Generates the completion script for bash. It does not depend on the bash-completion package.</summary>
 internal static class BashScript

@@ -1,6 +1,7 @@
 using System.CommandLine;
+using Massif.Admin;
 
-namespace Massif.Cli.Completion;
+namespace Massif.Cli;
 
 /// <summary><c>massif completion</c>: prints a completion script for a shell.</summary>
 internal static class CompletionCommand

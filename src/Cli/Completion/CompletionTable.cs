@@ -1,6 +1,6 @@
-using Massif.Cli.Manual;
+using Massif.Admin;
 
-namespace Massif.Cli.Completion;
+namespace Massif.Cli;
 
 /// <summary>The command tree as lookup tables, which the script of every shell walks in the same way.</summary>
 /// <remarks>

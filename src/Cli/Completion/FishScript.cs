@@ -1,4 +1,4 @@
-namespace Massif.Cli.Completion;
+namespace Massif.Cli;
 
 /// <summary>Generates the completion script for fish.</summary>
 internal static class FishScript

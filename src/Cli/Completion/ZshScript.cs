@@ -1,6 +1,7 @@
-using static Massif.Cli.Completion.CompletionTable;
+using Massif.Reb.Protocol;
+using static Massif.Cli.CompletionTable;
 
-namespace Massif.Cli.Completion;
+namespace Massif.Cli;
 
 /// <summary>Generates the completion script for zsh. It works both as the autoloaded file <c>_massif</c> and when sourced.</summary>
 internal static class ZshScript

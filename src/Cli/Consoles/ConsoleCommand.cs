@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Net;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.WebConsole.SignIn;
 
-namespace Massif.Cli.Consoles;
+namespace Massif.Cli;
 
 /// <summary><c>massif console</c>: the web console of a domain, for one person on this machine or for a team.</summary>
 internal static class ConsoleCommand

@@ -1,15 +1,15 @@
 using System.CommandLine;
 using System.Net;
 using System.Text.Json;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.WebConsole;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.SignIn;
 
-namespace Massif.Cli.Consoles;
+namespace Massif.Cli;
 
 /// <summary>A web console that runs until it is stopped. When the domain gets other members, it starts again by itself.</summary>
 internal sealed class ConsoleRun
@@ -29,7 +29,7 @@ internal sealed class ConsoleRun
     /// <summary>Runs a console for one person, who has the operator's key.</summary>
     public static async Task<int> ForOneAsync(ParseResult parse, string directory, IPEndPoint listen, CancellationToken cancel)
     {
-        if (DomainSession.Open(parse, directory) is not { } session) return ExitCodes.Usage;
+        if (OperatorAccess.OpenSession(parse, directory) is not { } session) return ExitCodes.Usage;
         using var key = session.FindKey();
         var signIn = SignInKey.Create();
         return await new ConsoleRun(parse, session, now => new(now.Client, listen, signIn) { Key = KeyOf(now, key) }).RunAsync(cancel);
@@ -39,7 +39,7 @@ internal sealed class ConsoleRun
     public static async Task EmbeddedAsync(
         ParseResult parse, string directory, IPEndPoint listen, Action<Uri> started, CancellationToken cancel)
     {
-        if (DomainSession.Open(parse, directory) is not { } session) return;
+        if (OperatorAccess.OpenSession(parse, directory) is not { } session) return;
         session.IsReadOnly = true; // "massif domain add" updates the same directory at the moment when the console sees the new epoch.
         using var key = session.FindKey();
         var signIn = SignInKey.Create();
@@ -52,7 +52,7 @@ internal sealed class ConsoleRun
     {
         var (settings, errors) = TeamSettings.Load(file);
         if (Report.Errors(errors, parse) is { } code) return code;
-        if (DomainSession.Open(parse, Path.GetDirectoryName(Path.GetFullPath(file))!) is not { } session) return ExitCodes.Usage;
+        if (OperatorAccess.OpenSession(parse, Path.GetDirectoryName(Path.GetFullPath(file))!) is not { } session) return ExitCodes.Usage;
         using var key = session.FindKey();
         if (KeyOf(session, key) is not { Role: OperatorRole.Console })
         {

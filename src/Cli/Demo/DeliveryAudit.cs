@@ -1,6 +1,6 @@
 using Massif.Events;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>Reads back the events that one replica delivered and compares them with the lines that were sent.</summary>
 internal sealed class DeliveryAudit(int lineBytesMax, bool isLive = false) : IDisposable

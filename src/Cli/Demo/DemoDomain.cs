@@ -1,10 +1,13 @@
 using System.Net;
+using Massif.Admin;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Provisioning;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The domain of a demonstration, created in a separate directory with free loopback ports.</summary>
 internal sealed class DemoDomain

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>
 /// Sends input lines to the edges in turn, over one TCP connection to each, as fast as they are taken or at a rate.

@@ -5,7 +5,7 @@ using Massif.Hosting;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Enforcers.Decisions;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>A range of addresses that the simulated firewall blocks.</summary>
 /// <param name="Address">The range.</param>

@@ -1,4 +1,4 @@
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The files whose lines are replayed. Each one exists and can be read more than once.</summary>
 /// <param name="Files">The files, in order.</param>

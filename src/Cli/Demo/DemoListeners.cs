@@ -1,10 +1,10 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Massif.Cli.Backup;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Provisioning;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>A listener that a demonstration opens on request.</summary>
 /// <param name="Protocol">tls or relp.</param>

@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using Massif.Configuration;
 using Massif.Domain;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>Collects the data for the view, and records which faults the domain detected.</summary>
 internal sealed class DemoMonitor(

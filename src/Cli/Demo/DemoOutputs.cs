@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using Massif.Client;
+using Massif.Configuration;
 using Massif.Domain;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The two files that the gateway of a demonstration writes, and how the cores learn of them.</summary>
 /// <param name="directory">Full path of the directory for the files.</param>

@@ -1,4 +1,4 @@
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>All processes of one demonstration. They are started in order and always ended.</summary>
 internal sealed class DemoProcesses : IDisposable

@@ -1,4 +1,4 @@
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The arguments of <c>massif demo</c>.</summary>
 internal sealed record DemoRequest

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Massif.Admin;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The result of a demonstration; the JSON object of <c>massif demo --json</c>.</summary>
 internal sealed record DemoResult

@@ -1,12 +1,13 @@
 using System.Diagnostics;
 using System.Net;
+using Massif.Admin;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.WebConsole;
 using Massif.WebConsole.Access;
 using Spectre.Console;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>One demonstration from beginning to end: domain, processes, lines, faults, audit, removal of files.</summary>
 internal sealed class DemoRun : IDisposable

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>One node in the view.</summary>
 /// <param name="Id">Its id.</param>

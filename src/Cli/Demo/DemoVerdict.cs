@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The result as text.</summary>
 internal static class DemoVerdict

@@ -3,12 +3,12 @@ using System.Globalization;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Hosting;
 using Massif.Telemetry;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>
 /// Reads the state of the domain from the API of the replicas, with the operator's certificate, and from the loopback metrics of the

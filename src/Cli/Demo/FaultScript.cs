@@ -1,4 +1,4 @@
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>A fault of the demonstration.</summary>
 internal enum FaultKind

@@ -1,6 +1,6 @@
 using Massif.Client;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The state of one replica.</summary>
 /// <param name="Answers">Whether it answered in time.</param>

@@ -1,4 +1,4 @@
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>
 /// The lines of files, one file after another, as bytes. A line ends at LF or CR LF; empty lines and a file's byte order

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>SHA-256 over raw lines in order. Two digests are equal if the same lines were sent and delivered in the same order.</summary>
 /// <remarks>

@@ -2,7 +2,7 @@ using System.Globalization;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The view for a terminal. It is redrawn in place and fits into 80 columns and 24 rows.</summary>
 internal sealed class LiveView : IDemoView

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Events;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>One output in the result.</summary>
 /// <param name="Name">Its name.</param>

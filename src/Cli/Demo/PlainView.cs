@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>The view for files, pipes and screen readers: one line per change, and one per second while events flow.</summary>
 internal sealed class PlainView(TextWriter output) : IDemoView

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Massif.Events;
 
-namespace Massif.Cli.Demo;
+namespace Massif.Cli;
 
 /// <summary>Which events were seen, as numbers per batch, so that millions of them need little memory.</summary>
 /// <remarks>

@@ -1,12 +1,11 @@
 using System.CommandLine;
-using Massif.Cli.Alarms;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary><c>massif command deny</c> and <c>allow</c>.</summary>
 internal static class BlockCommands
@@ -71,7 +70,7 @@ internal static class BlockCommands
             }
 
             if (Read(parse, parse.GetValue(addresses) ?? [], parse.GetValue(file)) is not { Count: > 0 } ranges) return ExitCodes.Usage;
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var request = new CommandRequest(deed)
             {
                 Addresses = ranges,
@@ -115,7 +114,7 @@ internal static class BlockCommands
         // An allow is often urgent: somebody is locked out.
         if (request.Deed == CommandDeed.Allow && !request.Addresses.Any(CommandLimits.IsLarge)) return true;
         await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Error, cancel);
-        return RuleChange.Confirms(session);
+        return session.Confirm();
     }
 
     private static List<AddressRange>? Read(ParseResult parse, IEnumerable<string> given, string? file)

@@ -1,10 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Massif.Cli.Commands;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Contracts;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary>Finds the commands that a command line names by their ids, or by the beginnings of ids.</summary>
 internal static class CommandChoice

@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.Diagnostics;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary>Signs requests, waits until the cores have them and the edges have answered, and prints what became of them.</summary>
 /// <param name="parse">The command line.</param>

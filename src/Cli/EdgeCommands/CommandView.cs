@@ -3,9 +3,10 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary>Formats commands for output.</summary>
 /// <param name="connected">The edges that are connected to the cores.</param>

@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary><c>massif command</c>: what edges have to do.</summary>
 internal static class EdgeCommandGroup

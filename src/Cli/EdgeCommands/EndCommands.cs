@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Contracts;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary><c>massif command undo</c> and <c>approve</c>.</summary>
 internal static class EndCommands
@@ -39,7 +38,7 @@ internal static class EndCommands
                 return ExitCodes.Usage;
             }
 
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             using var client = session.Connect();
             if (await CommandChoice.FindAsync(client, words, session.Say, cancel) is not { Count: > 0 } found) return ExitCodes.Failed;
             var request = new CommandRequest(deed)

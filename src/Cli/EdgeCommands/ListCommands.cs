@@ -1,11 +1,11 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Spectre.Console;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary><c>massif command ls</c> and <c>show</c>.</summary>
 internal static class ListCommands
@@ -25,7 +25,7 @@ internal static class ListCommands
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             using var client = session.Connect();
             if (await CommandChoice.AllAsync(client, session.Say, cancel) is not { } list) return ExitCodes.Failed;
             var now = TimeProvider.System.GetUtcNow();
@@ -76,7 +76,7 @@ internal static class ListCommands
         var command = new Command("show", "Show a command with its cause and history.") { ids, json, domain };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             using var client = session.Connect();
             var found = await CommandChoice.FindAsync(client, [parse.GetValue(ids)!], session.Say, cancel);
             if (found is not [var one]) return ExitCodes.Failed;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.NetworkInformation;
-using Massif.Domain;
+using Massif.Contracts;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary>The addresses of the operator who orders a block. Edges do not know them, so they are checked here.</summary>
 internal static class OperatorAddresses

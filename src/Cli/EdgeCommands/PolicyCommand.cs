@@ -1,9 +1,9 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Contracts;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary><c>massif command policy</c>.</summary>
 internal static class PolicyCommand
@@ -36,7 +36,7 @@ internal static class PolicyCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             using var client = session.Connect();
             if (await CommandChoice.AllAsync(client, session.Say, cancel) is not { Policy: var policy } known) return ExitCodes.Failed;
             var (classes, ranges) = (parse.GetValue(second) ?? [], new List<AddressRange>());

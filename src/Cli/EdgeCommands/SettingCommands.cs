@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Contracts;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary><c>massif command set</c> and <c>query</c>.</summary>
 internal static class SettingCommands
@@ -44,7 +43,7 @@ internal static class SettingCommands
         if (name == "set") command.Add(length);
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var request = make(parse) with { Edges = parse.GetValue(edges) ?? [], Reason = parse.GetValue(reason) };
             if (name == "set") request = request with { Length = parse.GetValue(length) };
             return await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);

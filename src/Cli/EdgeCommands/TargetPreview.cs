@@ -2,12 +2,12 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 
-namespace Massif.Cli.EdgeCommands;
+namespace Massif.Cli;
 
 /// <summary>Shows whom a command would hit, by the events of the last day that came from there, and what would become of it.</summary>
 internal static class TargetPreview

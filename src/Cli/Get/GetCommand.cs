@@ -1,8 +1,9 @@
 using System.CommandLine;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
 using Massif.Mis.Edge.Parsers;
 
-namespace Massif.Cli.Get;
+namespace Massif.Cli;
 
 /// <summary><c>massif get</c>: what an edge makes of the lines that it receives.</summary>
 internal static class GetCommand

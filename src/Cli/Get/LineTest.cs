@@ -1,11 +1,11 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Events;
 using Massif.Get.Recognition;
 
-namespace Massif.Cli.Get;
+namespace Massif.Cli;
 
 /// <summary>Translates lines as an edge does, and prints the events.</summary>
 internal static class LineTest

@@ -1,11 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Get.Ossim;
 using Massif.Mis.Edge.Parsers;
 
-namespace Massif.Cli.Get;
+namespace Massif.Cli;
 
 /// <summary>Prints the parsers.</summary>
 internal static class ParserTable

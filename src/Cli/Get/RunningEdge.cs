@@ -2,11 +2,11 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Net;
 using System.Text.Json;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Domain;
 using Massif.Hosting;
 
-namespace Massif.Cli.Get;
+namespace Massif.Cli;
 
 /// <summary>The options that name a running edge, and questions to it.</summary>
 internal sealed class RunningEdge

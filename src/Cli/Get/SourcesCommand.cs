@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Mis.Edge.Sources;
 using Spectre.Console;
 
-namespace Massif.Cli.Get;
+namespace Massif.Cli;
 
 /// <summary><c>massif get sources</c>: who sends events to a running edge.</summary>
 internal static class SourcesCommand

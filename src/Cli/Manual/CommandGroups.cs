@@ -1,4 +1,4 @@
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>Groups the top-level commands by task.</summary>
 internal static class CommandGroups

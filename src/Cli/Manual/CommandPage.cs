@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>The documentation of one command, from which help, references, and completion scripts are generated.</summary>
 /// <remarks>

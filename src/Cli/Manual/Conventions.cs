@@ -1,4 +1,4 @@
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>The rules that apply to all commands, for the references.</summary>
 internal static class Conventions

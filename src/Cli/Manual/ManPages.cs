@@ -1,4 +1,4 @@
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>Writes man pages in roff. They contain no date, so that builds are reproducible.</summary>
 internal sealed class ManPages

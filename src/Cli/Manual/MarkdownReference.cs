@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>Prints <c>docs/reference/cli.md</c>.</summary>
 internal sealed partial class MarkdownReference(TextWriter output)

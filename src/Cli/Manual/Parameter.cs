@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Globalization;
+using Massif.Admin;
 
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>An option or positional argument, as help, references, and completion present it.</summary>
 /// <param name="Names">The names of an option, shortest first; empty for an argument.</param>

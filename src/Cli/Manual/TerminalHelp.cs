@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>Prints the help of a command, wrapped to a width.</summary>
 internal sealed class TerminalHelp(TextWriter output, int width)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Massif.Cli.Manual;
+namespace Massif.Cli;
 
 /// <summary>Breaks text into lines. A word that is longer than a line stays whole.</summary>
 internal static partial class TextWrap

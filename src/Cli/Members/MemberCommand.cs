@@ -1,11 +1,12 @@
 using System.CommandLine;
-using Massif.Cli.Commands;
+using Massif.Admin;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Members;
 using Microsoft.Extensions.Logging;
 
-namespace Massif.Cli.Members;
+namespace Massif.Cli;
 
 /// <summary><c>massif member</c>: helps a core to correlate, until SIGTERM or Ctrl-C.</summary>
 internal static partial class MemberCommand

@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Outputs;
 
-namespace Massif.Cli.Outputs;
+namespace Massif.Cli;
 
 /// <summary><c>massif output</c>: what goes to which SIEM, queue or file.</summary>
 internal static class OutputCommand
@@ -119,7 +120,7 @@ internal static class OutputCommand
             }
 
             if (id is null) return await OutputTrial.RunAsync(parse, destination, ContentFor(destination), cancel);
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
             if (present.Outputs.FirstOrDefault(output => output.Name == id) is { } found)
                 return await OutputTrial.RunAsync(parse, found, cancel);
@@ -149,7 +150,7 @@ internal static class OutputCommand
         var command = new Command("show", "Print all output definitions for \"massif output apply\".") { domain };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
             parse.InvocationConfiguration.Output.Write(OutputEdit.Show(present));
             return ExitCodes.Ok;
@@ -253,7 +254,7 @@ internal static class OutputCommand
         CancellationToken cancel,
         string? file = null)
     {
-        if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+        if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
         if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
         if (change(session, present) is not { } text) return ExitCodes.Usage;
         var errors = new ConfigErrors();

@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Mis.Core.Outputs;
 using Massif.Outputs;
 using Massif.Replicated.Feeds;
 
-namespace Massif.Cli.Outputs;
+namespace Massif.Cli;
 
 /// <summary>Changes the text that defines the outputs of a domain.</summary>
 internal static class OutputEdit

@@ -1,8 +1,10 @@
 using System.CommandLine;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Outputs;
 
-namespace Massif.Cli.Outputs;
+namespace Massif.Cli;
 
 /// <summary>Runs <c>massif output test</c>.</summary>
 internal static class OutputTrial

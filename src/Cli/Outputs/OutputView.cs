@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text.Json;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
 
-namespace Massif.Cli.Outputs;
+namespace Massif.Cli;
 
 /// <summary>The outputs as a table or as JSON.</summary>
 internal static class OutputView

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 
-namespace Massif.Cli.Parsing;
+namespace Massif.Cli;
 
 /// <summary>Expands <c>@FILE</c> to the arguments in that file, except where the argument refers to the field <c>@timestamp</c>.</summary>
 internal static class ResponseFiles

@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Configuration;
 
-namespace Massif.Cli.Parsing;
+namespace Massif.Cli;
 
 /// <summary>Detects misspelled commands and options, including those that the parser would accept as a value.</summary>
 internal static class UnknownArguments

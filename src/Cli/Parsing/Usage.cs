@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using Massif.Cli.Manual;
+using Massif.Admin;
 
-namespace Massif.Cli.Parsing;
+namespace Massif.Cli;
 
 /// <summary>Reports errors in a command line.</summary>
 internal static partial class Usage

@@ -1,12 +1,10 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Cli.RuleRuns;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
 using Massif.Mis.Core;
 using Massif.Replicated.Rules;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules apply</c>: a file of rules, decided for all cores at once.</summary>
 internal static class ApplyCommand
@@ -30,7 +28,7 @@ internal static class ApplyCommand
             var rules = LocalRules.Load(path, errors);
             if (rules is not null) ExampleTest.Check(rules, path, errors);
             if (Report.Errors(errors.Items, parse) is { } code) return code;
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
             var next = await File.ReadAllTextAsync(path, cancel);
             var advice = $"The file replaces all rules. To keep the others: massif rules add {path}";

@@ -1,13 +1,11 @@
 using System.CommandLine;
 using System.Text.Json;
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Cli.Commands;
-using Massif.Cli.RuleRuns;
-using Massif.Cli.Search;
 using Massif.Client;
 using Massif.Events;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary>Runs rules over the events that the replicas of a domain keep.</summary>
 internal static class ArchiveTest

@@ -1,11 +1,9 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Cli.RuleRuns;
 using Massif.Mis.Edge.Parsers;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules backtest</c>: what rules would have made of earlier events.</summary>
 internal static class BacktestCommand
@@ -69,7 +67,7 @@ internal static class BacktestCommand
     private static async Task<int> RunAsync(ParseResult parse, CancellationToken cancel)
     {
         var isOfDomain = parse.GetValue(Input) is not { Length: > 0 };
-        var session = isOfDomain ? await DomainSession.OpenAsync(parse, parse.GetValue(Domain)!, cancel) : null;
+        var session = isOfDomain ? await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel) : null;
         if (isOfDomain && session is null) return ExitCodes.Usage;
         var rules = session is null || parse.GetValue(File) is not null
             ? LoadedRules.Load(parse.GetValue(File), parse)

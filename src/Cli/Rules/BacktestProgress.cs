@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary>Says how far a backtest is, if it takes longer than two seconds. On a terminal the line is written again.</summary>
 /// <param name="error">Standard error.</param>

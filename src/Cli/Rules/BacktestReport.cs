@@ -1,15 +1,15 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text;
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Cli.Commands;
-using Massif.Cli.RuleRuns;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary>Prints the result of a backtest.</summary>
 internal static class BacktestReport

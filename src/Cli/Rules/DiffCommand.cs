@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Replicated.Rules;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules diff</c>: what a file would change.</summary>
 internal static class DiffCommand
@@ -24,7 +23,7 @@ internal static class DiffCommand
         command.SetAction(async (parse, cancel) =>
         {
             if (LoadedRules.Load(parse.GetValue(file), parse) is not { } after) return ExitCodes.Usage;
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await DomainRules.ReadAsync(session, parse, cancel) is not { } before) return ExitCodes.Failed;
             var changes = RuleChanges.Between(before, after);
             Print(parse.InvocationConfiguration.Output, changes);

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Cli.Changes;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary>The rules that hold in a domain.</summary>
 internal static class DomainRules
@@ -27,7 +27,7 @@ internal static class DomainRules
             return ShippedRules.Text;
         }
 
-        if (await DomainSession.OpenAsync(parse, directory, cancel) is not { } session) return null;
+        if (await OperatorAccess.OpenSessionAsync(parse, directory, cancel) is not { } session) return null;
         return await RuleChange.PresentAsync(session, cancel);
     }
 }

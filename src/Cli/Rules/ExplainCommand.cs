@@ -1,9 +1,9 @@
 using System.CommandLine;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Events;
 using Massif.Mis.Edge.Parsers;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules explain</c>: why a rule counts a line, or does not.</summary>
 internal static class ExplainCommand

@@ -1,8 +1,7 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules export</c>: all rules of a domain as a file.</summary>
 internal static class ExportCommand
@@ -20,7 +19,7 @@ internal static class ExportCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
             await parse.InvocationConfiguration.Output.WriteAsync(present);
             return ExitCodes.Ok;

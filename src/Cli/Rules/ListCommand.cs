@@ -1,8 +1,8 @@
 using System.CommandLine;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules ls</c>: the rules that hold.</summary>
 internal static class ListCommand

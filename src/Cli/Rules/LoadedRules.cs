@@ -1,11 +1,11 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Mis.Core;
 using Massif.Replicated.Rules;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary>Rules as a file has them.</summary>
 /// <param name="File">The file, or its name in <c>configs/rules</c>.</param>

@@ -1,11 +1,10 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
 using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules rm</c>: the domain does without some rules from now on.</summary>
 internal static class RemoveCommand
@@ -22,7 +21,7 @@ internal static class RemoveCommand
         var command = new Command("rm", "Remove rules from the domain.") { ids, yes, domain };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
             var errors = new ConfigErrors();
             var rules = RuleFile.Parse("rules", present, errors)?.Rules.Select(rule => rule.Definition.Id).ToList() ?? [];

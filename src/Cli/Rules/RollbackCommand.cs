@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 using Massif.Client;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Replicated.Rules;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules rollback</c>: earlier rules hold again.</summary>
 internal static class RollbackCommand
@@ -40,7 +40,7 @@ internal static class RollbackCommand
 
     private static async Task<int> RunAsync(ParseResult parse, string directory, long? to, CancellationToken cancel)
     {
-        if (await DomainSession.OpenAsync(parse, directory, cancel) is not { } session) return ExitCodes.Usage;
+        if (await OperatorAccess.OpenSessionAsync(parse, directory, cancel) is not { } session) return ExitCodes.Usage;
         string? present, earlier;
         using (var client = session.Connect())
         {

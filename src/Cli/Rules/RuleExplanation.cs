@@ -3,7 +3,7 @@ using Massif.Cep;
 using Massif.Events;
 using Massif.Replicated.Rules;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary>A part of a condition, and whether it is true for a line.</summary>
 internal sealed record ExplainedPart(

@@ -1,10 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Admin;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules history</c>: which rules held since when, for <c>massif rules rollback</c>.</summary>
 internal static class RuleHistoryCommand
@@ -23,7 +22,7 @@ internal static class RuleHistoryCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             using var client = session.Connect();
             if (await client.GetRuleHistoryAsync(cancel) is not { } versions)
             {

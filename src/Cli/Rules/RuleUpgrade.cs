@@ -1,9 +1,10 @@
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary>A three-way comparison of a domain's rules, the built-in rules of release 0.1.0, and the current built-in rules.</summary>
 internal sealed class RuleUpgrade

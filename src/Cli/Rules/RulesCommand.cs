@@ -1,7 +1,6 @@
 using System.CommandLine;
-using Massif.Cli.RuleLanguages;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules</c>: the rules for alarms. Each subcommand is a file here and a line in this list.</summary>
 internal static class RulesCommand

@@ -1,10 +1,10 @@
 using System.CommandLine;
-using Massif.Cli.Commands;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Configuration;
 using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules show</c>: one rule.</summary>
 internal static class ShowCommand

@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.Xml;
-using Massif.Cli.Commands;
-using Massif.Cli.RuleRuns;
+using Massif.Admin;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules test</c>: the examples of rules.</summary>
 internal static class TestCommand

@@ -1,10 +1,10 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Cli.Changes;
-using Massif.Cli.Commands;
+using Massif.Configuration;
 using Massif.Domain;
 
-namespace Massif.Cli.Rules;
+namespace Massif.Cli;
 
 /// <summary><c>massif rules upgrade</c>: brings the built-in rules of a domain up to date.</summary>
 internal static class UpgradeCommand
@@ -24,7 +24,7 @@ internal static class UpgradeCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainSession.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
             if (!await KnownRules.AreInUseAsync(present, session.Client, cancel))
             {

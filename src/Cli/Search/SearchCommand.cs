@@ -1,12 +1,11 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
-using Massif.Cli.Commands;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Events;
 
-namespace Massif.Cli.Search;
+namespace Massif.Cli;
 
 /// <summary><c>massif search</c>: finds events that the replicas have kept.</summary>
 internal static class SearchCommand

@@ -2,11 +2,11 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Massif.Admin;
 using Massif.Archive.Sql;
-using Massif.Cli.Commands;
 using Massif.Client;
 
-namespace Massif.Cli.Search;
+namespace Massif.Cli;
 
 /// <summary>The form in which a search is printed; a table for people if nothing is set.</summary>
 /// <param name="Json">JSON lines.</param>

@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Cli.Commands;
 using Massif.Client;
 
-namespace Massif.Cli.Search;
+namespace Massif.Cli;
 
 /// <summary>Runs the requests of one search, and collects the reasons why its result may be incomplete.</summary>
 internal sealed class SearchWarnings(ParseResult parse, VotingClient client)

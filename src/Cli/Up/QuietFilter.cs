@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Massif.Admin;
 
-namespace Massif.Cli.Up;
+namespace Massif.Cli;
 
 /// <summary>Decides which log lines of the nodes <c>massif up</c> shows without <c>--verbose</c>. Not thread-safe.</summary>
 /// <remarks>

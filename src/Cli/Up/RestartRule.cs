@@ -1,6 +1,7 @@
+using Massif.Admin;
 using Massif.Domain;
 
-namespace Massif.Cli.Up;
+namespace Massif.Cli;
 
 /// <summary>
 /// Decides whether and when a node that ended is restarted, by the same rules as the units in <c>packaging/systemd</c>.

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Net;
 using System.Text;
 
-namespace Massif.Cli.Up;
+namespace Massif.Cli;
 
 /// <summary>Serves the personal console of a directory until <paramref name="stop"/>, and reports its address once it listens.</summary>
 internal delegate Task ServeConsole(ParseResult parse, string directory, IPEndPoint listen, Action<Uri> started, CancellationToken stop);

@@ -1,4 +1,4 @@
-namespace Massif.Cli.Up;
+namespace Massif.Cli;
 
 /// <summary>The common log of all nodes: each line begins with the id of the node that wrote it.</summary>
 /// <param name="output">The destination of the log.</param>

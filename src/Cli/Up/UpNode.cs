@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using Massif.Domain;
 
-namespace Massif.Cli.Up;
+namespace Massif.Cli;
 
 /// <summary>One node, or member of a core, that <c>massif up</c> runs; its output goes into the common log.</summary>
 /// <param name="id">Its id.</param>

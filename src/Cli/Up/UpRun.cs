@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
+using Massif.Admin;
 using Massif.Hosting;
 
-namespace Massif.Cli.Up;
+namespace Massif.Cli;
 
 /// <summary>Runs nodes and restarts them until asked to end, then ends them.</summary>
 /// <param name="nodes">The nodes, not started yet.</param>

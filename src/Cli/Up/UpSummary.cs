@@ -1,10 +1,11 @@
 using System.Net;
+using Massif.Admin;
 using Massif.Domain;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Enforcers.Decisions;
 using Massif.Mis.Edge.Inputs;
 
-namespace Massif.Cli.Up;
+namespace Massif.Cli;
 
 /// <summary>The lines that <c>massif up</c> prints when the nodes are ready: where to send events and how to see them.</summary>
 internal static class UpSummary

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Configuration;
 
 namespace Massif.Domain;
 
@@ -65,7 +66,7 @@ public static class NextDomain
     }
 
     /// <summary>Returns whether a node is the same in both: role, key of its certificate, and key for signatures.</summary>
-    internal static bool IsSame(DomainNode before, DomainNode after) =>
+    public static bool IsSame(DomainNode before, DomainNode after) =>
         before.Id == after.Id && before.Role == after.Role && before.Role != NodeRole.Retired
         && before.PublicKey.Span.SequenceEqual(after.PublicKey.Span)
         && before.EndToEndKeys.Signature.Equals(after.EndToEndKeys.Signature);

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
+using Massif.Configuration;
 using Massif.Reb.Protocol;
 using NSec.Cryptography;
 

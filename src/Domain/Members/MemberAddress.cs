@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Massif.Configuration;
 using Massif.Reb.Protocol;
 
 namespace Massif.Domain;

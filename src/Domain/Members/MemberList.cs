@@ -1,3 +1,5 @@
+using Massif.Configuration;
+
 namespace Massif.Domain;
 
 /// <summary>The members of a core, in <c>members.yaml</c> beside its <c>node.yaml</c>. The core reads it again when it changes.</summary>

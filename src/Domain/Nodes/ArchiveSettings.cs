@@ -1,3 +1,5 @@
+using Massif.Configuration;
+
 namespace Massif.Domain;
 
 /// <summary>The section <c>core.archive</c> of a <c>node.yaml</c>: how long a core keeps events for search.</summary>

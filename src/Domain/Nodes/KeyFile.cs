@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Massif.Configuration;
 using NSec.Cryptography;
 
 namespace Massif.Domain;

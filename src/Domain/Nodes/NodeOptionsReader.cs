@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Massif.Configuration;
 using Massif.Storage;
 
 namespace Massif.Domain;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Massif.Configuration;
 using Massif.Domain;
 using Microsoft.Extensions.Logging;
 

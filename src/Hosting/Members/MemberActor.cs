@@ -1,5 +1,5 @@
 using Akka.Actor;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Hosting.Members;
 

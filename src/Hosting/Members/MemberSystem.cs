@@ -4,6 +4,7 @@ using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Remote.Transport.DotNetty;
+using Massif.Configuration;
 using Massif.Domain;
 using Microsoft.Extensions.Logging;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Rules;
 using Microsoft.AspNetCore.Builder;

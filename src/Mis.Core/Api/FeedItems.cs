@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Mis.Core.Api;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Events;
 using Microsoft.AspNetCore.Http;
 

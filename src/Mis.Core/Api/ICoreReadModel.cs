@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Replicated.Alarms;

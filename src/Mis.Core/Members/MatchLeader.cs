@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Hosting.Members;
 using Massif.Replicated.Rules;
 

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

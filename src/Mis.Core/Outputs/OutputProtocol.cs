@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;

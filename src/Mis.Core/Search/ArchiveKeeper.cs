@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Massif.Archive;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Telemetry;

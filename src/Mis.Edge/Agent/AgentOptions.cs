@@ -1,4 +1,5 @@
 using System.Net;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Parsers;

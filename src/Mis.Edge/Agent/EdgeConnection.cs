@@ -4,6 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Massif.Configuration;
 using Massif.Get.Framing.Relp;
 using Microsoft.Extensions.Logging;
 
@@ -86,7 +87,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "connected to the edge {Edge}")]
-    private static partial void LogOpen(ILogger logger, Domain.HostPort edge);
+    private static partial void LogOpen(ILogger logger, HostPort edge);
 
     /// <summary>One session: messages go out, acknowledgements come in.</summary>
     [SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "See the field.")]

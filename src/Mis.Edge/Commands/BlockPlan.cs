@@ -1,5 +1,5 @@
 using System.Globalization;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Reb.Protocol;
 

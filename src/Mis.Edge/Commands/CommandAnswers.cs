@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Edge.Enforcers;
 

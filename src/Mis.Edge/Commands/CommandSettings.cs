@@ -1,6 +1,6 @@
 using System.Globalization;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Pipeline;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Protocol;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Reb.Protocol;
 

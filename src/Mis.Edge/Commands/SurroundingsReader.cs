@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Mis.Edge.Commands;

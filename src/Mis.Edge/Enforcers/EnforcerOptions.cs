@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Contracts;
 
 namespace Massif.Mis.Edge.Enforcers;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Get.Parsers;
 
 namespace Massif.Mis.Edge.Inputs;

@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Mis.Edge.Parsers;
 

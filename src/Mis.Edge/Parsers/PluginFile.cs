@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Get.Ossim;
 
 namespace Massif.Mis.Edge.Parsers;

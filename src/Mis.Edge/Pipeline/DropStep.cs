@@ -1,3 +1,4 @@
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 

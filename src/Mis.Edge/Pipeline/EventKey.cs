@@ -1,5 +1,5 @@
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Pipeline;

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Pipeline;

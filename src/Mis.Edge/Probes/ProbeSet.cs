@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.Parsers;
 

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs;

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Microsoft.Extensions.Logging;

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 
 namespace Massif.Outputs.Notifications;

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 
 namespace Massif.Outputs.Notifications;

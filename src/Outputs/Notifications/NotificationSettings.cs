@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Outputs.Notifications;
 

@@ -1,5 +1,5 @@
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Contracts;
 
 namespace Massif.Outputs.Notifications;
 

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Massif.Configuration;
 using Massif.Domain;
 
 namespace Massif.Reb.Links;

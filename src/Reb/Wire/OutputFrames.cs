@@ -25,7 +25,7 @@ public sealed record OutputMemory(OutputKey Output, ulong Life, ulong Position);
 
 /// <summary>All outputs of a domain, as the replicas agreed on them.</summary>
 /// <param name="Keys">The number and revision of each output, and the position before its begin, in the order of the text.</param>
-/// <param name="Text">The definitions, see <see cref="Domain.OutputList"/>.</param>
+/// <param name="Text">The definitions in YAML.</param>
 public sealed record AgreedOutputs(IReadOnlyList<(OutputKey Key, ulong Start)> Keys, string Text)
 {
     /// <summary>Gets a number that rises with each decision, so that a gateway does not go back to an earlier list.</summary>
@@ -188,7 +188,7 @@ public static class OutputFrames
     {
         var reader = new WireReader(body);
         var (version, epoch, position) = (reader.UInt64(), reader.UInt32(), reader.UInt64());
-        var keys = new (OutputKey Key, ulong Start)[Math.Min((int)reader.UInt16(), Domain.OutputList.OutputsMax)];
+        var keys = new (OutputKey Key, ulong Start)[Math.Min((int)reader.UInt16(), Domain.DomainDescription.OutputsMax)];
         for (var i = 0; i < keys.Length; i++) keys[i] = (ReadKey(ref reader), reader.UInt64());
         return reader.Ok
             ? new(keys, Encoding.UTF8.GetString(reader.Rest)) { Version = version, RestartEpoch = epoch, RestartPosition = position }

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Reb.Protocol;
 
 namespace Massif.Replicated.Commands;

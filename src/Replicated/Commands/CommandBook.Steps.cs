@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 

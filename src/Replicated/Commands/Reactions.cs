@@ -1,5 +1,7 @@
 using System.Globalization;
 using Massif.Cep;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Replicated.Commands;

@@ -1,4 +1,6 @@
 using System.Buffers;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Replicated.Decisions;

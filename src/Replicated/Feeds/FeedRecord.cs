@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Reb.Wire;
 
 namespace Massif.Replicated.Feeds;

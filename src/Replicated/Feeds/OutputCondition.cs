@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;

@@ -1,3 +1,5 @@
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;

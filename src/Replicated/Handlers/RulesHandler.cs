@@ -1,4 +1,6 @@
 using Massif.Cep;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;

@@ -1,5 +1,6 @@
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 
 namespace Massif.Replicated.Rules;
 

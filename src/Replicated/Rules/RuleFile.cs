@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Replicated.Rules;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
 

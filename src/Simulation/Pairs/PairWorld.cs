@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge;

@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.WebConsole.Access;

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.WebConsole.Access;

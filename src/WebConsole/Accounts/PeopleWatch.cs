@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 using Microsoft.Extensions.Hosting;
 

@@ -1,5 +1,5 @@
 using System.Security.Claims;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Components.Authorization;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 
 namespace Massif.WebConsole.Shared;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.WebConsole.Shared;
 

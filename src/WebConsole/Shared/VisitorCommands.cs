@@ -1,5 +1,5 @@
 using Massif.Client;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Shared;

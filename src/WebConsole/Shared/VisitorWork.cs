@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 

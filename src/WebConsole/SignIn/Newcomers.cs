@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Accounts;
 

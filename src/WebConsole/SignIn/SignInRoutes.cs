@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Builder;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 

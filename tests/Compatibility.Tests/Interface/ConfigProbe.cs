@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Massif.Cli;
-using Massif.Cli.Outputs;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Compatibility.Tests.Interface;
 

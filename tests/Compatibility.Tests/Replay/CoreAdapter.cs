@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Core;
 using Massif.Reb.Kernel;

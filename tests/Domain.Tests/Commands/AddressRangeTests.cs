@@ -1,4 +1,5 @@
 using System.Net;
+using Massif.Contracts;
 
 namespace Massif.Domain.Tests.Commands;
 

@@ -1,3 +1,5 @@
+using Massif.Contracts;
+
 namespace Massif.Domain.Tests.Commands;
 
 /// <summary>What people are told before they order a block.</summary>

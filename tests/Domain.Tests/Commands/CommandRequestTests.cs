@@ -1,3 +1,6 @@
+using Massif.Configuration;
+using Massif.Contracts;
+
 namespace Massif.Domain.Tests.Commands;
 
 /// <summary>What people order of edges, as a text that they sign.</summary>

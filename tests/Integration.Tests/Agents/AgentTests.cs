@@ -6,6 +6,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Integration.Tests.BadDays;
 using Massif.Outputs.Tests.Destinations.Syslog;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Agents;
 

@@ -1,9 +1,10 @@
 using System.Text;
 using System.Text.Json;
+using Massif.Admin;
 using Massif.Cli;
-using Massif.Cli.Backup;
 using Massif.Domain;
 using Massif.Integration.Tests.Cli;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Backup;
 

@@ -2,7 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
-using Massif.Cli.Backup;
+using Massif.Admin;
 
 namespace Massif.Integration.Tests.Backup;
 

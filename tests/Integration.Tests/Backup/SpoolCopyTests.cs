@@ -1,4 +1,4 @@
-using Massif.Cli.Backup;
+using Massif.Admin;
 using Massif.Storage;
 
 namespace Massif.Integration.Tests.Backup;

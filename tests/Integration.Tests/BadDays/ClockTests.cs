@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge;
+using Massif.Provisioning;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;

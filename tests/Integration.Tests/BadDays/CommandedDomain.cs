@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Hosting;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge;

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
-using Massif.Cli.Demo;
-using Massif.Domain;
+using Massif.Cli;
+using Massif.Contracts;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -1,6 +1,7 @@
 using Massif.Client;
 using Massif.Domain;
 using Massif.Integration.Tests.Cli;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.BadDays;
 

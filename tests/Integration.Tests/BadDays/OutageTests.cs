@@ -3,8 +3,8 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Massif.Client;
-using Massif.Domain;
 using Massif.Integration.Tests.Cli;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Massif.Domain;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge;
+using Massif.Provisioning;
 using Massif.Telemetry;
 
 namespace Massif.Integration.Tests.BadDays;

@@ -1,7 +1,9 @@
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Integration.Tests.Cli;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -4,6 +4,7 @@ using Massif.Client;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Integration.Tests.Cli;
+using Massif.Provisioning;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 

@@ -2,8 +2,9 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Outputs.Tests.Destinations.Syslog;
+using Massif.Provisioning;
 using Massif.Telemetry;
 
 namespace Massif.Integration.Tests.BadDays;

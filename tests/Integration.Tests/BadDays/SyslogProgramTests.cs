@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Massif.Cli.Demo;
+using Massif.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 

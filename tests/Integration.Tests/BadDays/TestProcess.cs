@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Massif.Cli.Demo;
+using Massif.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 

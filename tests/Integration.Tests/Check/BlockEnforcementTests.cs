@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Integration.Tests.Cli;

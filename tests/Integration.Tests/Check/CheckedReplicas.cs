@@ -1,12 +1,14 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Massif.Admin;
 using Massif.Cli;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Edge;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Check;
 

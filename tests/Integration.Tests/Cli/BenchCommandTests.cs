@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Admin;
 using Massif.Benchmarks;
 using Massif.Cli;
 

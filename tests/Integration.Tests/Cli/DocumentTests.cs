@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Massif.Domain;
 using Massif.Outputs.Tests.Destinations.Syslog;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Cli.Get;
+using Massif.Cli;
 using Massif.Events;
 using Massif.Mis.Edge.Parsers;
 

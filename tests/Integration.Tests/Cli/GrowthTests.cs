@@ -1,6 +1,8 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
+using Massif.Admin;
+using Massif.Cli;
 using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 
@@ -66,7 +68,7 @@ public sealed class GrowthTests : IDisposable
         (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error) = (said, said);
         try
         {
-            var session = DomainSession.Open(parse, Home)!;
+            var session = OperatorAccess.OpenSession(parse, Home)!;
             var code = await Membership.AddAsync(
                 session, parse, role, ids, [host], new Dictionary<PortKind, int>(), yes: true, new(canceled: true));
             return (code, said.ToString());

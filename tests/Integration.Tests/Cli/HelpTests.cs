@@ -1,5 +1,4 @@
 using Massif.Cli;
-using Massif.Cli.Manual;
 using static Massif.Integration.Tests.Cli.CommandLineTests;
 
 namespace Massif.Integration.Tests.Cli;

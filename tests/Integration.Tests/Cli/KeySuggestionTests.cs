@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Replicated.Rules;
 using static Massif.Integration.Tests.Cli.CommandLineTests;
 

@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.Net;
 using System.Net.Sockets;
-using Massif.Cli.Changes;
+using Massif.Admin;
+using Massif.Cli;
+using Massif.Configuration;
 using Massif.Domain;
 
 namespace Massif.Integration.Tests.Cli;
@@ -79,7 +81,7 @@ public sealed class MemberChangeTests : IDisposable
     {
         var parse = new RootCommand().Parse("");
         (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error) = (_output, _output);
-        return MemberChange.Add(DomainSession.Open(parse, Home)!, parse, ["core1", .. ids], addresses);
+        return MemberChange.Add(OperatorAccess.OpenSession(parse, Home)!, parse, ["core1", .. ids], addresses);
     }
 
     private List<string> List()

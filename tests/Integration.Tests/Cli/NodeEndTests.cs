@@ -1,4 +1,4 @@
-using Massif.Cli.Commands;
+using Massif.Cli;
 using Massif.Reb.Protocol;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using Massif.Domain;
 using Massif.Mis.Edge;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

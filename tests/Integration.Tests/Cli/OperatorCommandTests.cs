@@ -1,9 +1,11 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Massif.Cli.Commands;
+using Massif.Admin;
+using Massif.Cli;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

@@ -2,6 +2,7 @@ using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Edge;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

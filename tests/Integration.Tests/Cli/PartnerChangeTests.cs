@@ -1,5 +1,6 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
+using Massif.Admin;
+using Massif.Cli;
 using Massif.Domain;
 
 namespace Massif.Integration.Tests.Cli;
@@ -80,7 +81,7 @@ public sealed class PartnerChangeTests : IDisposable
     {
         await InitAsync();
         var parse = Parse();
-        Assert.Equal(0, MemberChange.Add(DomainSession.Open(parse, Home)!, parse, ["core1", "m1"], ["10.0.1.1"]));
+        Assert.Equal(0, MemberChange.Add(OperatorAccess.OpenSession(parse, Home)!, parse, ["core1", "m1"], ["10.0.1.1"]));
         var (member, list) = (Path.Combine(Home, "members", "m1", "member.yaml"), Path.Combine(Home, "nodes", "core1", "members.yaml"));
         Assert.Equal((0, ""), await CheckAsync(member, list));
         await File.AppendAllTextAsync(member, "color: blue\n");
@@ -114,6 +115,6 @@ public sealed class PartnerChangeTests : IDisposable
     private int Add(string edge, params string[] addresses)
     {
         var parse = Parse();
-        return PartnerChange.Add(DomainSession.Open(parse, Home)!, parse, [edge], addresses);
+        return PartnerChange.Add(OperatorAccess.OpenSession(parse, Home)!, parse, [edge], addresses);
     }
 }

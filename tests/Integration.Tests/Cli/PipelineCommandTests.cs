@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

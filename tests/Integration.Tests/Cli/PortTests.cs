@@ -1,7 +1,7 @@
 using System.CommandLine;
-using Massif.Cli.Changes;
-using Massif.Cli.Ports;
-using Massif.Domain;
+using Massif.Admin;
+using Massif.Cli;
+using Massif.Provisioning;
 using static Massif.Integration.Tests.Cli.CommandLineTests;
 
 namespace Massif.Integration.Tests.Cli;
@@ -94,6 +94,6 @@ public sealed class PortTests : IDisposable
         Assert.Equal(0, (await Run(["init", _directory["d"], .. options.Split(' ')])).Code);
         var parse = new RootCommand().Parse("");
         (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error) = (_output, _output);
-        return (DomainSession.Open(parse, _directory["d"])!, parse);
+        return (OperatorAccess.OpenSession(parse, _directory["d"])!, parse);
     }
 }

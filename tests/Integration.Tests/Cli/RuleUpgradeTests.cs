@@ -1,7 +1,7 @@
+using Massif.Admin;
 using Massif.Cep;
-using Massif.Cli;
-using Massif.Cli.Rules;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Provisioning;
 using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 

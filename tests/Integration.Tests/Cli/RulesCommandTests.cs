@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json;
 using System.Xml.Linq;
+using Massif.Admin;
 using Massif.Cli;
 using Massif.Replicated.Rules;
 

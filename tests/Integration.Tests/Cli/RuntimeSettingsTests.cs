@@ -1,5 +1,5 @@
-using Massif.Cli.Demo;
-using Massif.Domain;
+using Massif.Cli;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using Massif.Cli;
-using Massif.Cli.Manual;
-using Massif.Cli.Parsing;
 using static Massif.Integration.Tests.Cli.CommandLineTests;
 
 namespace Massif.Integration.Tests.Cli;

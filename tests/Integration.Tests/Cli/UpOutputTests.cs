@@ -1,4 +1,5 @@
-using Massif.Cli.Up;
+using Massif.Admin;
+using Massif.Cli;
 
 namespace Massif.Integration.Tests.Cli;
 
@@ -60,7 +61,7 @@ public sealed class UpOutputTests : IDisposable
     public async Task A_missing_or_broken_operator_directory_means_no_console()
     {
         using var directory = new TemporaryDirectory();
-        var console = new UpConsole(directory.Path, 0, new(_output, []), Massif.Cli.Consoles.ConsoleRun.EmbeddedAsync);
+        var console = new UpConsole(directory.Path, 0, new(_output, []), ConsoleRun.EmbeddedAsync);
         Assert.Matches("^console: not started, because .* does not exist$", await console.StartAsync(CancellationToken.None));
         Directory.CreateDirectory(directory["clients/operator"]);
         Assert.StartsWith("console: not started; to see why", await console.StartAsync(CancellationToken.None), StringComparison.Ordinal);

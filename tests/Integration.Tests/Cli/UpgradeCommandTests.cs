@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Cli.Demo;
+using Massif.Cli;
 using Massif.Client;
 using Massif.Events;
 

@@ -6,7 +6,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Massif.Cli.Demo;
+using Massif.Cli;
 using Massif.Domain;
 using Massif.Mis.Edge;
 

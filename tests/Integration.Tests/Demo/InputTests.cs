@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Massif.Cli.Demo;
+using Massif.Cli;
 using Massif.Events;
 using Massif.Get.Framing;
 using Microsoft.Extensions.Time.Testing;

@@ -1,4 +1,4 @@
-using Massif.Cli.Demo;
+using Massif.Cli;
 using Spectre.Console;
 
 namespace Massif.Integration.Tests.Demo;

@@ -1,4 +1,4 @@
-using Massif.Cli.Demo;
+using Massif.Cli;
 
 namespace Massif.Integration.Tests.Demo;
 

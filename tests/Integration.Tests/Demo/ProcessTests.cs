@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Massif.Cli.Demo;
+using Massif.Cli;
 
 namespace Massif.Integration.Tests.Demo;
 

@@ -1,5 +1,6 @@
-using Massif.Cli.Up;
+using Massif.Admin;
 using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Up;
 

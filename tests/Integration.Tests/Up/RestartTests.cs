@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Massif.Cli.Up;
+using Massif.Cli;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Telemetry;

@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;

@@ -1,5 +1,7 @@
 using System.Buffers;
 using System.Text;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Commands;

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;

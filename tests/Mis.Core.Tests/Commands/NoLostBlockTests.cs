@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;
 

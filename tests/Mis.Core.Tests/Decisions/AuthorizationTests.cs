@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 using static Massif.Domain.RejectionCodes;
 

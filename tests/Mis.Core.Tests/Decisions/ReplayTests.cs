@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
 using static Massif.Domain.RejectionCodes;

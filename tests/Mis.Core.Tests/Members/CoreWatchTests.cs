@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Members;
+using Massif.Provisioning;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 

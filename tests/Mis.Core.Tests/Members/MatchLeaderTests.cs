@@ -1,9 +1,11 @@
 using System.Buffers;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Cep;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Members;
+using Massif.Provisioning;
 using Massif.Replicated.Rules;
 using Microsoft.Extensions.Time.Testing;
 

@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Members;
+using Massif.Provisioning;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Detection;
 using Microsoft.Extensions.Time.Testing;

@@ -1,5 +1,5 @@
 using System.Buffers;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Protocol;
 using Massif.Storage.Tests;

@@ -1,5 +1,7 @@
 using System.Buffers.Binary;
 using Massif.Cep;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Outputs;

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net;
 using System.Text;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Events;

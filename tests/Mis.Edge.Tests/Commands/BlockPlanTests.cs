@@ -1,5 +1,5 @@
 using System.Net;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Commands;
 using Massif.Reb.Protocol;
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Mis.Edge.Commands;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Reb.Protocol;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Enforcers.Decisions;

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Events;

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Edge.Commands;
 using Massif.Reb.Protocol;

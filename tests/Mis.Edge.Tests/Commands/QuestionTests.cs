@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Commands;
 using Massif.Reb.Protocol;
 

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Mis.Edge.Enforcers;
 
 namespace Massif.Mis.Edge.Tests.Enforcers;

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text;
-using Massif.Domain;
 using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Gelf;
 using Massif.Mis.Edge.Inputs.Http;
+using Massif.Provisioning;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 

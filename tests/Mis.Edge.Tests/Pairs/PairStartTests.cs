@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Hosting;
+using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Edge.Tests.Pairs;

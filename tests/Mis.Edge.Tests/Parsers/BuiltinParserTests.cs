@@ -1,5 +1,5 @@
 using System.Text;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;

@@ -7,6 +7,7 @@ using Massif.Events;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
 using Massif.Mis.Edge.Parsers;
+using Massif.Provisioning;
 using Massif.Reb.Wire;
 using Massif.Storage;
 using Microsoft.Extensions.Logging.Abstractions;

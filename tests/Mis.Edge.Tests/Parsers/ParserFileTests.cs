@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Mis.Edge.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Parsers;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Events;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 using Massif.Mis.Edge.Pipeline;
 

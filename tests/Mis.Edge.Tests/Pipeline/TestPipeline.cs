@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
 

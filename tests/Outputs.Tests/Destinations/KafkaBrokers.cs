@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using Confluent.Kafka;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Outputs.Tests.Destinations;
 

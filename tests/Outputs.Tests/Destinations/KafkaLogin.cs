@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Outputs.Tests.Destinations;
 

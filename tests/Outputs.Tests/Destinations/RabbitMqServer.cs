@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Massif.Domain;
+using Massif.Configuration;
 using RabbitMQ.Client;
 
 namespace Massif.Outputs.Tests.Destinations;

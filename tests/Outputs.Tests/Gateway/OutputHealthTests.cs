@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Outputs.Gateway;
+using Massif.Provisioning;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Outputs.Formats;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Protocol;

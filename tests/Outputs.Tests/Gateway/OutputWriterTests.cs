@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

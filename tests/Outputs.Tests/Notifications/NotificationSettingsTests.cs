@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 
 namespace Massif.Outputs.Tests.Notifications;
 

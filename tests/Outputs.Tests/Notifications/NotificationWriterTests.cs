@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Outputs.Gateway;
 using Massif.Outputs.Tests.Destinations.Http;
 using Massif.Outputs.Tests.Gateway;

@@ -1,5 +1,5 @@
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Outputs.Notifications;
 
 namespace Massif.Outputs.Tests.Notifications;

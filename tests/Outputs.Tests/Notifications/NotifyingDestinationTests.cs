@@ -1,6 +1,6 @@
 using System.Buffers;
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Outputs.Notifications;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

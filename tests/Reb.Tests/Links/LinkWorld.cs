@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Reb.Links;

@@ -1,5 +1,5 @@
 using Massif.Cep;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.RuleLanguages.Ossim.Plugins;
 using Massif.RuleLanguages.Tests.Sigma;
 using static Massif.RuleLanguages.Tests.Ossim.OssimEvents;

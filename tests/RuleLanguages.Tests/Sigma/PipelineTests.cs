@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.RuleLanguages.Sigma.Pipelines;
 
 namespace Massif.RuleLanguages.Tests.Sigma;

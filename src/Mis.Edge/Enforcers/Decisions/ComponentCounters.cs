@@ -1,3 +1,4 @@
+using Massif.Configuration;
 using Massif.Hosting;
 using Massif.Telemetry;
 
@@ -19,7 +20,7 @@ internal sealed class ComponentCounters
         _blocks = counters.Of("massif_component_blocks");
         _refused = Enum.GetValues<ComponentRefusal>().ToDictionary(
             reason => reason,
-            reason => counters.Of($"massif_component_refused_total{{reason=\"{Domain.YamlMap.Word(reason)}\"}}"));
+            reason => counters.Of($"massif_component_refused_total{{reason=\"{YamlMap.Word(reason)}\"}}"));
     }
 
     /// <summary>Counts an answer.</summary>

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Massif.Domain;
+using Massif.Contracts;
 
 namespace Massif.Mis.Edge.Enforcers.Decisions;
 

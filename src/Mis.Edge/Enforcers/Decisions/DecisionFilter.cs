@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Net;
-using Massif.Domain;
+using Massif.Contracts;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Edge.Enforcers.Decisions;

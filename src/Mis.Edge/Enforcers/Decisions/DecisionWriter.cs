@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Contracts;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Edge.Enforcers.Decisions;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Contracts;
 
 namespace Massif.Mis.Edge.Enforcers.Decisions;
 

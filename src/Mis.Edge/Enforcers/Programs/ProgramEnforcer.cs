@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;

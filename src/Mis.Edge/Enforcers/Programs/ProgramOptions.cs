@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Massif.Configuration;
 using Massif.Domain;
 
 namespace Massif.Mis.Edge.Enforcers.Programs;

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Enforcers.Programs;

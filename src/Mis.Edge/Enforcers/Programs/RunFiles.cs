@@ -1,5 +1,5 @@
 using System.Text;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Storage;
 

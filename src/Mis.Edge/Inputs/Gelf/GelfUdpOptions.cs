@@ -1,4 +1,5 @@
 using System.Net;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs.Sockets;

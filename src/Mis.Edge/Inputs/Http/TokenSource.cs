@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Mis.Edge.Inputs.Http;
 

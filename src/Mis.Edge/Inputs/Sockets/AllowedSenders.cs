@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 

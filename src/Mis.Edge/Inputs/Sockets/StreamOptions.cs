@@ -1,5 +1,5 @@
 using System.Net;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;

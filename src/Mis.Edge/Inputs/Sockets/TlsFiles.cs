@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Massif.Domain;
+using Massif.Configuration;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 

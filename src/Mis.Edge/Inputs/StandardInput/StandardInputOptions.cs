@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Get.Parsers;
 

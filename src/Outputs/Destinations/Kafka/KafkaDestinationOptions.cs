@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Outputs.Destinations.Queues;
 
 namespace Massif.Outputs.Destinations.Kafka;

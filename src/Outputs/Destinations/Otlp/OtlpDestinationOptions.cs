@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Destinations.Otlp;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Outputs.Destinations.Queues;
 
 namespace Massif.Outputs.Destinations.RabbitMq;

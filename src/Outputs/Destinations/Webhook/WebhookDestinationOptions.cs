@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Destinations.Webhook;

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Outputs.Destinations.Http;
 

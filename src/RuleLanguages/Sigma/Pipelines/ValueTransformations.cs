@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.RuleLanguages.Sigma.Model;
 

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Reading;

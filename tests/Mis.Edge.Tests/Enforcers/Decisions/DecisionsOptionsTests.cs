@@ -1,5 +1,5 @@
 using System.Net;
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Mis.Edge.Enforcers.Decisions;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Decisions;

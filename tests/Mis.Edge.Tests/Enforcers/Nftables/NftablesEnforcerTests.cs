@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.RegularExpressions;
-using Massif.Domain;
+using Massif.Contracts;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Enforcers.Nftables;
 using Massif.Telemetry;

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
-using Massif.Domain;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Enforcers.Programs;
 using Massif.Telemetry;

@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Mis.Edge.Inputs.Journal;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Journal;

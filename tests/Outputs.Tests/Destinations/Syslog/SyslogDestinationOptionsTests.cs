@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Configuration;
 using Massif.Outputs.Destinations.Syslog;
 using Massif.Outputs.Formats;
 

@@ -1,0 +1,43 @@
+namespace Massif.Admin;
+
+/// <summary>Says what a node may do and what is lost when it starts from a backup.</summary>
+internal static class RestoredNode
+{
+    private const string ReadAgain =
+        "Inputs that read files, the journal or containers go on where they were about a second before the backup. What they had read " +
+        "after that comes again, also if it was delivered.";
+
+    private const string OwnFiles =
+        "Other files that its node.yaml names, such as parsers, tokens and certificates of inputs, are not in the backup.";
+
+    /// <summary>Returns sentences for people, each a line.</summary>
+    public static IReadOnlyList<string> About(BackupManifest backup) => (backup.Role, backup.Spool) switch
+    {
+        ("core", _) =>
+        [
+            "A backup has no journal, so a restored core has lost its votes. It catches up from the other cores, but does not vote until " +
+            $"the next epoch, which begins with: massif domain replace {backup.Node}, or massif domain rotate",
+        ],
+        ("edge", true) =>
+        [
+            "A restored edge sends the events of this spool that were not delivered, and none of them twice.",
+            ReadAgain,
+            "Other events that the edge accepted after the backup, and that were not delivered when it was lost, are gone.",
+            OwnFiles,
+        ],
+        ("edge", false) =>
+        [
+            "The spool is not in this backup: events that were not delivered when the edge was lost are gone, unless an input reads them " +
+            "again.",
+            ReadAgain,
+            OwnFiles,
+        ],
+        ("gateway", _) =>
+        [
+            "A restored gateway asks the cores how far it was, and goes on there. A destination that cannot recognise repetitions may get " +
+            "the last records twice.",
+            "Records that a destination refused are not in the backup, and neither are files with passwords that the outputs name.",
+        ],
+        _ => ["A relay stores no events, so a restored one does everything that it did before."],
+    };
+}

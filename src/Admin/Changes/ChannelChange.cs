@@ -1,0 +1,38 @@
+using Massif.Domain;
+using Massif.Reb.Protocol;
+
+namespace Massif.Admin;
+
+/// <summary>Adds and removes channels of the domain.</summary>
+internal static class ChannelChange
+{
+    /// <summary>Returns whether a name is that of a channel, and of nothing else in the domain.</summary>
+    public static bool Has(DomainDescription domain, string name) =>
+        domain.Channels.Any(one => one.Name == name) && domain.Find(name) is null && domain.Operators.All(one => one.Id != name);
+
+    /// <summary>Adds channels.</summary>
+    public static async Task<int> AddAsync(
+        DomainSession session, IReadOnlyList<string> names, StreamClass streamClass, bool yes, CancellationToken cancel)
+    {
+        if (names.FirstOrDefault(name => session.Domain.Channels.Any(one => one.Name == name)) is { } known)
+        {
+            session.Say($"The domain has the channel {known} already.");
+            return ExitCodes.Usage;
+        }
+
+        // As the channel beside which its events travel.
+        var paths = session.Domain.Channels.FirstOrDefault(one => one.Class == streamClass)?.Paths ?? ChannelPaths.Copies;
+        var added = names.Distinct().Select(name => new DomainChannel(name, streamClass, paths));
+        var next = DomainEdit.Next(session.Domain, [.. session.Domain.Channels, .. added]);
+        return await new DomainChange(session, yes).RunAsync(
+            next, [], $"Put events into it with a step of an edge's pipeline: channel: {names[0]}", cancel);
+    }
+
+    /// <summary>Removes a channel. Its events keep its name.</summary>
+    public static Task<int> RemoveAsync(DomainSession session, string name, bool yes, CancellationToken cancel)
+    {
+        var next = DomainEdit.Next(session.Domain, [.. session.Domain.Channels.Where(one => one.Name != name)]);
+        return new DomainChange(session, yes).RunAsync(
+            next, [], $"Remove {name} from the pipelines of your edges too: an edge that names it does not start.", cancel);
+    }
+}

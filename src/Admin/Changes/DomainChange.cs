@@ -1,0 +1,130 @@
+using System.Globalization;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Provisioning;
+
+namespace Massif.Admin;
+
+/// <summary>
+/// Brings a new description into a running domain: shows it, asks, signs it, sends it, and waits until the next epoch begins.
+/// </summary>
+internal sealed class DomainChange(DomainSession session, bool yes)
+{
+    private static readonly TimeSpan Again = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
+
+    /// <summary>Gets what brings the signed description to the cores, if they cannot agree on it; null if they can.</summary>
+    public Func<SignedText, CancellationToken, Task<bool>>? Send { get; init; }
+
+    /// <summary>Makes the change. Returns the exit code.</summary>
+    /// <param name="next">The next description.</param>
+    /// <param name="made">New nodes and operators, whose keys are in it.</param>
+    /// <param name="note">What the operator has to do afterwards; empty for nothing.</param>
+    /// <param name="cancel">Ends the waiting; the change may still happen.</param>
+    public async Task<int> RunAsync(DomainDescription next, IReadOnlyCollection<INewMember> made, string note, CancellationToken cancel)
+    {
+        // The names of new members become those of directories, so they are checked before anything is written.
+        var unreadable = DomainDescription.Parse(DomainText.Of(next)).Errors
+            .Select(mistake => (mistake.Key, mistake.Message + (mistake.AllowedRange is { } range ? $" (allowed: {range})" : "")));
+        if (NextDomain.Mistakes(session.Domain, next).Concat(unreadable).ToList() is { Count: > 0 } mistakes)
+        {
+            foreach (var (key, message) in mistakes) session.Say($"{key}: {message}");
+            return ExitCodes.Usage;
+        }
+
+        // A restart is only for cores that cannot agree. So they did not agree on an earlier change either, and never will.
+        var isRestart = next.RestartState is not null;
+        if (!isRestart && session.Directory.Pending() is { } pending && pending.Epoch == session.Domain.Epoch)
+            return await FinishAsync(pending, next, cancel);
+        if (session.ReadKey() is not var (id, signature)) return ExitCodes.Usage;
+        using var owned = signature;
+        Explain(next);
+        if (EarlierEvents.Warning(session.Domain, next) is { } warning) session.Say(warning);
+        if (!yes && !session.Confirm()) return ExitCodes.Failed;
+
+        var decision = SignedText.Sign(
+            session.Domain, DecisionKind.Domain, id, signature, TimeProvider.System.GetUtcNow(), DomainText.Of(next));
+        var rules = await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
+        session.Directory.Prepare(next, decision, made, rules);
+        if (!await (Send ?? SendAsync)(decision, cancel)) return ExitCodes.Failed;
+        session.Output.WriteLine(
+            string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun.{(note.Length > 0 ? " " + note : "")}"));
+        return ExitCodes.Ok;
+    }
+
+    /// <summary>An earlier command ended before the cores had agreed. They may still have its change, so it comes first.</summary>
+    private async Task<int> FinishAsync(SignedText pending, DomainDescription wanted, CancellationToken cancel)
+    {
+        session.Say("An earlier change was not finished, and is sent again:");
+        var earlier = DomainDescription.Parse(pending.Text).Domain!;
+        var isSame = DomainDifference.Between(session.Domain, earlier).SequenceEqual(DomainDifference.Between(session.Domain, wanted));
+        Explain(earlier);
+        if (!await SendAsync(pending, cancel)) return ExitCodes.Failed;
+        if (isSame)
+        {
+            session.Say("This is the change that you asked for. It is done.");
+            return ExitCodes.Ok;
+        }
+
+        session.Say("It is done now. Give your new command again.");
+        return ExitCodes.Failed;
+    }
+
+    private void Explain(DomainDescription next)
+    {
+        var output = session.Output;
+        output.WriteLine(string.Create(
+            CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
+        foreach (var line in DomainDifference.Between(session.Domain, next).DefaultIfEmpty("the same members, new keys for their MACs"))
+            output.WriteLine($"  {line}");
+    }
+
+    /// <summary>Sends the decision until the epoch begins: a leader may leave it out, and a core may be restarting.</summary>
+    private async Task<bool> SendAsync(SignedText decision, CancellationToken cancel)
+    {
+        var epoch = session.Domain.Epoch;
+        var bytes = decision.ToBytes();
+        var (sent, began, isTaken, isTold) = (DateTime.MinValue, DateTime.UtcNow, false, false);
+        while (true)
+        {
+            if (DateTime.UtcNow - sent >= Again)
+            {
+                sent = DateTime.UtcNow;
+                using var client = session.Connect();
+                var answers = await client.DecideAsync(bytes, cancel);
+                var refusals = answers.Where(answer => answer.Refused).ToList();
+                isTaken |= answers.Any(answer => answer.Trouble is null);
+                if (refusals.Count > session.Domain.Quorums.Faults && !isTaken && !await session.CatchUpAsync(cancel))
+                {
+                    foreach (var answer in refusals) session.Say($"{answer.Replica}: {answer.Trouble}");
+                    session.Say("The cores did not take the change. Nothing was changed.");
+                    session.Directory.PutAside();
+                    return false;
+                }
+            }
+
+            if (session.Domain.Epoch > epoch || await session.CatchUpAsync(cancel)) return IsOurs(decision);
+            if (DateTime.UtcNow - began > Longest)
+            {
+                session.Say("The cores have not agreed on it within a minute. See: massif status. Give the same command again to go on.");
+                return false;
+            }
+
+            if (!isTold && DateTime.UtcNow - began > Again)
+            {
+                isTold = true;
+                session.Say("Waiting until the cores have agreed on the change ...");
+            }
+
+            await Task.Delay(Pause, cancel);
+        }
+    }
+
+    private bool IsOurs(SignedText decision)
+    {
+        if (File.ReadAllText(session.DescriptionFile).EndsWith(decision.ToString(), StringComparison.Ordinal)) return true;
+        session.Say("Another operator changed the domain at the same time, and came first. Nothing of this change was done; try again.");
+        return false;
+    }
+}

@@ -1,0 +1,108 @@
+using Massif.Client;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Provisioning;
+using NSec.Cryptography;
+
+namespace Massif.Admin;
+
+/// <summary>An operator's access to a running domain: its present description, the directory, the keys.</summary>
+internal sealed class DomainSession
+{
+    private readonly ITerminal _terminal;
+    private readonly string _path;
+    private ClientOptions _options;
+
+    /// <summary>Opens a session without asking the cores.</summary>
+    public DomainSession(ITerminal terminal, string path, ClientOptions options, DomainDescription domain) =>
+        (_terminal, _path, _options, Domain, Directory) = (terminal, path, options, domain, new(path));
+
+    /// <summary>Gets the destination for results.</summary>
+    public TextWriter Output => _terminal.Output;
+
+    /// <summary>Gets the present description.</summary>
+    public DomainDescription Domain { get; private set; }
+
+    /// <summary>Gets the present cores, and the certificate to ask them.</summary>
+    public ClientOptions Client => _options;
+
+    /// <summary>Gets the path of the directory.</summary>
+    public string Home => _path;
+
+    /// <summary>Gets the path of the description in the directory.</summary>
+    public string DescriptionFile => Path.Combine(_path, "domain.yaml");
+
+    /// <summary>Gets the directory of the domain.</summary>
+    public DomainDirectory Directory { get; }
+
+    /// <summary>Gets or sets whether new epochs are followed only in memory, without updating the directory.</summary>
+    public bool IsReadOnly { get; set; }
+
+    /// <summary>Gets or sets the decided rules as this command read them. Its decision fails if they have changed since.</summary>
+    public string? RulesRead { get; set; }
+
+    /// <summary>Gets whether the domain has moved on to a feature level that this program does not support.</summary>
+    public bool IsUnsupported { get; private set; }
+
+    private string KeyFile => Path.Combine(_path, "clients", "operator", "key.pem") is var file && File.Exists(file)
+        ? file
+        : Path.Combine(_path, "key.pem");
+
+    /// <summary>Makes a client for the present cores.</summary>
+    public VotingClient Connect() => new(_options);
+
+    /// <summary>Reads the operator's key for signatures, and its id in the domain. Null if there is none, which is printed.</summary>
+    public (string Id, Key Key)? ReadKey()
+    {
+        if (FindKey() is not { } key)
+        {
+            Say($"{KeyFile} has no Ed25519 key, so you can read with it, but change nothing.");
+            return null;
+        }
+
+        if (Domain.Operators.FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } one) return (one.Id, key);
+        Say($"The domain knows no operator with the key in {KeyFile}.");
+        key.Dispose();
+        return null;
+    }
+
+    /// <summary>Reads the key for signatures; null if there is none.</summary>
+    public Key? FindKey() => OperatorKeys.TryReadSignatureKey(File.ReadAllText(KeyFile), out var key) ? key : null;
+
+    /// <summary>Follows the domain to its newest description that f + 1 cores have, and updates the copies in the directory.</summary>
+    /// <returns>Whether there was a newer one.</returns>
+    public async Task<bool> CatchUpAsync(CancellationToken cancel)
+    {
+        var moved = false;
+        while (true)
+        {
+            string? next;
+            using (var client = Connect()) next = await client.GetDescriptionAfterAsync(Domain.Epoch, cancel);
+            if (next is null || !SignedText.TryParse(next, out var decision)) return moved;
+            if (!IsUnsupported && NextDomain.LevelError(Domain, decision) is { } error)
+            {
+                IsUnsupported = true;
+                Say($"The domain has been upgraded: {error}.");
+            }
+
+            if (NextDomain.Read(Domain, decision).Domain is null) return moved;
+            Take(decision);
+            moved = true;
+        }
+    }
+
+    /// <summary>Goes on to the next epoch with a description that the cores have.</summary>
+    public void Take(SignedText decision)
+    {
+        var domain = NextDomain.Read(Domain, decision).Domain!;
+        if (!IsReadOnly) Directory.Install(decision);
+        Domain = domain;
+        _options = ClientOptions.For(domain, _options.Certificate) with { OnSlow = _options.OnSlow };
+    }
+
+    /// <summary>Prints a line on standard error.</summary>
+    public void Say(string line) => _terminal.Error.WriteLine(EventText.Printable(line));
+
+    /// <summary>Asks the user whether to continue. Reports it if the answer is no.</summary>
+    public bool Confirm() => _terminal.Confirm();
+}

@@ -1,0 +1,25 @@
+using System.Globalization;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Readers get only what f + 1 cores have, and a new core has no events from before its first epoch.</summary>
+internal static class EarlierEvents
+{
+    /// <summary>Returns the warning if a change leaves too few cores with events that can be read now; otherwise null.</summary>
+    public static string? Warning(DomainDescription present, DomainDescription next)
+    {
+        var first = FirstReadableEpoch(next);
+        if (first <= FirstReadableEpoch(present)) return null;
+        var keeping = string.Join(", ", next.Replicas.Where(core => core.Since < first).Select(core => core.Id));
+        var when = first == next.Epoch ? "this change" : string.Create(CultureInfo.InvariantCulture, $"epoch {first}");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"warning: the events from before {when} are then {(keeping.Length > 0 ? "only on " + keeping : "on no core")}, and " +
+            $"{next.Quorums.Faults + 1} cores must have an event. Searches, tail and the evidence of alarms will not find them any more. " +
+            $"If you need them, export them first: massif search --json > events.jsonl");
+    }
+
+    private static uint FirstReadableEpoch(DomainDescription domain) =>
+        domain.Replicas.Select(core => core.Since).Order().ElementAt(domain.Quorums.Faults);
+}

@@ -1,0 +1,80 @@
+using System.Globalization;
+using Massif.Client;
+
+namespace Massif.Admin;
+
+/// <summary>What an edge still has in its spool. Whoever removes the edge loses it.</summary>
+internal static class EdgeBacklog
+{
+    private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1); // Without progress.
+
+    // Right after a change of epoch, an edge has to connect again.
+    private static readonly TimeSpan ForLink = TimeSpan.FromSeconds(15);
+
+    // An edge tells the cores once a second what waits. Before that, for example after a change of epoch, they know of nothing.
+    private static readonly TimeSpan Certain = TimeSpan.FromSeconds(3);
+
+    /// <summary>Waits until the cores have everything. False, with the reason on standard error, if that cannot be.</summary>
+    public static async Task<bool> EndAsync(DomainSession session, string edge, CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        var (least, since) = (ulong.MaxValue, DateTime.UtcNow);
+        DateTime? nothingSince = null, unlinkedSince = null;
+        while (true)
+        {
+            var status = await client.GetStatusAsync(cancel);
+            var reports = status.Replicas.Select(replica => replica.Report).OfType<ReplicaReport>().ToList();
+            if (reports.Count(report => report.Peers.Any(peer => peer.Id == edge && peer.Up)) <= status.Faults)
+            {
+                unlinkedSince ??= DateTime.UtcNow;
+                if (DateTime.UtcNow - unlinkedSince < ForLink)
+                {
+                    nothingSince = null;
+                    await Task.Delay(Again, cancel);
+                    continue;
+                }
+
+                session.Say(
+                    $"{edge} has no link to the cores, so they do not know what is left in its spool. Start it, and give the command " +
+                    "again. If the machine is gone, add --force.");
+                return false;
+            }
+
+            unlinkedSince = null;
+            var waiting = WaitingAt(reports, edge, status.Faults);
+            if (waiting == 0)
+            {
+                nothingSince ??= DateTime.UtcNow;
+                if (DateTime.UtcNow - nothingSince >= Certain) return true;
+                await Task.Delay(Again, cancel);
+                continue;
+            }
+
+            nothingSince = null;
+            if (least == ulong.MaxValue)
+            {
+                session.Say(string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{edge} still has {waiting:N0} {(waiting == 1 ? "batch" : "batches")} of events that the cores do not have. " +
+                    $"Waiting for them; --force does not wait."));
+            }
+
+            if (waiting < least) (least, since) = (waiting, DateTime.UtcNow);
+            if (DateTime.UtcNow - since > Longest)
+            {
+                session.Say(string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Nothing was changed: {waiting:N0} batches are left, and none arrives. See: massif status"));
+                return false;
+            }
+
+            await Task.Delay(Again, cancel);
+        }
+    }
+
+    /// <summary>Returns the highest number of waiting batches that f + 1 cores report, so that one that lies cannot hide any.</summary>
+    private static ulong WaitingAt(IEnumerable<ReplicaReport> reports, string edge, int faults) => reports
+        .Select(report => report.Streams.Where(stream => stream.Edge == edge).Aggregate(0UL, (sum, stream) => sum + stream.Waiting))
+        .OrderDescending().ElementAtOrDefault(faults);
+}

@@ -1,0 +1,126 @@
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Mis.Edge;
+using Massif.Provisioning;
+
+namespace Massif.Admin;
+
+/// <summary>Adds, removes and replaces nodes.</summary>
+internal static class Membership
+{
+    /// <summary>Adds nodes of one role.</summary>
+    public static async Task<int> AddAsync(
+        DomainSession session, NodeRole role, string[] ids, string[] addresses,
+        IReadOnlyDictionary<PortKind, int> requested, bool yes, CancellationToken cancel)
+    {
+        var made = new List<NewNode>();
+        try
+        {
+            var others = session.Directory.Nodes(EdgeOptions.Read);
+            var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
+            var nodes = session.Domain.Nodes;
+            foreach (var id in ids)
+            {
+                if (session.Domain.Find(id) is { Role: not NodeRole.Retired })
+                    return Refuse(session, $"{id} belongs to the domain already.");
+                if (AddressOf(id, ids, addresses) is not { } host)
+                    return Refuse(session, $"{id} has no address: add --address {id}=HOST");
+                if (!HostPort.TryParse(new HostPort(host, 1).ToString(), out var parsed) || parsed.IsAny || parsed.Host != host)
+                    return Refuse(session, $"{host} is not an address that other nodes can reach, such as 10.0.0.1 (without a port).");
+                if (AddressWarning.OfNewNode(session.Domain, id, host) is { } unreachable) return Refuse(session, unreachable);
+                var node = NewNode.Make(session.Domain, others, role, id, host, kind => ports.Take(kind, host, id));
+                made.Add(node);
+                if (ports.Error is { } conflict) return Refuse(session, conflict);
+                nodes = DomainEdit.Add(nodes, node.Node with { Since = session.Domain.Epoch + 1 });
+            }
+
+            var cores = nodes.Count(node => node.Role == NodeRole.Core);
+            if (cores is 2 or 3)
+                return Refuse(session, $"{cores} cores cannot agree if one of them fails. Add as many at once as make 4.");
+            var start = string.Join(", ", ids.Select(id => Start(session, role, id)));
+            if (session.Domain.Replicas.Count == 1 && cores > 1)
+                session.Say("From then on, events wait in the edges until two of the new cores run.");
+            return await new DomainChange(session, yes)
+                .RunAsync(DomainEdit.Next(session.Domain, nodes), made, $"Now start the new node: {start}", cancel);
+        }
+        finally
+        {
+            foreach (var node in made) node.Dispose();
+        }
+    }
+
+    /// <summary>Removes a node; without <paramref name="force"/>, an edge only when the cores have everything in its spool.</summary>
+    public static async Task<int> RemoveAsync(
+        DomainSession session, string id, bool yes, bool force, CancellationToken cancel)
+    {
+        if (Find(session, id, MemberChange.All(session)) is not { } node) return ExitCodes.Usage;
+        if (node.Role == NodeRole.Core && session.Domain.Replicas.Count is <= 4)
+        {
+            return Refuse(
+                session, $"{session.Domain.Replicas.Count - 1} cores cannot tolerate a fault. Use \"massif domain replace {id}\".");
+        }
+
+        if (node.Role == NodeRole.Core && !force && !await WaitingOutputs.AreKeptWithoutAsync(session, id, cancel)) return ExitCodes.Failed;
+        if (node.Role == NodeRole.Gateway)
+        {
+            using var client = session.Connect();
+            var outputs = (await client.GetStatusAsync(cancel)).Outputs.Where(output => output.Gateway == id).Select(output => output.Name);
+            if (string.Join(", ", outputs) is { Length: > 0 } names)
+                return Refuse(session, $"{id} still writes {names}. First remove these outputs with \"massif output rm NAME\".");
+        }
+
+        if (node.Role == NodeRole.Edge && session.Domain.Edges.Count == 1) return Refuse(session, $"{id} is the only edge.");
+        if (node.Role == NodeRole.Edge)
+            session.Say($"First point the senders of {id} elsewhere. What it takes while the epoch ends stays in its spool.");
+        if (node.Role == NodeRole.Edge && !force && !await EdgeBacklog.EndAsync(session, id, cancel)) return ExitCodes.Failed;
+        var next = DomainEdit.Next(session.Domain, DomainEdit.Remove(session.Domain, id));
+        return await new DomainChange(session, yes).RunAsync(next, [], $"Now stop {id} for good.", cancel);
+    }
+
+    /// <summary>Replaces a node by a new one at the same addresses.</summary>
+    public static async Task<int> ReplaceAsync(
+        DomainSession session, string id, bool yes, bool force, CancellationToken cancel)
+    {
+        if (Find(session, id) is not { } old) return ExitCodes.Usage;
+        if (old.Role == NodeRole.Core && !force && !await WaitingOutputs.AreKeptWithoutAsync(session, id, cancel)) return ExitCodes.Failed;
+        if (session.Directory.NodeText(id) is not { } text)
+            return Refuse(session, $"nodes/{id}/node.yaml is missing: replace works in the directory that massif init made.");
+        var isPair = PartnerChange.Exists(session, id);
+        if (isPair)
+        {
+            session.Say(
+                $"{id} has two machines. With new keys for {id} both are refused, with the events that the cores do not have yet. If only " +
+                $"one machine is gone, do not replace {id}: copy nodes/{id} or partners/{id} to a new machine.");
+        }
+
+        using var made = NewNode.InPlaceOf(old, text);
+        var nodes = DomainEdit.Add(session.Domain, made.Node);
+        var note = $"Now start the new {id}: {Start(session, old.Role, id)}";
+        if (isPair) note += $"\n{id} has one machine now. Stop the second one. For a new one: massif domain add partner {id}";
+        return await new DomainChange(session, yes).RunAsync(DomainEdit.Next(session.Domain, nodes), [made], note, cancel);
+    }
+
+    private static string Start(DomainSession session, NodeRole role, string id) =>
+        $"massif {YamlMap.Word(role)} -c {Path.Combine(session.Home, "nodes", id, "node.yaml")}";
+
+    /// <summary>Returns the host for a node from options with HOST or ID=HOST; null if none is for it.</summary>
+    internal static string? AddressOf(string id, string[] ids, string[] addresses) =>
+        addresses.FirstOrDefault(address => address.StartsWith(id + "=", StringComparison.Ordinal))?[(id.Length + 1)..]
+        ?? addresses.FirstOrDefault(address => !ids.Any(other => address.StartsWith(other + "=", StringComparison.Ordinal)));
+
+    private static DomainNode? Find(DomainSession session, string id, IEnumerable<(string Id, DomainNode Core)>? members = null)
+    {
+        if (session.Domain.Find(id) is { Role: not NodeRole.Retired } node) return node;
+        var others = string.Join(", ", (members ?? []).Select(member => $"{member.Id} of {member.Core.Id}"));
+        session.Say(
+            $"The domain has no node \"{id}\": {string.Join(", ", session.Domain.Members.Select(member => member.Id))}." +
+            (others.Length > 0 ? $" Members of cores: {others}." : ""));
+        return null;
+    }
+
+    private static int Refuse(DomainSession session, string reason)
+    {
+        session.Say(reason);
+        return ExitCodes.Usage;
+    }
+}

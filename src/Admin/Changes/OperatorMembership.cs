@@ -1,0 +1,66 @@
+using Massif.Domain;
+using Massif.Provisioning;
+
+namespace Massif.Admin;
+
+/// <summary>Adds and removes operators, which are no nodes: people with a key of their own, and consoles for teams.</summary>
+internal static class OperatorMembership
+{
+    /// <summary>Returns whether a domain has such an operator.</summary>
+    public static bool Has(DomainDescription domain, string id) => domain.Operators.Any(one => one.Id == id);
+
+    /// <summary>Adds operators with one role.</summary>
+    public static async Task<int> AddAsync(
+        DomainSession session, OperatorRole role, string[] ids, IReadOnlyDictionary<PortKind, int> requested, bool yes,
+        CancellationToken cancel)
+    {
+        var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
+        var made = new List<NewOperator>();
+        try
+        {
+            foreach (var id in ids.Distinct())
+            {
+                if (session.Domain.Find(id) is { Role: not NodeRole.Retired } || Has(session.Domain, id))
+                    return Refuse(session, $"{id} belongs to the domain already.");
+                if (session.Directory.HadOperator(id, role))
+                {
+                    return Refuse(
+                        session, $"Choose another id: the certificate of an earlier {id}, who was removed, would be valid again.");
+                }
+
+                var port = role == OperatorRole.Console ? ports.Take(PortKind.Console, "127.0.0.1", id) : 0;
+                if (ports.Error is { } conflict) return Refuse(session, conflict);
+                made.Add(NewOperator.Make(session.Domain, id, role) with { ConsolePort = port });
+            }
+
+            var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators, .. made.Select(one => one.Operator)]);
+            var homes = string.Join(", ", made.Select(one => Path.Combine(session.Home, one.Folder, one.Id)));
+            var use = role == OperatorRole.Console
+                ? "See docs/detect/console.md for the start."
+                : "Copy it to its owner, who uses it with --domain. Then delete key.pem here: whoever has it can sign as its owner.";
+            return await new DomainChange(session, yes).RunAsync(next, made, $"Made {homes}. {use}", cancel);
+        }
+        finally
+        {
+            foreach (var one in made) one.Dispose();
+        }
+    }
+
+    /// <summary>Removes an operator: from the next epoch on it can neither sign nor read.</summary>
+    public static Task<int> RemoveAsync(DomainSession session, string id, bool yes, CancellationToken cancel)
+    {
+        var gone = session.Domain.Operators.First(one => one.Id == id);
+        using var own = session.FindKey();
+        if (own is not null && gone.Key.Equals(own.PublicKey))
+            return Task.FromResult(Refuse(session, $"You are {id}. Another operator with the role admin can remove you."));
+        var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators.Where(one => one != gone)]);
+        var note = gone.Role == OperatorRole.Console ? $"Now stop {id} for good." : $"The cores refuse {id} from now on.";
+        return new DomainChange(session, yes).RunAsync(next, [], note, cancel);
+    }
+
+    private static int Refuse(DomainSession session, string reason)
+    {
+        session.Say(reason);
+        return ExitCodes.Usage;
+    }
+}

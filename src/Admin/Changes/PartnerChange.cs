@@ -1,0 +1,118 @@
+using System.Net;
+using System.Text;
+using System.Text.RegularExpressions;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Mis.Edge;
+using Massif.Provisioning;
+
+namespace Massif.Admin;
+
+/// <summary>Makes a second machine for an edge.</summary>
+/// <remarks>Both have the identity of the edge, so the domain stays in its epoch.</remarks>
+internal static class PartnerChange
+{
+    /// <summary>Makes the directory of the second machine. Returns the exit code.</summary>
+    /// <param name="session">The domain.</param>
+    /// <param name="ids">The id of the edge.</param>
+    /// <param name="addresses">Where the two machines are for each other: <c>1=HOST</c> and <c>2=HOST</c>, or with a port.</param>
+    /// <param name="requested">The ports that the user has chosen.</param>
+    public static int Add(
+        DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null)
+    {
+        if (ids is not [var id])
+            return Refuse(session, "Name one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
+        if (session.Domain.Find(id) is not { Role: NodeRole.Edge }) return Refuse(session, $"{id} is not an edge of this domain.");
+        var (first, second) = (Path.Combine(session.Home, "nodes", id), Path.Combine(session.Home, "partners", id));
+        if (!File.Exists(Path.Combine(first, "node.yaml")))
+            return Refuse(session, $"{first} is missing: this command works in the directory that massif init made.");
+        if (Directory.Exists(second))
+            return Refuse(session, $"{second} exists already. If its machine was lost, copy it to the new one.");
+        // The ports of an earlier pair of this edge are free again.
+        var used = UsedPort.In(session.Home, session.Domain).Where(port => port.Kind != PortKind.Pair || port.Owner != id);
+        var ports = new PortPlan(used, requested);
+        if (Find(addresses, "1", ports) is not { } one || Find(addresses, "2", ports) is not { } two || one == two)
+            return Refuse(session, "Where are the two machines? --address 1=HOST --address 2=HOST");
+        ports.Reserve(PortKind.Pair, one, id);
+        ports.Reserve(PortKind.Pair, two, id);
+        if (ports.Error is { } conflict) return Refuse(session, conflict);
+
+        var (certificate, key, pin) = MemberOptions.MakeKeys(session.Domain.Name, id, DateTimeOffset.UtcNow);
+        var (otherCertificate, otherKey, otherPin) = MemberOptions.MakeKeys(session.Domain.Name, id, DateTimeOffset.UtcNow);
+        CopyWithoutData(first, second);
+        OwnerOnly.CreateDirectory(Path.Combine(second, "data")); // The systemd unit does not start without it.
+        var others = MoveListeners(second, one, two);
+        Write(second, new(2, two, new(id, one, pin), IsAwaited: true), id, otherCertificate, otherKey);
+        Write(first, new(1, one, new(id, two, otherPin), IsAwaited: true), id, certificate, key);
+        var output = session.Output;
+        if (others.Length > 0)
+            output.WriteLine($"{second}/node.yaml listens on {others}, which {two.Host} may not have: change that first.");
+        output.WriteLine($"{second}: copy it to {two.Host}, and run there: massif edge -c node.yaml");
+        output.WriteLine(
+            $"{first}: copy {PairOptions.FileName}, {PairOptions.CertificateName} and {PairOptions.KeyName} beside the node.yaml "
+            + $"on {one.Host}, and start {id} again.");
+        return ExitCodes.Ok;
+    }
+
+    /// <summary>Returns whether an edge has a second machine.</summary>
+    public static bool Exists(DomainSession session, string id) =>
+        Directory.Exists(Path.Combine(session.Home, "partners", id))
+        || File.Exists(Path.Combine(session.Home, "nodes", id, PairOptions.FileName));
+
+    private static HostPort? Find(string[] addresses, string machine, PortPlan ports)
+    {
+        var text = addresses.FirstOrDefault(address => address.StartsWith(machine + "=", StringComparison.Ordinal))?[2..];
+        if (text is null) return null;
+        var host = text.Contains(':', StringComparison.Ordinal) ? $"[{text}]" : text;
+        if (MemberAddress.PlaceOf(text) is { } whole) return whole.IsAny ? null : whole;
+        return MemberAddress.PlaceOf($"{host}:1") is { IsAny: false } place
+            ? place with { Port = ports.Next(PortKind.Pair, place.Host) }
+            : null;
+    }
+
+    private static void CopyWithoutData(string from, string to)
+    {
+        OwnerOnly.CreateDirectory(to);
+        foreach (var file in Directory.EnumerateFiles(from))
+        {
+            using var copy = OwnerOnly.CreateFile(Path.Combine(to, Path.GetFileName(file)));
+            copy.Write(File.ReadAllBytes(file));
+        }
+
+        foreach (var folder in Directory.EnumerateDirectories(from).Where(folder => Path.GetFileName(folder) != "data"))
+            CopyWithoutData(folder, Path.Combine(to, Path.GetFileName(folder)));
+    }
+
+    /// <summary>
+    /// Lets the second machine listen where the first one does, but on its own address. Returns the other addresses that are left.
+    /// </summary>
+    private static string MoveListeners(string home, HostPort one, HostPort two)
+    {
+        var file = Path.Combine(home, "node.yaml");
+        var (from, to) = (HostOf(one), HostOf(two));
+        File.WriteAllText(file, Regex.Replace(File.ReadAllText(file), $@"(?<![\w.:-]){Regex.Escape(from)}(?=:[0-9])", to));
+        var listeners = NodeOptions.Load(file, EdgeOptions.Read).Options?.Edge?.Listens.Select(listener => listener.Address.Address) ?? [];
+        return string.Join(", ", listeners
+            .Where(address => !address.Equals(two.Address) && !IPAddress.IsLoopback(address))
+            .Where(address => !address.Equals(IPAddress.Any) && !address.Equals(IPAddress.IPv6Any))
+            .Distinct());
+    }
+
+    // As it stands before the colon and the port: IPv6 has brackets.
+    private static string HostOf(HostPort place) => (place with { Port = 1 }).ToString()[..^2];
+
+    private static void Write(string home, PairOptions options, string edge, string certificate, string key)
+    {
+        var keyFile = Path.Combine(home, PairOptions.KeyName);
+        File.Delete(keyFile);
+        using (var file = OwnerOnly.CreateFile(keyFile)) file.Write(Encoding.ASCII.GetBytes(key));
+        File.WriteAllText(Path.Combine(home, PairOptions.CertificateName), certificate);
+        File.WriteAllText(Path.Combine(home, PairOptions.FileName), options.ToYaml(edge));
+    }
+
+    private static int Refuse(DomainSession session, string reason)
+    {
+        session.Say(reason);
+        return ExitCodes.Usage;
+    }
+}

@@ -1,0 +1,165 @@
+using System.Globalization;
+using Massif.Client;
+using Massif.Domain;
+using Massif.Provisioning;
+using Massif.Reb.Protocol;
+
+namespace Massif.Admin;
+
+/// <summary>What an operator says about single cores, and which state is to be used.</summary>
+/// <param name="Lost">Cores that do not answer and will never come back: they get new keys.</param>
+/// <param name="Without">Cores that answer and are compromised: they get new keys too.</param>
+/// <param name="State">The core whose state is used although the cores do not have the same; null for none.</param>
+/// <param name="Yes">Whether not to ask.</param>
+internal sealed record RecoveryOptions(IReadOnlyCollection<string> Lost, IReadOnlyCollection<string> Without, string? State, bool Yes);
+
+/// <summary>Restarts a domain whose cores cannot agree any more, because more than f of them lost their votes (T13).</summary>
+/// <remarks>
+/// Cores that do not answer may be a healthy majority that only the operator cannot reach. So each of them must be named as lost. A core
+/// that takes the restart leaves the old epoch for good, and nobody can decide anything in it with fewer than f + 1 others.
+/// </remarks>
+internal static class Recovery
+{
+    private const int Tries = 5;
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    /// <summary>Restarts the domain. Returns the exit code.</summary>
+    public static async Task<int> RunAsync(DomainSession session, RecoveryOptions options, CancellationToken cancel)
+    {
+        var named = options.Lost.Concat(options.Without).Append(options.State).OfType<string>();
+        if (named.FirstOrDefault(id => session.Domain.Find(id) is not { Role: NodeRole.Core }) is { } stranger)
+            return Refuse(session, $"The domain has no core {stranger}.", ExitCodes.Usage);
+        using var client = new RestartClient(session.Client);
+        if (await RestartDelivery.ResumeAsync(session, client, options.Lost, cancel) is { } resumed)
+        {
+            if (resumed) session.Say(string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun."));
+            return resumed ? ExitCodes.Ok : ExitCodes.Failed;
+        }
+
+        var answers = await AskAsync(client, options.Without, cancel);
+        if (Mistake(session, answers, options) is var (reason, code)) return Refuse(session, reason, code);
+        var states = await CoreStates.ReadAsync(session.Domain, client, answers, cancel);
+        foreach (var line in states.Lines()) session.Say(line);
+        var chosen = options.State is { } wanted ? states.Of(wanted) : states.Agreed();
+        if (chosen is null)
+        {
+            foreach (var line in options.State is null ? states.Choices() : [$"{options.State} has no state."]) session.Say(line);
+            return ExitCodes.Failed;
+        }
+
+        session.Say($"The state of {CoreStates.Names(chosen)} is used.");
+        return await RestartAsync(session, client, states, chosen, options, cancel);
+    }
+
+    private static async Task<int> RestartAsync(
+        DomainSession session,
+        RestartClient client,
+        CoreStates states,
+        CoreState chosen,
+        RecoveryOptions options,
+        CancellationToken cancel)
+    {
+        if (session.ReadKey() is not var (id, key)) return ExitCodes.Usage;
+        key.Dispose();
+        string[] replaced = [.. options.Lost.Concat(options.Without).Distinct()];
+        var made = new List<NewNode>();
+        try
+        {
+            var nodes = session.Domain.Nodes;
+            foreach (var core in replaced)
+            {
+                if (session.Directory.NodeText(core) is not { } text)
+                {
+                    return Refuse(
+                        session,
+                        $"nodes/{core}/node.yaml is missing: recover works in the directory that massif init made.",
+                        ExitCodes.Usage);
+                }
+
+                var node = NewNode.InPlaceOf(session.Domain.Find(core)!, text);
+                made.Add(node);
+                nodes = DomainEdit.Add(nodes, node.Node with { Since = session.Domain.Epoch + 1 });
+            }
+
+            var next = DomainEdit.Restart(session.Domain, nodes, Digest.Read(Convert.FromHexString(chosen.Hash)), id, states.Notes(chosen));
+            var delivery = new RestartDelivery(session, client, next, chosen.Bytes, states.OfVoters());
+            var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync };
+            return await change.RunAsync(next, made, Note(replaced, delivery), cancel);
+        }
+        finally
+        {
+            foreach (var node in made) node.Dispose();
+        }
+    }
+
+    private static string Note(string[] replaced, RestartDelivery delivery)
+    {
+        var note = replaced.Length == 0 ? "" : $"Now start the new {string.Join(" and ", replaced)} from the directories under nodes.";
+        if (delivery.IsFollowed) return note;
+        var alone = string.Join(" and ", delivery.Staying);
+        return $"{note} The other nodes do not follow {alone} alone: copy domain.yaml from the directory of each under nodes to " +
+            "its machine, and restart it.";
+    }
+
+    /// <summary>Returns why the domain may not be restarted now; null if it may.</summary>
+    private static (string Reason, int Code)? Mistake(DomainSession session, IReadOnlyList<CoreAnswer> answers, RecoveryOptions options)
+    {
+        var quorums = session.Domain.Quorums;
+        var voting = answers.Count(answer => answer.HasVotes);
+        if (voting >= quorums.Intersecting)
+        {
+            return ($"{voting} of {quorums.Replicas} cores have their votes, and {quorums.Intersecting} are enough: nothing has to be " +
+                "restarted. See: massif status", ExitCodes.Usage);
+        }
+
+        if (answers.FirstOrDefault(answer => options.Lost.Contains(answer.Core) && answer.Point is not null) is { } alive)
+            return ($"{alive.Core} answers, so it is not lost. If it is compromised: --without {alive.Core}", ExitCodes.Usage);
+        var silent = answers.Where(answer => answer.Point is null && !answer.IsExcluded && !options.Lost.Contains(answer.Core)).ToList();
+        if (silent.Count == 0) return null;
+        foreach (var (core, _, trouble, _) in silent) session.Say($"{core}: {trouble}");
+        var ids = silent.Select(answer => answer.Core).ToList();
+        return ($"{string.Join(" and ", ids)} may still have events, or work without those that you can reach. Start what is " +
+            "off; if its disk is lost, with an empty data directory. Only if a machine is gone for good: " +
+            string.Join(" ", ids.Select(id => $"--lost {id}")), ExitCodes.Failed);
+    }
+
+    private static int Refuse(DomainSession session, string reason, int code)
+    {
+        session.Say(reason);
+        return code;
+    }
+
+    /// <summary>Asks all cores until they are at rest and have the same, or for some seconds.</summary>
+    private static async Task<IReadOnlyList<CoreAnswer>> AskAsync(
+        RestartClient client, IReadOnlyCollection<string> without, CancellationToken cancel)
+    {
+        for (var left = Tries; ; left--)
+        {
+            var points = await client.GetPointsAsync(cancel);
+            var most = points.Max(one => one.Point?.Batches ?? 0);
+            var answers = points
+                .Select(one => new CoreAnswer(one.Replica, one.Point, one.Trouble, without.Contains(one.Replica)) { Most = most }).ToList();
+            var present = answers.Where(answer => !answer.IsExcluded && !answer.IsEmpty).Select(answer => answer.Point).ToList();
+            var isAtRest = present.TrueForAll(point => point is { Waits: false }) && present.DistinctBy(point => point!.State).Count() == 1;
+            if (isAtRest || left == 1) return answers;
+            await Task.Delay(Pause, cancel);
+        }
+    }
+}
+
+/// <summary>What a core says about itself.</summary>
+/// <param name="Core">Its id.</param>
+/// <param name="Point">The state that it has; null if it does not answer.</param>
+/// <param name="Trouble">Why it does not answer.</param>
+/// <param name="IsExcluded">Whether the operator says that it is compromised.</param>
+internal sealed record CoreAnswer(string Core, RestartPoint? Point, string? Trouble, bool IsExcluded)
+{
+    /// <summary>Gets the most batches that any core has.</summary>
+    public ulong Most { get; init; }
+
+    /// <summary>Gets whether it answers and has nothing, while others have something: its disk is lost.</summary>
+    public bool IsEmpty => Point is { State: null } || (Point is { Batches: 0 } && Most > 0);
+
+    /// <summary>Gets whether it could vote with others.</summary>
+    public bool HasVotes => Point is { VotesLost: false } && !IsEmpty && !IsExcluded;
+}

@@ -1,0 +1,140 @@
+using Massif.Client;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Gives a signed restart, with its state, to every core that stays. It can be continued after a crash.</summary>
+internal sealed class RestartDelivery
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
+    private const int Asked = 20; // Times that a core without an answer is asked whether it has taken a restart.
+
+    private readonly DomainSession _session;
+    private readonly RestartClient _client;
+    private readonly ReadOnlyMemory<byte> _state;
+    private readonly IReadOnlyDictionary<string, string> _seen;
+    private readonly HashSet<string> _taken = [];
+    private readonly Dictionary<string, PostAnswer> _troubles = []; // The last answer of each other core.
+
+    /// <summary>Creates a delivery.</summary>
+    /// <param name="session">The domain in its present epoch.</param>
+    /// <param name="client">Asks its cores.</param>
+    /// <param name="next">The next description.</param>
+    /// <param name="state">The state that it names.</param>
+    /// <param name="seen">
+    /// The states of cores that must not have changed since the operator chose, by their ids. Those of others may have: cores that lost
+    /// their disks load what they can get.
+    /// </param>
+    public RestartDelivery(
+        DomainSession session,
+        RestartClient client,
+        DomainDescription next,
+        ReadOnlyMemory<byte> state,
+        IReadOnlyDictionary<string, string> seen)
+    {
+        (_session, _client, _state, _seen) = (session, client, state, seen);
+        var hash = next.RestartState.ToString();
+        Staying =
+        [
+            .. next.Replicas.Where(core => core.Since < next.Epoch).Select(core => core.Id)
+                .OrderByDescending(id => seen.GetValueOrDefault(id) == hash), // First those that have the state.
+        ];
+    }
+
+    /// <summary>Gets the cores that stay in the domain.</summary>
+    public IReadOnlyList<string> Staying { get; }
+
+    /// <summary>Gets whether so many cores stay that the other nodes follow them by themselves.</summary>
+    public bool IsFollowed => Staying.Count >= _session.Domain.Quorums.OneCorrect;
+
+    /// <summary>
+    /// Goes on with a restart that an earlier command began, if a core has taken it. Returns whether it is done; null if there is none.
+    /// </summary>
+    /// <param name="session">The domain in its present epoch.</param>
+    /// <param name="client">Asks its cores.</param>
+    /// <param name="lost">Cores that will never answer.</param>
+    /// <param name="cancel">Ends the attempt.</param>
+    public static async Task<bool?> ResumeAsync(
+        DomainSession session, RestartClient client, IReadOnlyCollection<string> lost, CancellationToken cancel)
+    {
+        foreach (var (decision, state) in session.Directory.PreparedRestarts())
+        {
+            if (NextDomain.Read(session.Domain, decision).Domain is not { RestartState: not null } next) continue;
+            var delivery = new RestartDelivery(session, client, next, state, new Dictionary<string, string>());
+            await delivery.FindTakenAsync(decision, lost, cancel);
+            if (delivery._taken.Count == 0) continue;
+            session.Say(
+                $"{string.Join(" and ", delivery._taken)} began an earlier restart, and it goes on with the others. What they have " +
+                "beyond its state is left out.");
+            return await delivery.DeliverAsync(decision, cancel);
+        }
+
+        return null;
+    }
+
+    /// <summary>Asks the cores who has taken it. One that has just done so does not answer while it begins the next epoch.</summary>
+    private async Task FindTakenAsync(SignedText decision, IReadOnlyCollection<string> lost, CancellationToken cancel)
+    {
+        List<string> silent = [.. Staying.Except(lost)];
+        for (var left = Asked; left > 0 && silent.Count > 0; left--)
+        {
+            if (left == Asked - 1)
+                _session.Say($"An earlier restart was prepared. Waiting for {string.Join(" and ", silent)} to say if it began.");
+            if (left < Asked) await Task.Delay(Pause, cancel);
+            foreach (var core in silent.ToArray())
+            {
+                var begun = await _client.HasBegunAsync(core, _session.Domain.Epoch, decision.ToString(), cancel);
+                if (begun == true) _taken.Add(core);
+                if (begun is not null) silent.Remove(core);
+            }
+        }
+    }
+
+    /// <summary>Gives it to the cores until all have it. False, with the reason on standard error, if that cannot be.</summary>
+    public Task<bool> SendAsync(SignedText decision, CancellationToken cancel)
+    {
+        _session.Directory.KeepState(_state.Span);
+        return DeliverAsync(decision, cancel);
+    }
+
+    private async Task<bool> DeliverAsync(SignedText decision, CancellationToken cancel)
+    {
+        for (var began = DateTime.UtcNow; DateTime.UtcNow - began < Longest; await Task.Delay(Pause, cancel))
+        {
+            var points = await _client.GetPointsAsync(cancel);
+            foreach (var core in Staying.Where(core => !_taken.Contains(core)))
+            {
+                var seen = _seen.GetValueOrDefault(core) ?? points.First(one => one.Replica == core).Point?.State;
+                if (await GiveAsync(core, seen, decision, cancel)) _taken.Add(core);
+                else if (_taken.Count == 0) break; // First a core that has the state.
+            }
+
+            if (_taken.Count == Staying.Count || _taken.Count >= _session.Domain.Quorums.OneCorrect) // The others follow f + 1.
+            {
+                _session.Take(decision);
+                return true;
+            }
+
+            if (_troubles.Values.Any(answer => answer.Refused && _seen.ContainsKey(answer.Replica))) break;
+        }
+
+        if (_taken.Count == 0) _session.Directory.PutAside();
+        var reasons = string.Join("; ", _troubles.Values.Select(answer => $"{answer.Replica}: {answer.Trouble}"));
+        _session.Say(_taken.Count == 0
+            ? $"No core took the restart, and nothing was changed ({reasons})."
+            : $"Only {string.Join(" and ", _taken)} took the restart ({reasons}). Give the same command again to go on.");
+        return false;
+    }
+
+    private async Task<bool> GiveAsync(string core, string? seen, SignedText decision, CancellationToken cancel)
+    {
+        var answer = await _client.RestartAsync(core, decision.ToBytes(), _state, seen, cancel);
+        _troubles.Remove(core);
+        if (answer.Trouble is null) return true;
+        // Its answer may have been lost.
+        if (await _client.HasBegunAsync(core, _session.Domain.Epoch, decision.ToString(), cancel) == true) return true;
+        _troubles.Add(core, answer);
+        return false;
+    }
+}

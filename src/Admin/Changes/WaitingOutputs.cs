@@ -1,0 +1,35 @@
+using System.Globalization;
+
+namespace Massif.Admin;
+
+/// <summary>
+/// What outputs have not written yet. A gateway writes only what f + 1 cores have, and a new core has nothing from before.
+/// </summary>
+internal static class WaitingOutputs
+{
+    /// <summary>Returns whether enough cores keep everything when one leaves. If not, says why on standard error.</summary>
+    public static async Task<bool> AreKeptWithoutAsync(DomainSession session, string core, CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        var status = await client.GetStatusAsync(cancel);
+        var reports = status.Replicas.Where(replica => replica.Report is not null).ToList();
+        var lost = false;
+        foreach (var name in reports.SelectMany(replica => replica.Report!.Outputs).Select(output => output.Name).Distinct())
+        {
+            var waiting = reports
+                .Select(replica => (replica.Id, Events: replica.Report!.Outputs.FirstOrDefault(one => one.Name == name)?.LagEvents ?? 0))
+                .ToList();
+            var all = waiting.Select(one => one.Events).OrderDescending().ElementAtOrDefault(status.Faults); // One core may lie.
+            // While events arrive, the answers are from different moments.
+            var keeping = waiting.Count(one => one.Id != core && one.Events >= all - (all / 10));
+            if (all == 0 || keeping > status.Faults || waiting.Count(one => one.Events > 0) <= status.Faults) continue;
+            session.Say(string.Create(
+                CultureInfo.InvariantCulture,
+                $"Nothing was changed: the output {name} has about {all:N0} events to write, and without {core} too few cores have them. Wait " +
+                $"until it has written them (massif output ls), or lose them with --force."));
+            lost = true;
+        }
+
+        return !lost;
+    }
+}

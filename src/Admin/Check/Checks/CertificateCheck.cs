@@ -1,0 +1,32 @@
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>The certificate of the operator does not end soon, and the nodes renew theirs.</summary>
+/// <remarks>Nodes are trusted by their key. A certificate of a core that ends soon is only a sign that its renewal fails.</remarks>
+internal sealed class CertificateCheck : StateCheck
+{
+    /// <inheritdoc />
+    public override string Name => "certificates";
+
+    /// <inheritdoc />
+    public override bool WorksWithoutReplicas => true;
+
+    /// <inheritdoc />
+    protected override IEnumerable<Finding> Look(CheckedDomain domain)
+    {
+        var id = DomainTrust.NameOf(domain.Operator)?.Split('/')[^1] ?? DomainTrust.OperatorRole;
+        var left = DaysLeft(domain.Operator.NotAfter);
+        yield return left < OperatorCertificate.WarningDays
+            ? Finding.Warning($"that of {id} ends in {left} days", $"massif renew DIR {id}, where ca.key is kept")
+            : Finding.Ok($"that of {id} ends in {left} days; nodes renew theirs");
+        foreach (var (core, report) in domain.Answers)
+        {
+            var days = DaysLeft(report.Measured!.CertificateEnds.UtcDateTime);
+            if (days < OperatorCertificate.WarningDays)
+                yield return Finding.Warning($"that of {core} ends in {days} days, and {core} did not renew it", $"read the log of {core}");
+        }
+    }
+
+    private static int DaysLeft(DateTime end) => OperatorCertificate.DaysLeft(end.ToUniversalTime(), DateTimeOffset.UtcNow);
+}

@@ -1,0 +1,25 @@
+namespace Massif.Admin;
+
+/// <summary>All checks, in the order in which they run and are shown.</summary>
+internal static class CheckList
+{
+    /// <summary>Gets them.</summary>
+    public static IReadOnlyList<IDomainCheck> All { get; } =
+    [
+        new ReplicaCheck(),
+        new VersionCheck(),
+        new RuleCheck(),
+        new VoteCheck(),
+        new ClockCheck(),
+        new CertificateCheck(),
+        new DiskCheck(),
+        new LinkCheck(),
+        new PathCheck(),
+        new MachineCheck(),
+        new OutageCheck(),
+        new BlockingCheck(),
+        new EventCheck(),
+        new OrderCheck(), // After EventCheck, whose events it follows.
+        new OutputCheck(),
+    ];
+}

@@ -1,0 +1,48 @@
+using System.Globalization;
+using Massif.Client;
+
+namespace Massif.Admin;
+
+/// <summary>The disks of the replicas accept data and have room.</summary>
+internal sealed class DiskCheck : StateCheck
+{
+    // Twice the default of stop_at_free_percent, so that there is time to act.
+    private const double FreeFractionMin = 0.1;
+
+    /// <inheritdoc />
+    public override string Name => "disks";
+
+    /// <inheritdoc />
+    protected override IEnumerable<Finding> Look(CheckedDomain domain)
+    {
+        var findings = domain.Answers.Select(answer => Judge(answer.Id, answer.Report)).OfType<Finding>().ToArray();
+        if (findings.Length > 0) return findings;
+        var (fullest, report) = domain.Answers.MinBy(answer => FreeOf(answer.Report));
+        if (report.DiskBytes == 0) return [Finding.NotDone("no replica told how much is free")];
+        var journal = domain.Answers.Max(answer => answer.Report.JournalBytes);
+        return
+        [
+            Finding.Ok(string.Create(
+                CultureInfo.InvariantCulture,
+                $"at least {FreeOf(report):P0} free ({fullest}, {InWords(report.DiskFreeBytes)}); largest journal {InWords(journal)}")),
+        ];
+    }
+
+    private static Finding? Judge(string id, ReplicaReport report)
+    {
+        if (report.DiskTrouble is { } trouble)
+            return Finding.Problem($"{id} keeps no new data: {trouble}", $"make room on the disk of {id}, or repair it");
+        if (report.DiskBytes == 0 || FreeOf(report) >= FreeFractionMin) return null;
+        var detail = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{id} has {FreeOf(report):P0} of its disk free ({InWords(report.DiskFreeBytes)}); its journal has " +
+            $"{InWords(report.JournalBytes)} and may have {InWords(report.JournalLimitBytes)}");
+        return Finding.Warning(detail, $"make room on the disk of {id}, or lower its journal_limit_mib");
+    }
+
+    private static double FreeOf(ReplicaReport report) => report.DiskBytes == 0 ? 1 : (double)report.DiskFreeBytes / report.DiskBytes;
+
+    private static string InWords(long bytes) => bytes >= 1L << 30
+        ? string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)(1L << 30):0.0} GiB")
+        : string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)(1L << 20):0.0} MiB");
+}

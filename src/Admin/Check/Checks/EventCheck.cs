@@ -1,0 +1,99 @@
+using System.Collections.Concurrent;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.SyslogTcp;
+
+namespace Massif.Admin;
+
+/// <summary>An event that is sent to each edge now is agreed on: f+1 replicas show it.</summary>
+internal sealed class EventCheck : IDomainCheck
+{
+    /// <inheritdoc />
+    public string Name => "events";
+
+    /// <inheritdoc />
+    public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
+    {
+        var places = domain.Description.Edges.Select(edge => (edge.Id, Address: AddressOf(domain, edge.Id))).ToArray();
+        var tests = places.Where(place => place.Address is not null)
+            .Select(place => new TestEvent(place.Id, place.Address!.Value)).ToArray();
+        var findings = tests.Length == 0 ? [] : await RunAsync(domain, tests, cancel);
+        return
+        [
+            .. findings,
+            .. places.Where(place => place.Address is null).Select(place => Finding.NotDone(
+                $"through {place.Id}: its address is not known here", $"name its syslog port: --edge {place.Id}=HOST:PORT")),
+        ];
+    }
+
+    private static async Task<IEnumerable<Finding>> RunAsync(CheckedDomain domain, TestEvent[] tests, CancellationToken cancel)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var trouble = new ConcurrentDictionary<string, string>();
+        var connected = new ConcurrentDictionary<string, bool>();
+        var all = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var tail = FollowAsync(domain, tests, trouble, OnConnected, stop.Token);
+        try
+        {
+            // An event that is sent before a replica streams is not shown by it.
+            await Task.WhenAny(all.Task, Task.Delay(domain.Timeout, stop.Token));
+            if (connected.Count <= domain.Status.Faults)
+            {
+                var why = string.Join("; ", trouble.Select(one => $"{one.Key} {one.Value}").Order(StringComparer.Ordinal));
+                return [Finding.NotDone($"fewer than {domain.Status.Faults + 1} replicas show new events: {why}")];
+            }
+
+            var results = await Task.WhenAll(tests.Select(test => test.RunAsync(domain.Timeout, Arrived, cancel)));
+            return results.SelectMany(findings => findings);
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await tail;
+        }
+
+        void OnConnected(string replica)
+        {
+            connected[replica] = true;
+            if (domain.Answers.All(answer => connected.ContainsKey(answer.Id))) all.TrySetResult();
+        }
+
+        void Arrived(Events.EventId id)
+        {
+            lock (domain.Arrived) domain.Arrived.Add(id);
+        }
+    }
+
+    private static async Task FollowAsync(
+        CheckedDomain domain,
+        TestEvent[] tests,
+        ConcurrentDictionary<string, string> trouble,
+        Action<string> connected,
+        CancellationToken cancel)
+    {
+        try
+        {
+            await foreach (var entry in domain.Client.TailAsync(TailKind.Events, cancel, connected))
+            {
+                if (entry.Replica is not null) trouble[entry.Replica] = entry.News!;
+                else if (entry.Json is not null) foreach (var test in tests) test.Offer(entry.Json);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            // All is known.
+        }
+    }
+
+    private static HostPort? AddressOf(CheckedDomain domain, string edge)
+    {
+        if (domain.Edges.TryGetValue(edge, out var named)) return named;
+        if (domain.Nodes.FirstOrDefault(node => node.Id == edge)?.Options is not { Edge: not null } options) return null;
+        var listener = EdgeOptions.Of(options).Inputs.OfType<SyslogTcpOptions>()
+            .FirstOrDefault(input => input.Messages.Mode == InputMode.Live);
+        var address = listener is null ? default : new HostPort(listener.Address.Address.ToString(), listener.Address.Port);
+        return listener is null || address.IsAny ? null : address;
+    }
+}

@@ -1,0 +1,46 @@
+using Massif.Client;
+
+namespace Massif.Admin;
+
+/// <summary>The one order moves: every replica that answers has put the events of <see cref="EventCheck"/> into it.</summary>
+internal sealed class OrderCheck : IDomainCheck
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    /// <inheritdoc />
+    public string Name => "order";
+
+    /// <inheritdoc />
+    public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
+    {
+        var standing = domain.Answers
+            .Where(answer => answer.Report.OrderTrouble is not null)
+            .Select(one => Finding.Problem($"{one.Id}: {one.Report.OrderTrouble}", "massif status says what is missing"))
+            .ToArray();
+        if (standing.Length > 0) return standing;
+        if (domain.Arrived.Count == 0) return [Finding.NotDone("no event arrived that could show that it moves")];
+
+        var limit = DateTimeOffset.UtcNow + domain.Timeout;
+        while (true)
+        {
+            var now = await domain.Client.GetStatusAsync(cancel);
+            var behind = domain.Answers.Where(before => !HasOrdered(domain, before, now)).Select(before => before.Id).ToArray();
+            if (behind.Length == 0) return [Finding.Ok($"all {domain.Answers.Count} cores that answered have ordered new events")];
+            if (DateTimeOffset.UtcNow > limit)
+            {
+                var detail = $"{string.Join(", ", behind)} did not order a new event within {domain.Timeout.TotalSeconds} s";
+                return [Finding.Problem(detail, "if it catches up, wait; else read its log")];
+            }
+
+            await Task.Delay(Pause, cancel);
+        }
+    }
+
+    private static bool HasOrdered(CheckedDomain domain, (string Id, ReplicaReport Report) before, DomainStatus now)
+    {
+        if (now.Replicas.First(replica => replica.Id == before.Id).Report is not { } report) return false;
+        var delivered = domain.Arrived.All(id => report.Streams.Any(stream =>
+            stream.Edge == id.Edge && stream.Incarnation == id.Incarnation && stream.Delivered >= id.Seq));
+        return delivered && report.EventsDelivered > before.Report.EventsDelivered;
+    }
+}

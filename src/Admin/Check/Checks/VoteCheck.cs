@@ -1,0 +1,22 @@
+namespace Massif.Admin;
+
+/// <summary>All replicas have their votes (R13), so that each can take part in every decision.</summary>
+internal sealed class VoteCheck : StateCheck
+{
+    /// <inheritdoc />
+    public override string Name => "votes";
+
+    /// <inheritdoc />
+    protected override IEnumerable<Finding> Look(CheckedDomain domain)
+    {
+        foreach (var (id, report) in domain.Answers.Where(answer => answer.Report.VoteLog != "ok"))
+        {
+            yield return report.VoteLog == "lost"
+                ? Finding.Problem($"{id} has lost its votes and does not vote in epoch {report.Epoch}", $"massif domain replace {id}")
+                : Finding.Warning($"{id} does not vote yet: it asks the others about its last start", "wait until most of the others run");
+        }
+
+        var voting = domain.Answers.Count(answer => answer.Report.VoteLog == "ok");
+        if (voting == domain.Answers.Count) yield return Finding.Ok($"all {voting} cores that answered have their votes");
+    }
+}

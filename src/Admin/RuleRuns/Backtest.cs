@@ -1,0 +1,126 @@
+using Massif.Cep;
+using Massif.Events;
+using Massif.Get.Recognition;
+
+namespace Massif.Admin;
+
+/// <summary>An alarm that a rule would have made.</summary>
+/// <param name="Rule">The rule.</param>
+/// <param name="Key">On whom.</param>
+/// <param name="First">Time of its first event, nanoseconds since 1970 UTC.</param>
+/// <param name="Last">Time of its last event.</param>
+/// <param name="Count">What the rule measured.</param>
+/// <param name="Closes">When it closes if nothing more comes.</param>
+internal sealed record PastAlarm(
+    RuleDefinition Rule, IReadOnlyList<AlarmKeyField> Key, long First, long Last, long Count, long Closes)
+{
+    /// <summary>Gets the values of the key in one text.</summary>
+    public string Who => string.Join(' ', Key.Select(part => part.Value));
+
+    /// <summary>Returns whether the attack may still go on.</summary>
+    /// <param name="end">The time of the last event, nanoseconds since 1970 UTC.</param>
+    public bool IsOpen(long end) => Closes >= end;
+}
+
+/// <summary>What rules would have made of events.</summary>
+/// <param name="Alarms">The alarms, in the order in which they were raised.</param>
+/// <param name="Events">How many events there are.</param>
+/// <param name="Start">The earliest time of an event, nanoseconds since 1970 UTC; 0 if there is none.</param>
+/// <param name="End">The latest time of an event.</param>
+internal sealed record BacktestResult(IReadOnlyList<PastAlarm> Alarms, long Events, long Start, long End)
+{
+    /// <summary>Gets how many lines have no time.</summary>
+    public long Timeless { get; init; }
+
+    /// <summary>Gets whether only events that match the rule were asked for, and there are others.</summary>
+    public bool LeavesOutOthers { get; init; }
+
+    /// <inheritdoc cref="RuleRun.MissingKeys"/>
+    public IReadOnlyList<long> MissingKeys { get; init; } = [];
+
+    /// <inheritdoc cref="RuleRun.HasEvicted"/>
+    public bool HasEvicted { get; init; }
+
+    /// <summary>Gets whether too few cores returned some of the stored events.</summary>
+    public bool IsIncomplete { get; init; }
+}
+
+/// <summary>Runs rules over earlier events and notes the alarms.</summary>
+internal sealed class Backtest
+{
+    private const int EventsPerReport = 20_000;
+
+    private readonly OrderedDictionary<AlarmId, PastAlarm> _alarms = []; // In their latest revision.
+    private readonly RuleRun _run;
+    private long _events, _start = long.MaxValue;
+
+    /// <summary>Makes one without events.</summary>
+    /// <param name="rules">The rules.</param>
+    /// <param name="probes">Whether the probes see the events first.</param>
+    public Backtest(RuleSet rules, bool probes)
+    {
+        var definitions = rules.Rules.ToDictionary(rule => rule.Definition.Id, rule => rule.Definition, StringComparer.Ordinal);
+        _run = new(
+            rules,
+            alarm => _alarms[alarm.Id] = new(definitions[alarm.RuleId], alarm.Key, alarm.First, alarm.Last, alarm.Count, alarm.Closes),
+            probes);
+    }
+
+    /// <summary>Gets how many events it took.</summary>
+    public long Events => _events;
+
+    /// <summary>Gets how many alarms there are until now.</summary>
+    public int Alarms => _alarms.Count;
+
+    /// <summary>Takes the next event.</summary>
+    public void Take(EventDraft draft, string edge = "edge")
+    {
+        _start = Math.Min(_start, TimeOf(draft));
+        _events++;
+        _run.Edge = edge;
+        _run.Take(draft);
+    }
+
+    /// <summary>Ends it.</summary>
+    public BacktestResult End()
+    {
+        _run.End();
+        return new([.. _alarms.Values], _events, _events == 0 ? 0 : _start, _run.Now)
+        {
+            MissingKeys = _run.MissingKeys,
+            HasEvicted = _run.HasEvicted,
+        };
+    }
+
+    /// <summary>Runs rules over files.</summary>
+    /// <param name="files">The logs. They are read together, in the order of the times in them.</param>
+    /// <param name="rules">The rules.</param>
+    /// <param name="translator">The parsers.</param>
+    /// <param name="progress">Is told now and then how much was read, from 0 to 1 if that is known, and the events and alarms.</param>
+    /// <param name="cancel">Ends it early.</param>
+    /// <exception cref="IOException">A file cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">A file cannot be read.</exception>
+    /// <exception cref="InvalidDataException">A packed file is damaged.</exception>
+    public static BacktestResult Of(
+        IReadOnlyList<string> files,
+        RuleSet rules,
+        EventTranslator translator,
+        Action<double?, long, int> progress,
+        CancellationToken cancel)
+    {
+        var test = new Backtest(rules, probes: true);
+        using var logs = new LogMerge(files, translator);
+        while (logs.Read() is { } draft)
+        {
+            test.Take(draft);
+            if (test.Events % EventsPerReport != 0) continue;
+            cancel.ThrowIfCancellationRequested();
+            progress(logs.Length > 0 ? (double)logs.Position / logs.Length : null, test.Events, test.Alarms);
+        }
+
+        return test.End() with { Timeless = logs.Timeless };
+    }
+
+    private static long TimeOf(EventDraft draft) =>
+        (draft.Flags & EventFlags.Replayed) != 0 ? draft.Time ?? draft.TimeObserved : draft.TimeObserved;
+}

@@ -1,0 +1,102 @@
+using System.Globalization;
+using System.Text;
+using Massif.Cep;
+using Massif.Configuration;
+using Massif.Events;
+using Massif.Get.Definitions;
+using Massif.Get.Parsers;
+using Massif.Mis.Edge.Parsers;
+
+namespace Massif.Admin;
+
+/// <summary>What came of an example of a rule.</summary>
+/// <param name="Rule">The id of the rule.</param>
+/// <param name="Example">The example.</param>
+/// <param name="Alarms">The keys of the alarms that the rule made.</param>
+/// <param name="Mistake">Why the example could not be run; null if it could.</param>
+internal sealed record ExampleResult(string Rule, RuleExample Example, IReadOnlyList<string> Alarms, string? Mistake)
+{
+    /// <summary>Gets the difference in words; null if the rule does what the example says.</summary>
+    public string? Difference =>
+        Mistake ?? (Alarms.Order(StringComparer.Ordinal).SequenceEqual(Example.Alarms.Order(StringComparer.Ordinal))
+            ? null
+            : $"the rule raises {Shown(Alarms)}, and should raise {Shown(Example.Alarms)}");
+
+    private static string Shown(IReadOnlyList<string> keys) => keys.Count switch
+    {
+        0 => "no alarm",
+        1 => $"an alarm for \"{keys[0]}\"",
+        _ => $"{keys.Count} alarms, for {string.Join(", ", keys.Select(key => $"\"{key}\""))}",
+    };
+}
+
+/// <summary>Runs the examples of rules: their lines go through the parsers, the probes and the engine.</summary>
+internal static class ExampleTest
+{
+    private const long Second = 1_000_000_000;
+
+    // Lines without a year get the one that is nearest to this day, as in the examples of parsers and probes.
+    private static readonly long Received = new DateTimeOffset(2026, 12, 1, 12, 0, 0, TimeSpan.Zero).ToUnixTimeSeconds() * Second;
+
+    /// <summary>Runs all examples of all rules.</summary>
+    public static IEnumerable<ExampleResult> Run(RuleSet rules) =>
+        from rule in rules.Rules
+        from example in rule.Definition.Examples
+        select Run(rule.Definition, example);
+
+    /// <summary>Adds a mistake for each example that fails.</summary>
+    /// <param name="rules">The rules.</param>
+    /// <param name="file">Their file.</param>
+    /// <param name="errors">Gets the mistakes.</param>
+    public static void Check(RuleSet rules, string file, ConfigErrors errors)
+    {
+        foreach (var result in Run(rules))
+            if (result.Difference is { } difference) errors.Add(file, result.Example.Line, $"{result.Rule}.examples", difference);
+    }
+
+    private static ExampleResult Run(RuleDefinition rule, RuleExample example)
+    {
+        var alarms = new List<string>();
+        var run = new RuleRun(RuleSet.Of(rule), alarm =>
+        {
+            if (alarm.Revision == 1) alarms.Add(string.Join(' ', alarm.Key.Select(field => field.Value)));
+        });
+        var draft = new EventDraft();
+        foreach (var line in example.Lines)
+        {
+            if (FieldsOf(line, out var mistake) is not { } fields) return new(rule.Id, example, [], mistake);
+            for (var n = 0; n < line.Repeat; n++)
+            {
+                Translate(line, n, draft);
+                fields.Apply(draft);
+                draft.TimeObserved = (draft.Time ?? (run.Now > 0 ? run.Now : Received)) + (n * line.EverySeconds * Second);
+                run.Take(draft);
+            }
+        }
+
+        // Alarms for events that do not come need time to pass.
+        run.Advance(run.Now + ((rule.WindowSeconds + 2) * Second));
+        run.End();
+        return new(rule.Id, example, alarms, null);
+    }
+
+    private static void Translate(ExampleLine line, int repetition, EventDraft draft)
+    {
+        var text = line.Repeat == 1
+            ? line.Text
+            : line.Text.Replace("{n}", (repetition + 1).ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+        var context = new ReceiveContext
+        {
+            Trusted = new(Received, null, TimeQuality.Unsync, ClockStep: false),
+            ReceivedWallNanoseconds = Received,
+        };
+        ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(text), context, draft);
+    }
+
+    private static FieldValues? FieldsOf(ExampleLine line, out string? mistake)
+    {
+        var fields = new FieldValues { HasAnyTags = true };
+        mistake = line.Fields.Select(field => fields.Add(field.Key, field.Value)).FirstOrDefault(wrong => wrong is not null);
+        return mistake is null ? fields : null;
+    }
+}

@@ -1,0 +1,115 @@
+using Massif.Cep;
+using Massif.Events;
+using Massif.Mis.Edge.Probes;
+using Massif.Reb.Protocol;
+using Massif.Telemetry;
+
+namespace Massif.Admin;
+
+/// <summary>Runs rules over events that were written earlier, as a domain would have done at the time.</summary>
+/// <remarks>
+/// The events have the times of their lines, and the probes of the program see them first. Not thread-safe.
+/// </remarks>
+internal sealed class RuleRun : ICorrelationOutput
+{
+    private const long Second = 1_000_000_000;
+    private readonly Action<Alarm> _raised; // Takes each revision.
+    private readonly CorrelationEngine _engine;
+    private readonly EventMatcher _matcher;
+    private readonly BatchMatches _matches = new();
+    private readonly long[] _missingKeys;
+    private readonly EdgeProbes _probes;
+    private readonly BatchBuilder _batch = new();
+    private readonly EventDraft _alert = new();
+    private readonly bool _waits; // A rule waits for events that do not come.
+    private string _edge = "edge";
+    private long _now, _lastSecond;
+    private ulong _seq;
+
+    /// <summary>Makes a run without state.</summary>
+    /// <param name="rules">The rules.</param>
+    /// <param name="raised">Takes each alarm.</param>
+    /// <param name="probes">Whether the probes see the events first. Those of an archive have already seen them.</param>
+    public RuleRun(RuleSet rules, Action<Alarm> raised, bool probes = true)
+    {
+        _probes = new(probes ? ProbeSet.Standard : [], [], _edge, new Counters());
+        _raised = raised;
+        _engine = new(rules, new() { EventsPerAlarm = 1 });
+        _missingKeys = new long[rules.Rules.Length];
+        _matcher = new(rules, _engine.Channels) { OnMissingKey = rule => _missingKeys[rule]++ };
+        _waits = rules.Rules.Any(rule => rule.Definition.Unless is not null);
+    }
+
+    /// <summary>Gets the latest time of an event, nanoseconds since 1970 UTC.</summary>
+    public long Now => _now;
+
+    /// <summary>Gets, for each rule in order, how many matching events it skipped because they lack a key field.</summary>
+    public IReadOnlyList<long> MissingKeys => _missingKeys;
+
+    /// <summary>Gets whether a rule reached its memory limit and evicted keys.</summary>
+    public bool HasEvicted => _engine.ForgottenKeys > 0;
+
+    /// <summary>Gets or sets the edge of the next events. Replayed events of different edges are counted separately.</summary>
+    public string Edge
+    {
+        get => _edge;
+        set
+        {
+            if (value == _edge) return;
+            Send();
+            _edge = value;
+        }
+    }
+
+    /// <summary>Takes the next event. Its observed time is when it happened.</summary>
+    public void Take(EventDraft draft)
+    {
+        Advance(draft.TimeObserved);
+        Add(draft);
+        _probes.Take(draft, new Instant(_now));
+        ReadAlerts();
+    }
+
+    /// <summary>Lets time pass without events, at least until this time.</summary>
+    public void Advance(long time)
+    {
+        _now = Math.Max(_now, time);
+        _engine.LatestTime = _now + CorrelationEngine.AnswerDelayNanoseconds; // Nothing is late here.
+        _probes.Advance(new Instant(_now));
+        ReadAlerts();
+        if (!_waits || _now / Second == _lastSecond) return;
+        _lastSecond = _now / Second;
+        Send();
+        _engine.OnTime(this);
+    }
+
+    /// <summary>Applies the rules to the last events.</summary>
+    public void End()
+    {
+        Send();
+        _engine.Finish(this);
+    }
+
+    /// <inheritdoc />
+    public void OnAlarm(Alarm alarm) => _raised(alarm);
+
+    private void ReadAlerts()
+    {
+        while (_probes.TryRead(_alert, new(_now, null, TimeQuality.Unsync, ClockStep: false))) Add(_alert);
+    }
+
+    private void Add(EventDraft draft)
+    {
+        if (_batch.TryAdd(draft)) return;
+        Send();
+        _batch.TryAdd(draft);
+    }
+
+    private void Send()
+    {
+        if (_batch.Count == 0) return;
+        _matcher.Find(_batch.Build(), _matches);
+        _engine.OnBatch(new(_edge, 0, 1), ++_seq, _matches, this);
+        _batch.Reset();
+    }
+}

@@ -1,0 +1,72 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Massif.Admin;
+
+/// <summary>The rules that are included in Massif (<c>configs/rules</c>). Every new domain gets a copy of them in one file.</summary>
+internal static partial class ShippedRules
+{
+    private const string Prefix = "rules/";
+    private const string Head = "rules:\n";
+
+    // Without this comment in a domain's rules, an upgrade could not tell a rule that the user removed from one that is new.
+    private const string Offered = "# Built-in rules that \"massif rules upgrade\" does not offer again:";
+
+    /// <summary>Gets the files with their texts, in the order of their names.</summary>
+    public static IReadOnlyList<(string Name, string Text)> Files { get; } = Read();
+
+    /// <summary>Gets the rules of release 0.1.0 as one file.</summary>
+    public static string FirstRelease { get; } = ReadResource("rules-0.1.0.yaml");
+
+    /// <summary>Gets all rules as one file.</summary>
+    public static string Text { get; } = Join();
+
+    /// <summary>Returns the IDs of the built-in rules that a rule file has had at some time, including those of release 0.1.0.</summary>
+    public static HashSet<string> OfferedTo(string rules) =>
+    [
+        .. IdsOf(FirstRelease),
+        .. rules.Split('\n').Where(IsOfferedLine).SelectMany(line => line[Offered.Length..].Trim().Split(' ')),
+    ];
+
+    /// <summary>Returns a rule file with a comment that records that it has had the given built-in rules.</summary>
+    public static string WithOffered(string rules, string shipped)
+    {
+        var ids = OfferedTo(rules).Union(IdsOf(shipped)).Except(IdsOf(FirstRelease)).Order(StringComparer.Ordinal).ToList();
+        var others = string.Join('\n', rules.Split('\n').Where(line => !IsOfferedLine(line)));
+        return ids.Count == 0 ? rules : $"{Offered} {string.Join(' ', ids)}\n{others}";
+    }
+
+    private static bool IsOfferedLine(string line) => line.StartsWith(Offered, StringComparison.Ordinal);
+
+    private static IEnumerable<string> IdsOf(string shipped) => IdLine().Matches(shipped).Select(match => match.Groups[1].Value);
+
+    private static List<(string Name, string Text)> Read() =>
+    [
+        .. typeof(ShippedRules).Assembly.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+            .Order().Select(name => (name[Prefix.Length..], ReadResource(name))),
+    ];
+
+    private static string ReadResource(string name)
+    {
+        using var reader = new StreamReader(typeof(ShippedRules).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd();
+    }
+
+    private static string Join()
+    {
+        var text = new StringBuilder(
+            "# The rules for alarms, which must be equal on all cores. This copy holds until the first \"massif rules apply\".\n" +
+            "# docs/detect/rules.md explains their language. To test a change: massif rules test FILE\n" + Head);
+        foreach (var (name, own) in Files)
+        {
+            var start = own.IndexOf(Head, StringComparison.Ordinal);
+            text.Append("\n  # ").Append(name).Append('\n').Append(own.AsSpan(start + Head.Length));
+        }
+
+        var rules = text.ToString();
+        return WithOffered(rules, rules);
+    }
+
+    [GeneratedRegex("^  - id: ([a-z0-9-]+)", RegexOptions.Multiline)]
+    private static partial Regex IdLine();
+}

@@ -1,0 +1,248 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif alarm</c>: alarms that f+1 replicas report identically.</summary>
+internal static class AlarmCommand
+{
+    private const string WorkUnknown = "f + 1 replicas do not say what people did with the alarms. See: massif status";
+
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var command = new Command(
+            "alarm",
+            "List and triage alarms. An alarm is shown only if f + 1 replicas report it identically. See docs/detect/alarms.md.");
+        command.Add(CreateList());
+        command.Add(CreateShow());
+        return command.WithExamples(
+            "massif alarm ls",
+            "massif alarm show 1db601c05fddf3397da4a6b9d3dacdb2  # use the full ID, as printed by ls",
+            "massif alarm close 1db601c0 --text \"address blocked\"  # a prefix of the ID is enough",
+            "massif alarm except 1db601c0 --for 30d --reason \"our own scanner\"");
+    }
+
+    /// <summary>Returns an alarm as one line: last event time, severity, rule, key, count, id.</summary>
+    public static string Line(AlarmInfo alarm) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{alarm.Last} {alarm.Severity} {alarm.Rule} {Key(alarm)} count={alarm.Count} {alarm.Id}");
+
+    private static Command CreateList()
+    {
+        var domain = OperatorAccess.DomainOption();
+        var timeout = OperatorAccess.TimeoutOption();
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per line, exactly as the replicas sent it." };
+        var all = new Option<bool>("--all") { Description = "Include closed and snoozed alarms." };
+        var (severity, about) = (AlarmChoice.SeverityOption(), AlarmChoice.AboutOption());
+        var cases = new Option<bool>("--cases")
+        {
+            Description = "Print the triage record of each alarm instead, as one JSON object with state, assignee, and comments.",
+        };
+        var command = new Command(
+            "ls",
+            "List open alarms, oldest first. Closed and snoozed alarms are omitted. Replicas keep 65,536 alarm revisions. Beyond that, " +
+            "they evict alarms of the edge and rule that have the most, evicting alarms under triage last; the number evicted is " +
+            "reported on standard error.\n\n" +
+            "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas responded.")
+        {
+            domain, timeout, severity, about, all, json, cases,
+        };
+        command.SetAction((parse, cancel) => ListAsync(
+            parse,
+            parse.GetValue(domain)!,
+            parse.GetValue(timeout),
+            new(
+                parse.GetValue(severity), parse.GetValue(about), parse.GetValue(all), parse.GetValue(json), parse.GetValue(cases)),
+            cancel));
+        return command.WithExamples(
+            "massif alarm ls --domain /etc/massif",
+            "massif alarm ls --severity high critical --about db-1",
+            "massif alarm ls --about 10.0.9.0/24 --json | jq -r .id | xargs massif alarm close --text \"our scanner\"",
+            "massif alarm ls --all --cases | jq 'select(.assignee == \"alice\")'");
+    }
+
+    private static Command CreateShow()
+    {
+        var id = AlarmChoice.One();
+        var domain = OperatorAccess.DomainOption();
+        var timeout = OperatorAccess.TimeoutOption();
+        var json = new Option<bool>("--json")
+        {
+            Description = "Print the alarm and its events as one JSON object per line, exactly as the replicas sent them.",
+        };
+        var command = new Command(
+            "show",
+            "Show an alarm with its triage history and events.\n\n" +
+            "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas report the alarm identically.")
+        {
+            id, domain, timeout, json,
+        };
+        command.SetAction((parse, cancel) => ShowAsync(
+            parse, parse.GetValue(id)!, parse.GetValue(domain)!, parse.GetValue(timeout), parse.GetValue(json), cancel));
+        return command.WithExamples("massif alarm show $(massif alarm ls --json | jq -r .id | tail -n 1)");
+    }
+
+    private static async Task<int> ListAsync(
+        ParseResult parse, string directory, int? timeout, Listing listing, CancellationToken cancel)
+    {
+        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        using var client = new VotingClient(options.Within(timeout));
+        var asked = client.GetAlarmWorkAsync(null, cancel);
+        var list = await client.GetAlarmsAsync(cancel);
+        var (work, now) = (await asked, TimeProvider.System.GetUtcNow());
+        var output = parse.InvocationConfiguration.Output;
+        var wanted = list.Alarms.Where(listing.Has).ToList();
+        var shown = wanted.Where(alarm => listing.All || NeedsWork(work.StateOf(alarm.Id, now))).ToList();
+        if (listing.Cases)
+        {
+            foreach (var one in shown.Select(alarm => work.Cases.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>())
+                await output.WriteLineAsync(Output.Json(parse, Encoding.UTF8.GetString(one.ToJson())));
+        }
+        else if (listing.Json)
+        {
+            foreach (var alarm in shown) await output.WriteLineAsync(Output.Json(parse, alarm.Json));
+        }
+        else if (shown.Count > 0)
+        {
+            var table = new TextTable("LAST", "SEVERITY", "STATE", "WHO", "RULE", "KEY", "COUNT", "EDGE", "ID");
+            foreach (var alarm in shown)
+            {
+                var count = alarm.Count.ToString(CultureInfo.InvariantCulture);
+                table.Row(
+                    alarm.Last,
+                    new(alarm.Severity, Output.ColourOf(alarm.Severity)),
+                    YamlMap.Word(work.StateOf(alarm.Id, now)),
+                    work.Cases.GetValueOrDefault(alarm.Id)?.Assignee ?? "",
+                    Output.RuleName(alarm.Rule, alarm.Title),
+                    Key(alarm),
+                    count,
+                    EdgeOf(alarm),
+                    alarm.Id);
+            }
+
+            table.Print(parse);
+        }
+        else if (list.Answered)
+        {
+            await output.WriteLineAsync(list.Alarms.Count == 0 ? "No alarms." : "No open alarms.");
+        }
+
+        Output.Notes(parse, list.Replicas);
+        var error = parse.InvocationConfiguration.Error;
+        var hidden = wanted.Count - shown.Count;
+        if (hidden > 0) await error.WriteLineAsync($"Closed or snoozed alarms that are not listed: {hidden}. List them: --all");
+        if (list.Answered && !work.Answered) await error.WriteLineAsync(WorkUnknown);
+        if (list.Unconfirmed.Count > 0)
+        {
+            await error.WriteLineAsync(
+                $"Unconfirmed alarms: {list.Unconfirmed.Count}. Fewer than {options.OneCorrect} replicas report them; they may be false.");
+        }
+
+        if (list.Dropped > 0)
+        {
+            await error.WriteLineAsync(string.Create(
+                CultureInfo.InvariantCulture,
+                $"{list.Dropped:N0} older revisions of alarms are no longer kept. What goes first: massif alarm ls --help"));
+        }
+
+        if (list.Answered) return ExitCodes.Ok;
+        await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas answered, so no alarm can be confirmed.");
+        return ExitCodes.Failed;
+    }
+
+    private static async Task<int> ShowAsync(
+        ParseResult parse, string id, string directory, int? timeout, bool json, CancellationToken cancel)
+    {
+        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        using var client = new VotingClient(options.Within(timeout));
+        var (output, error) = (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error);
+        if (await AlarmChoice.CompleteAsync(client, id, error.WriteLine, cancel) is not { } whole) return ExitCodes.Failed;
+        id = whole;
+        var (asked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
+        var detail = await client.GetAlarmAsync(id, cancel);
+        var (work, rules) = (await asked, await ruled);
+        if (detail.Alarm is not { } alarm)
+        {
+            await error.WriteLineAsync($"{id}: {detail.Trouble}");
+            return ExitCodes.Failed;
+        }
+
+        await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule)));
+        if (!json) DescribeWork(output, work, id);
+        if (!work.Answered) await error.WriteLineAsync(WorkUnknown);
+        if (!json && alarm.Edge.Length == 0) await output.WriteLineAsync("  none: the cores observed this themselves");
+        foreach (var one in detail.Events)
+            await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {TailCommand.EventLine(one, asRulesSeeIt: true)}");
+        foreach (var missing in detail.Missing)
+            await error.WriteLineAsync($"{missing}: fewer than f+1 replicas report this event identically; they may have deleted it");
+        if (alarm.EventsOmitted > 0) await error.WriteLineAsync($"{alarm.EventsOmitted} more events are counted but not listed.");
+        return ExitCodes.Ok;
+    }
+
+    private static string Describe(AlarmInfo alarm, RuleFact rule) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"""
+        {Output.Printable(alarm.Title)}{(rule.Description.Length == 0 ? "" : $"\n{Output.Printable(rule.Description)}")}
+        id        {alarm.Id}
+        rule      {alarm.Rule}, severity {alarm.Severity}{Finds(rule)}
+        key       {Key(alarm)}
+        edge      {EdgeOf(alarm)}
+        first     {alarm.First}
+        last      {alarm.Last}
+        count     {alarm.Count}
+        incident  massif incident show {alarm.Id[..8]}
+        """);
+
+    private static string EdgeOf(AlarmInfo alarm) => alarm.Edge.Length > 0 ? alarm.Edge : "-";
+
+    private static string Finds(RuleFact rule) => rule.Techniques.Count > 0 ? $", finds {string.Join(", ", rule.Techniques)}" : "";
+
+    private static void DescribeWork(TextWriter output, AlarmWork work, string id)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        if (work.Answered) output.WriteLine($"state     {YamlMap.Word(work.StateOf(id, now))}{EndOf(work, id, now)}");
+        if (work.Cases.GetValueOrDefault(id) is { } one)
+        {
+            if (one.Assignee is { } who) output.WriteLine($"who       {who}");
+            output.WriteLine(one.NotesOmitted > 0 ? $"notes, without {one.NotesOmitted} older ones:" : "notes:");
+            foreach (var note in one.Notes)
+            {
+                var time = note.Time.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+                var text = $"{(note.By is { } by ? $"{by} " : "")}{note.Did}{(note.Text is { } said ? $": {said}" : "")}";
+                output.WriteLine($"  {time} {string.Join("\n      ", text.Split('\n').Select(Output.Printable))}");
+            }
+        }
+
+        output.WriteLine("events:");
+    }
+
+    private static string EndOf(AlarmWork work, string id, DateTimeOffset now)
+    {
+        var (one, state) = (work.Cases.GetValueOrDefault(id), work.StateOf(id, now));
+        var end = state == AlarmState.Closed ? one?.ClosedUntil : state == AlarmState.Snoozed ? one?.SnoozedUntil : null;
+        return end is { } time && time > now ? $" until {time.ToString("yyyy-MM-dd HH:mm'Z'", CultureInfo.InvariantCulture)}" : "";
+    }
+
+    private static bool NeedsWork(AlarmState state) => state is AlarmState.Open or AlarmState.Acknowledged;
+
+    private static string Key(AlarmInfo alarm) =>
+        string.Join(' ', alarm.Key.Select(field => $"{field.Key}={Output.Printable(field.Value)}"));
+
+    /// <summary>What to list.</summary>
+    /// <param name="Severities">Their severities; null or none for all.</param>
+    /// <param name="About">What they are about; null for everything.</param>
+    /// <param name="All">Also closed and snoozed alarms.</param>
+    /// <param name="Json">As JSON.</param>
+    /// <param name="Cases">What people did with them.</param>
+    private sealed record Listing(string[]? Severities, AlarmFilter? About, bool All, bool Json, bool Cases)
+    {
+        /// <summary>Returns whether an alarm is wanted in the list, whatever its state is.</summary>
+        public bool Has(AlarmInfo alarm) => AlarmChoice.Fits(Severities, alarm.Severity) && About?.Holds(alarm) != false;
+    }
+}

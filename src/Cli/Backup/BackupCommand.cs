@@ -1,0 +1,108 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Mis.Edge;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif backup</c>: everything of a node that cannot be made again, in one file.</summary>
+internal static class BackupCommand
+{
+    private const string StandardOutput = "-";
+
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var node = new Option<string>("-c", "--config")
+        {
+            Description = "Path to the node's node.yaml.",
+            HelpName = "FILE",
+            Required = true,
+        };
+        var spool = new Option<bool>("--spool") { Description = "Include the spool of an edge. The edge can keep running." };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object." };
+        var file = new Argument<string>("FILE")
+        {
+            Description = "The backup file to create (mode 0600), or - for standard output. It must not exist.",
+        };
+        var command = new Command(
+            "backup",
+            "Back up a node to a single file. The backup contains the configuration, keys, certificates, rules, and received domain " +
+            "descriptions. The node can keep running. The file contains private keys and is not encrypted. A core's journal is never " +
+            "included, because a core restored with an old journal would not know how it has voted.\n\n" +
+            "Exit status:\n0: The backup was written.\n1: A file could not be read or written.\n2: Invalid arguments or configuration.")
+        {
+            file, node, spool, json,
+        };
+        command.SetAction(parse => Run(
+            parse, parse.GetValue(node)!, parse.GetValue(file)!, parse.GetValue(spool), parse.GetValue(json)));
+        return command.WithExamples(
+            "massif backup -c /etc/massif/nodes/core1/node.yaml core1.tgz",
+            "massif backup -c /etc/massif/nodes/edge1/node.yaml --spool edge1.tgz  # include events that are not yet delivered",
+            "massif backup -c /etc/massif/nodes/core1/node.yaml - | gpg --symmetric --output core1.tgz.gpg  # encrypt the backup");
+    }
+
+    private static int Run(ParseResult parse, string nodeFile, string file, bool withSpool, bool json)
+    {
+        var (options, errors) = NodeOptions.Load(nodeFile, EdgeOptions.Read);
+        if (Report.Errors(errors, parse) is { } code) return code;
+        var (domain, mistakes) = NodeConfig.LoadDomain(options!);
+        if (Report.Errors(mistakes, parse) is { } wrong) return wrong;
+        var console = parse.InvocationConfiguration;
+        if (withSpool && options!.Role != NodeRole.Edge)
+        {
+            var role = YamlMap.Word(options.Role);
+            console.Error.WriteLine($"--spool: {options.Id} is a {role}, and only an edge has a spool");
+            return ExitCodes.Usage;
+        }
+
+        var backup = new NodeBackup(nodeFile, options!, domain!);
+        if (file == StandardOutput)
+        {
+            using var output = Console.OpenStandardOutput();
+            Explain(backup.Write(withSpool, output), file: null, json, console.Error);
+            return ExitCodes.Ok;
+        }
+
+        if (File.Exists(file) || Directory.Exists(file))
+        {
+            console.Error.WriteLine($"{file} exists; nothing was changed");
+            return ExitCodes.Usage;
+        }
+
+        Explain(WriteFile(backup, withSpool, file), file, json, console.Output);
+        return ExitCodes.Ok;
+    }
+
+    private static BackupManifest WriteFile(NodeBackup backup, bool withSpool, string file)
+    {
+        using var output = OwnerOnly.CreateFile(file);
+        try
+        {
+            var manifest = backup.Write(withSpool, output);
+            output.Flush(flushToDisk: true);
+            return manifest;
+        }
+        catch
+        {
+            File.Delete(file); // Half a backup is worse than none.
+            throw;
+        }
+    }
+
+    private static void Explain(BackupManifest backup, string? file, bool json, TextWriter output)
+    {
+        if (json)
+        {
+            output.WriteLine(System.Text.Encoding.UTF8.GetString(backup.ToJson()));
+            return;
+        }
+
+        var size = backup.Files.Sum(one => one.Bytes) / 1024;
+        var place = file ?? "standard output";
+        output.WriteLine($"Backup of {backup.Node} in {place}: {backup.Files.Count} files, {size:N0} KiB, with its private keys.");
+        foreach (var line in RestoredNode.About(backup)) output.WriteLine(line);
+        if (file is not null) output.WriteLine($"Restore it with: massif restore {file} DIR");
+    }
+}

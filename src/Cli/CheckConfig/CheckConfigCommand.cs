@@ -1,0 +1,144 @@
+using System.CommandLine;
+using System.Text.RegularExpressions;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Mis.Core;
+using Massif.Mis.Edge;
+using Massif.Mis.Edge.Agent;
+using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Probes;
+using Massif.Replicated.Rules;
+using Massif.WebConsole.SignIn;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif check-config</c>: the same check as at the start of a node, but starts nothing.</summary>
+internal static partial class CheckConfigCommand
+{
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var files = new Argument<string[]>("FILE")
+        {
+            Description =
+                "Files to check: node.yaml (including the files it references), domain.yaml, console.yaml, agent.yaml, assets.yaml, " +
+                "pair.yaml, member.yaml, members.yaml, rule, probe, and parser files, or OSSIM plugins (*.cfg).",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var command = new Command(
+            "check-config",
+            "Validate configuration files without starting anything. Checks keys, ranges, dependencies between settings, certificates, " +
+            "file permissions, and rules, and reports all errors at once with file and line.\n\n" +
+            "Exit status:\n0: The configuration is valid.\n2: The configuration is invalid.")
+        {
+            files,
+        };
+        command.SetAction(parse =>
+        {
+            var mistakes = new List<ConfigError>();
+            var warnings = new HashSet<string>(); // Nodes of one domain have the same warnings.
+            foreach (var path in parse.GetValue(files)!)
+            {
+                var found = Check(path);
+                mistakes.AddRange(found.Except(mistakes)); // Nodes that name the same file report the same mistakes.
+                if (found.Count > 0) continue;
+                parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
+                if (AddressWarning.OfFile(path) is { } warning) warnings.Add(warning);
+                if (Kind(path) == "parser" && ParserFile.Load(path, new()) is { } parser)
+                    warnings.UnionWith(UnreachedMessages.Of(parser).Select(unreached => unreached.ToString()));
+            }
+
+            foreach (var warning in warnings) parse.InvocationConfiguration.Error.WriteLine(warning);
+            return Report.Errors(mistakes, parse) ?? ExitCodes.Ok;
+        });
+        return command.WithExamples(
+            "massif check-config /etc/massif/nodes/core1/node.yaml",
+            "massif check-config /etc/massif/domain.yaml /etc/massif/nodes/*/node.yaml");
+    }
+
+    /// <summary>Checks a <c>node.yaml</c> with all files that it names, including the rules.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="examples">Whether to run the examples of the rules, which takes a second.</param>
+    public static IReadOnlyList<ConfigError> CheckNode(string path, bool examples = false)
+    {
+        var errors = new List<ConfigError>(NodeConfig.Check(path, EdgeOptions.Read));
+        var rules = NodeOptions.RulesFileIn(path);
+        if (File.Exists(rules)) errors.AddRange(CheckRules(rules, examples)); // A missing file is already reported.
+        return errors;
+    }
+
+    private static IReadOnlyList<ConfigError> Check(string path) => Kind(path) switch
+    {
+        _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),
+        _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
+        _ when Path.GetFileName(path) == MemberList.FileName => Check(path, static (file, errors) => MemberList.Load(file, errors)),
+        _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
+        "nodes" => DomainDescription.Load(path).Errors,
+        "rules" => CheckRules(path, examples: true),
+        "probe" => CheckProbe(path),
+        "parser" => CheckParser(path),
+        "assets" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
+        "listen" => CheckConsole(path),
+        AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
+        _ => [.. CheckNode(path, examples: true), .. CheckParts(path)],
+    };
+
+    // The agent package lacks the console's assembly, which the JIT compiler would load for any method that names one of its types.
+    [System.Runtime.CompilerServices.MethodImpl(System.Runtime.CompilerServices.MethodImplOptions.NoInlining)]
+    private static IReadOnlyList<ConfigError> CheckConsole(string path) => TeamSettings.Load(path).Errors;
+
+    /// <summary>Checks what a node reports when it runs, but what does not keep it from its start.</summary>
+    private static IEnumerable<ConfigError> CheckParts(string path)
+    {
+        var options = NodeOptions.Load(path, EdgeOptions.Read).Options;
+        if (options?.Edge is EdgeOptions edge) return edge.Parsers.Refused;
+        if (options?.Core?.Archive is not { } archive) return [];
+        return NodeConfig.LoadDomain(options).Domain is { } domain ? ArchiveChannel.Unknown(archive.Channels, domain) : [];
+    }
+
+    private static IReadOnlyList<ConfigError> Check(string path, Action<string, ConfigErrors> read)
+    {
+        var errors = new ConfigErrors();
+        read(path, errors);
+        return errors.Items;
+    }
+
+    private static IReadOnlyList<ConfigError> CheckRules(string path, bool examples)
+    {
+        var errors = new ConfigErrors();
+        if (LocalRules.Load(path, errors) is { } rules && examples) ExampleTest.Check(rules, path, errors);
+        return errors.Items;
+    }
+
+    private static IReadOnlyList<ConfigError> CheckProbe(string path)
+    {
+        var errors = new ConfigErrors();
+        if (ProbeFile.Load(path, errors) is { } probe) ProbeSet.Check(probe, ParserSet.Standard.Translator, errors);
+        return errors.Items;
+    }
+
+    private static IReadOnlyList<ConfigError> CheckParser(string path)
+    {
+        var errors = new ConfigErrors();
+        ParserSet.LoadFile(path, errors);
+        return errors.Items;
+    }
+
+    /// <summary>Returns the top-level key by which other files differ from a <c>node.yaml</c>.</summary>
+    private static string? Kind(string path)
+    {
+        try
+        {
+            return File.ReadLines(path).Select(line => KindKey().Match(line)).FirstOrDefault(match => match.Success)?.Groups[1].Value;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null; // The reader reports the mistake.
+        }
+    }
+
+    [GeneratedRegex(@"^(nodes|rules|probe|parser|listen|send_to|assets)\s*:(\s|$)")]
+    private static partial Regex KindKey();
+}

@@ -1,0 +1,301 @@
+using System.CommandLine;
+using System.Globalization;
+using Massif.Admin;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Protocol;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif domain</c>: who belongs to the domain, and changes of it while events flow.</summary>
+internal static class DomainCommand
+{
+    /// <summary>Makes the command with all others below it.</summary>
+    public static Command Create()
+    {
+        var command = new Command(
+            "domain",
+            "Show and change the membership of a running domain. Each change is signed with your key, agreed on by the cores, and " +
+            "starts a new epoch. The other nodes pick it up automatically.")
+        {
+            Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
+            DomainUpgradeCommand.Create(Yes()),
+        };
+        return command.WithExamples(
+            "massif domain show --domain /root/massif",
+            "massif domain replace core4 --domain /root/massif  # after losing its disk, machine, or key",
+            "massif domain add edge edge2 --address 10.0.0.11 --domain /root/massif");
+    }
+
+    private static Command Show()
+    {
+        var (domain, json) = (OperatorAccess.DomainOption(), new Option<bool>("--json") { Description = "Print one JSON object." });
+        var text = new Option<bool>("--yaml") { Description = "Print the description as YAML, for \"massif domain apply\"." };
+        var command = new Command("show", "Show the current domain description. It is confirmed by f + 1 cores.") { domain, json, text };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (parse.GetValue(text)) parse.InvocationConfiguration.Output.Write(DomainText.Of(session.Domain));
+            else DomainView.Print(parse, session.Domain, parse.GetValue(json));
+            return ExitCodes.Ok;
+        });
+        return command.WithExamples("massif domain show", "massif domain show --yaml > domain-new.yaml");
+    }
+
+    private static Command Diff()
+    {
+        var domain = OperatorAccess.DomainOption();
+        var file = File();
+        var command = new Command("diff", "Compare an edited description with the current one.") { file, domain };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (Read(parse, session, parse.GetValue(file)!) is not { } next) return ExitCodes.Usage;
+            foreach (var line in DomainDifference.Between(session.Domain, next)) parse.InvocationConfiguration.Output.WriteLine(line);
+            return ExitCodes.Ok;
+        });
+        return command.WithExamples("massif domain diff domain-new.yaml");
+    }
+
+    private static Command Apply()
+    {
+        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var file = File();
+        var command = new Command(
+            "apply",
+            "Apply an edited domain description. Use it to change addresses, operator roles, and protocol constants. Start from the " +
+            "output of \"massif domain show --yaml\".")
+        {
+            file, domain, yes,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (Read(parse, session, parse.GetValue(file)!) is not { } next) return ExitCodes.Usage;
+            if (DomainDifference.Between(session.Domain, next).Count == 0)
+            {
+                parse.InvocationConfiguration.Output.WriteLine("Nothing would change.");
+                return ExitCodes.Ok;
+            }
+
+            return await new DomainChange(session, parse.GetValue(yes)).RunAsync(next, [], "", cancel);
+        });
+        return command.WithExamples("massif domain apply domain-new.yaml --yes");
+    }
+
+    private static Command Add()
+    {
+        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var role = new Argument<string>("ROLE")
+        {
+            Description = "What to add. A member helps a core to evaluate rules; a partner is the second machine of an edge. An " +
+                "operator, console, or channel needs no address.",
+        };
+        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "member", "partner", "operator", "console", "channel");
+        var ids = new Argument<string[]>("ID")
+        {
+            Description = "IDs of the new nodes, operators, consoles, or channels. For members, give the ID of their core first; for a " +
+                "partner, give only the ID of its edge.",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var streamClass = new Option<StreamClass>("--class")
+        {
+            Description = "Traffic class of a channel; urgent events overtake bulk events. Default: bulk.",
+        };
+        var rights = new Option<string?>("--role")
+        {
+            Description = "Role of an operator. An admin can sign any change and approve proposals; an analyst manages rules and alarms " +
+                "and proposes commands.",
+        };
+        rights.AcceptOnlyFromAmong("admin", "analyst");
+        var address = new Option<string[]>("--address")
+        {
+            Description = "Host name or IP address of the new node (HOST), or of one of several (ID=HOST). Members and partners also " +
+                "accept HOST:PORT. Repeatable.",
+            HelpName = "[ID=]HOST",
+        };
+        var command = new Command(
+            "add",
+            "Add nodes, operators, consoles, or channels. The command returns when the new epoch has started and DIR/nodes/ID is " +
+            "complete; you can then start the node. Four cores tolerate one Byzantine fault and seven tolerate two; a single-core " +
+            "domain must add three cores at once. An operator is a user with a personal signing key, and a console is a web console for " +
+            "a team; both get a directory DIR/clients/ID.\n\n" +
+            "By default, each listener gets the next unused port after those that the domain already uses for the same purpose. With " +
+            "several IDs, a port option applies to the first, and the others count up from it as in \"massif init\".")
+        {
+            role, ids, address, streamClass, rights, domain, yes,
+        };
+        var ports = new PortOptions();
+        ports.AddTo(command, role);
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
+            result.AddError("An operator needs --role admin or --role analyst, and nothing else has a --role.");
+        });
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            var (names, hosts, requested) = (parse.GetValue(ids)!, parse.GetValue(address)!, ports.Read(parse));
+            if (parse.GetValue(role) is "operator" or "console")
+            {
+                var what = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "console", ignoreCase: true);
+                return await OperatorMembership.AddAsync(session, what, names, requested, parse.GetValue(yes), cancel);
+            }
+
+            if (parse.GetValue(role) == "channel")
+            {
+                return await ChannelChange.AddAsync(
+                    session, parse.GetValue(ids)!, parse.GetValue(streamClass), parse.GetValue(yes), cancel);
+            }
+
+            if (parse.GetValue(role) == "partner") return PartnerChange.Add(session, names, hosts, requested);
+            if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested);
+            var wanted = Enum.Parse<NodeRole>(parse.GetValue(role)!, ignoreCase: true);
+            return await Membership.AddAsync(session, wanted, names, hosts, requested, parse.GetValue(yes), cancel);
+        });
+        return command.WithExamples(
+            "massif domain add edge edge2 --address 10.0.0.11",
+            "massif domain add operator bob --role admin  # add a second operator, who can approve commands",
+            "massif domain add edge edge3 --address 10.0.0.12 --syslog-port 6000",
+            "massif domain add console console1",
+            "massif domain add channel payments --class urgent",
+            "massif domain add member core1 m1 --address 10.0.1.21  # add a machine that helps core1 to evaluate rules",
+            "massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12  # run one edge on two machines",
+            "massif domain add core core2 core3 core4 --address core2=10.0.1.2 --address core3=10.0.1.3 --address core4=10.0.1.4");
+    }
+
+    private static Command Remove()
+    {
+        var (domain, yes, id) = (OperatorAccess.DomainOption(), Yes(), Id());
+        var force = new Option<bool>("--force") { Description = "Remove the node even if events stored only there are lost." };
+        var command = new Command(
+            "remove",
+            "Remove a node, member, operator, console, or channel. A removed node is rejected from the next epoch on; stop it " +
+            "afterward. An edge is removed only after the cores have received every event in its spool.")
+        {
+            id, domain, yes, force,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (OperatorMembership.Has(session.Domain, parse.GetValue(id)!))
+                return await OperatorMembership.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
+            if (ChannelChange.Has(session.Domain, parse.GetValue(id)!))
+                return await ChannelChange.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
+            if (session.Domain.Find(parse.GetValue(id)!) is null && MemberChange.CoreOf(session.GetValue(id)!) is { } core)
+                return MemberChange.Remove(session, core, parse.GetValue(id)!);
+            return await Membership.RemoveAsync(
+                session, parse.GetValue(id)!, parse.GetValue(yes), parse.GetValue(force), cancel);
+        });
+        return command.WithExamples(
+            "massif domain remove edge2",
+            "massif domain remove edge2 --force  # the machine is permanently lost", "massif domain remove bob");
+    }
+
+    private static Command Replace()
+    {
+        var (domain, yes, id) = (OperatorAccess.DomainOption(), Yes(), Id());
+        var force = new Option<bool>("--force") { Description = "Replace a core even if an output loses events as a result." };
+        var command = new Command(
+            "replace",
+            "Replace a node that lost its disk, machine, or key. The new node has new keys, the same addresses, and no data. The " +
+            "command returns when the new epoch has started and DIR/nodes/ID contains the new node; you can then start it. The old " +
+            "directory is moved to DIR/replaced.")
+        {
+            id, domain, yes, force,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            return await Membership.ReplaceAsync(
+                session, parse.GetValue(id)!, parse.GetValue(yes), parse.GetValue(force), cancel);
+        });
+        return command.WithExamples("massif domain replace core4 --domain /root/massif --yes");
+    }
+
+    private static Command Rotate()
+    {
+        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var command = new Command(
+            "rotate",
+            "Start a new epoch with the same members. Every pair of nodes gets new MAC keys, and votes lost in the previous epoch no " +
+            "longer matter. MAC keys are derived from the nodes' key files, so if a key file was stolen, use \"massif domain replace " +
+            "ID\" instead.")
+        {
+            domain, yes,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            var next = DomainEdit.Next(session.Domain, session.Domain.Nodes);
+            return await new DomainChange(session, parse.GetValue(yes)).RunAsync(next, [], "", cancel);
+        });
+        return command.WithExamples("massif domain rotate --yes");
+    }
+
+    private static Command Recover()
+    {
+        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var lost = new Option<string[]>("--lost")
+        {
+            Description = "A core that is unreachable and permanently lost. It gets new keys. Repeatable.",
+            HelpName = "ID",
+        };
+        var without = new Option<string[]>("--without")
+        {
+            Description = "A core that is reachable but compromised. It gets new keys. Repeatable.",
+            HelpName = "ID",
+        };
+        var state = new Option<string?>("--state")
+        {
+            Description = "Restart from this core's state when the cores disagree. Without this option, the command explains the " +
+                "consequences of each choice.",
+            HelpName = "ID",
+        };
+        var command = new Command(
+            "recover",
+            "Restart a domain after more than f cores lost their disks. The domain resumes from the latest state that f + 1 cores hold, " +
+            "and cores with an empty disk fetch that state from the others. Events that were not yet agreed on are still in the edges' " +
+            "spools.")
+        {
+            lost, without, state, domain, yes,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            var options = new RecoveryOptions(
+                parse.GetValue(lost) ?? [], parse.GetValue(without) ?? [], parse.GetValue(state), parse.GetValue(yes));
+            return await Recovery.RunAsync(session, options, cancel);
+        });
+        return command.WithExamples(
+            "massif domain recover --domain /root/massif",
+            "massif domain recover --lost core3 --lost core4  # two machines are permanently lost");
+    }
+
+    private static DomainDescription? Read(ParseResult parse, DomainSession session, string file)
+    {
+        var (wanted, errors) = DomainDescription.Load(file);
+        if (Report.Errors(errors, parse) is not null) return null;
+        if (wanted!.Epoch == session.Domain.Epoch && wanted.FeatureLevel != session.Domain.FeatureLevel)
+        {
+            session.Say(string.Create(
+                CultureInfo.InvariantCulture,
+                $"{file}: {FeatureLevels.Key} is {wanted.FeatureLevel}, but the domain is at level {session.Domain.FeatureLevel}. " +
+                $"The level cannot be lowered, and only \"massif domain upgrade\" raises it."));
+            return null;
+        }
+
+        if (wanted.Epoch == session.Domain.Epoch) return DomainEdit.Next(session.Domain, wanted);
+        session.Say(string.Create(
+            CultureInfo.InvariantCulture,
+            $"{file} was made from epoch {wanted.Epoch}, and the domain is in epoch {session.Domain.Epoch}. " +
+            $"Begin with: massif domain show --yaml"));
+        return null;
+    }
+
+    private static Argument<string> Id() => new("ID") { Description = "ID of the node." };
+
+    private static Argument<string> File() => new("FILE") { Description = "The edited domain description." };
+
+    private static Option<bool> Yes() => new("--yes", "-y") { Description = "Do not prompt for confirmation." };
+}

@@ -1,0 +1,83 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Domain;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif domain upgrade</c>: raises the feature level once all nodes support it.</summary>
+internal static class DomainUpgradeCommand
+{
+    private const int Target = FeatureLevels.Newest;
+
+    /// <summary>Creates the command.</summary>
+    public static Command Create(Option<bool> yes)
+    {
+        var domain = OperatorAccess.DomainOption();
+        var force = new Option<bool>("--force")
+        {
+            Description = "Upgrade even if some nodes are unreachable or run an older version. They stay disconnected until you " +
+                "upgrade them.",
+        };
+        var command = new Command(
+            "upgrade",
+            "Raise the domain to the newest feature level. Run it after installing this version on every node. The command lists the " +
+            "nodes whose support for the level is unconfirmed, and stops if there are any. The upgrade starts a new epoch and cannot " +
+            "be undone: older versions cannot join or manage the domain afterward. If the command is interrupted, run it again.\n\n" +
+            "Exit status:\n0: The domain is at the newest feature level.\n1: The upgrade was not completed.\n2: Invalid arguments or " +
+            "configuration.")
+        {
+            domain, yes, force,
+        };
+        command.SetAction(async (parse, cancel) => await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
+            ? await RunAsync(session, parse, parse.GetValue(yes), parse.GetValue(force), cancel)
+            : ExitCodes.Usage);
+        return command.WithExamples(
+            "massif domain upgrade --domain /root/massif",
+            "massif domain upgrade --yes --force  # an edge is switched off and will be upgraded later");
+    }
+
+    private static async Task<int> RunAsync(DomainSession session, ParseResult parse, bool yes, bool force, CancellationToken cancel)
+    {
+        if (session.IsUnsupported) return ExitCodes.Usage;
+        var (domain, output) = (session.Domain, parse.InvocationConfiguration.Output);
+        if (domain.FeatureLevel == Target)
+        {
+            output.WriteLine(Invariant($"Domain {domain.Name} is already at feature level {Target}, the newest of this version."));
+            return ExitCodes.Ok;
+        }
+
+        DomainFeatures features;
+        using (var client = session.Connect()) features = await client.GetFeaturesAsync(cancel);
+        if (!MayProceed(session, features.Unconfirmed(domain, Target), force)) return ExitCodes.Failed;
+        var consoles = domain.Operators.Where(one => one.Role == OperatorRole.Console).Select(one => one.Id).ToList();
+        if (consoles.Count > 0)
+            session.Say($"The version of consoles cannot be checked. Make sure that these are upgraded: {string.Join(", ", consoles)}");
+        output.WriteLine("The upgrade cannot be undone. Older versions of Massif cannot join or manage the domain afterward.");
+        return await new DomainChange(session, yes).RunAsync(
+            DomainEdit.Upgrade(domain, Target), [], Invariant($"The domain is at feature level {Target}."), cancel);
+    }
+
+    private static bool MayProceed(DomainSession session, IReadOnlyList<UnconfirmedNode> unconfirmed, bool force)
+    {
+        if (unconfirmed.Count == 0) return true;
+        session.Say(Invariant($"Support for feature level {Target} is unconfirmed on these nodes:"));
+        foreach (var (node, reason) in unconfirmed) session.Say($"  {node.Id} {reason}");
+
+        // Without a quorum of upgraded cores, the change would stay pending and take effect at some unexpected later time.
+        var spare = session.Domain.Quorums.Faults + session.Domain.Quorums.Recovering;
+        var hasQuorum = unconfirmed.Count(one => one.Node.Role == NodeRole.Core) <= spare;
+        if (force && hasQuorum)
+        {
+            session.Say("Continuing because of --force. A node with an older version stays disconnected until you upgrade it.");
+            return true;
+        }
+
+        session.Say(Invariant($"The domain was not upgraded. Start these nodes with Massif {ProgramVersion.Text}, and try again."));
+        session.Say(hasQuorum
+            ? "To upgrade without them, add --force."
+            : Invariant($"Even with --force, at least {session.Domain.Replicas.Count - spare} cores must support the level."));
+        return false;
+    }
+}

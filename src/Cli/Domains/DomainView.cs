@@ -1,0 +1,69 @@
+using System.CommandLine;
+using System.Globalization;
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary>Prints a description for people and for programs.</summary>
+internal static class DomainView
+{
+    /// <summary>Prints it.</summary>
+    public static void Print(ParseResult parse, DomainDescription domain, bool asJson)
+    {
+        if (asJson) PrintJson(parse, domain);
+        else PrintTable(parse, domain);
+    }
+
+    private static void PrintTable(ParseResult parse, DomainDescription domain)
+    {
+        var output = parse.InvocationConfiguration.Output;
+        output.WriteLine(string.Create(
+            CultureInfo.InvariantCulture,
+            $"Domain {domain.Name}, epoch {domain.Epoch}: f = {domain.Quorums.Faults}, t = {domain.PathFaults}"));
+        output.WriteLine();
+        var nodes = new TextTable("NODE", "ROLE", "SINCE EPOCH", "ADDRESSES", "API");
+        foreach (var node in domain.Members)
+        {
+            nodes.Row(
+                node.Id, Word(node.Role), node.Since.ToString(CultureInfo.InvariantCulture), string.Join(" ", node.Addresses),
+                node.ApiAddress?.ToString() ?? "");
+        }
+
+        nodes.Print(parse);
+        output.WriteLine();
+        var channels = new TextTable("CHANNEL", "CLASS", "PATHS");
+        foreach (var one in domain.Channels) channels.Row(one.Name, YamlMap.Word(one.Class), YamlMap.Word(one.Paths));
+        channels.Print(parse);
+        output.WriteLine();
+        var operators = new TextTable("OPERATOR", "ROLE");
+        foreach (var one in domain.Operators) operators.Row(one.Id, YamlMap.Word(one.Role));
+        operators.Print(parse);
+    }
+
+    private static void PrintJson(ParseResult parse, DomainDescription domain) => Output.PrintJson(parse, new
+    {
+        name = domain.Name,
+        epoch = domain.Epoch,
+        feature_level = domain.FeatureLevel,
+        f = domain.Quorums.Faults,
+        t = domain.PathFaults,
+        nodes = domain.Members.Select(node => new
+        {
+            id = node.Id,
+            role = Word(node.Role),
+            since = node.Since,
+            addresses = node.Addresses.Select(address => address.ToString()),
+            api = node.ApiAddress?.ToString(),
+        }),
+        channels = domain.Channels.Select(one => new
+        {
+            name = one.Name,
+            @class = YamlMap.Word(one.Class),
+            paths = YamlMap.Word(one.Paths),
+        }),
+        operators = domain.Operators.Select(one => new { id = one.Id, role = YamlMap.Word(one.Role) }),
+    });
+
+    private static string Word(NodeRole role) => YamlMap.Word(role);
+}

@@ -1,0 +1,66 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using Massif.Admin;
+using Massif.Contracts;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif history</c>, also as <c>massif domain history</c>: who changed what, and when.</summary>
+internal static class HistoryCommand
+{
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var domain = OperatorAccess.DomainOption();
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per decision." };
+        var command = new Command(
+            "history",
+            "Show the audit trail of operator decisions. Lists who changed what and when, as confirmed by f + 1 cores. The cores keep " +
+            "the last 1,000 decisions.")
+        {
+            domain, json,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            using var client = session.Connect();
+            if (await client.GetHistoryAsync(cancel) is not { } decisions)
+            {
+                session.Say("f + 1 cores do not report the same history. See: massif status");
+                return ExitCodes.Failed;
+            }
+
+            if (parse.GetValue(json)) PrintJson(parse, decisions);
+            else PrintTable(parse, decisions);
+            return ExitCodes.Ok;
+        });
+        return command.WithExamples("massif history", "massif history --json | jq .operator");
+    }
+
+    private static void PrintJson(ParseResult parse, JsonElement decisions)
+    {
+        foreach (var decision in decisions.EnumerateArray())
+            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, decision.GetRawText()));
+    }
+
+    private static void PrintTable(ParseResult parse, JsonElement decisions)
+    {
+        if (decisions.GetArrayLength() == 0)
+        {
+            parse.InvocationConfiguration.Output.WriteLine("Nothing was changed since the domain was made.");
+            return;
+        }
+
+        var table = new TextTable("TIME", "OPERATOR", "EPOCH", "CHANGE");
+        foreach (var decision in decisions.EnumerateArray().Select(one => PastDecision.FromJson(JsonMarshal.GetRawUtf8Value(one))))
+        {
+            var time = decision.Time.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+            var epoch = decision.Epoch.ToString(CultureInfo.InvariantCulture);
+            table.Row(time, decision.Operator, epoch, string.Join("; ", decision.Lines().DefaultIfEmpty("new epoch")));
+        }
+
+        table.Print(parse);
+    }
+}

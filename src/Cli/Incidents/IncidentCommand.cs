@@ -1,0 +1,135 @@
+using System.CommandLine;
+using System.Globalization;
+using Massif.Admin;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Configuration;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif incident</c>: alarms that probably belong to one attack.</summary>
+internal static class IncidentCommand
+{
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var command = new Command(
+            "incident",
+            "List and triage incidents (groups of related alarms). Alarms that concern the same address, host, or account and are at " +
+            "most a day apart form one incident, which has a risk score. See docs/detect/alarms.md.");
+        command.Add(CreateList());
+        command.Add(CreateShow());
+        foreach (var work in new AlarmWorkCommands(new IncidentIds()).Create()) command.Add(work);
+        return command.WithExamples(
+            "massif incident ls",
+            "massif incident show 1db601c0  # a prefix of the ID is enough",
+            "massif incident close 1db601c0 --text \"address blocked\"");
+    }
+
+    private static Command CreateList()
+    {
+        var (domain, timeout, json) = (OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(), JsonOption());
+        var since = PastTime.Option(
+            "--since", "List only incidents active after this time: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
+        var all = new Option<bool>("--all") { Description = "Include closed and snoozed incidents." };
+        var (severity, about) = (AlarmChoice.SeverityOption(), AlarmChoice.AboutOption());
+        var command = new Command(
+            "ls",
+            "List open incidents, highest risk first. Closed and snoozed incidents are omitted.\n\n" +
+            "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas responded.")
+        {
+            domain, timeout, since, severity, about, all, json,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            var (code, found) = await KnownIncidents.AskAsync(parse, parse.GetValue(domain)!, parse.GetValue(timeout), cancel);
+            if (found is null) return code;
+            var recent = parse.GetValue(since) is { } from
+                ? found.Incidents.Where(one => one.Incident.Last >= (from - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick)
+                : found.Incidents;
+            var listed = recent
+                .Where(one => AlarmChoice.Fits(parse.GetValue(severity), YamlMap.Word(one.Incident.Severity)))
+                .Where(one => parse.GetValue(about)?.Holds(one.Incident) != false)
+                .ToList();
+            var shown = listed.Where(one => parse.GetValue(all) || one.NeedsWork).ToList();
+            if (parse.GetValue(json)) IncidentView.PrintJson(parse, shown, found.Assets);
+            else IncidentView.PrintList(parse, shown, found.Incidents.Count);
+            if (listed.Count > shown.Count)
+            {
+                await parse.InvocationConfiguration.Error.WriteLineAsync(string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Closed or snoozed incidents that are not listed: {listed.Count - shown.Count}. List them: --all"));
+            }
+
+            return code;
+        });
+        return command.WithExamples(
+            "massif incident ls --since 24h --severity high critical",
+            "massif incident ls --json | jq 'select(.risk >= 60) | .title'");
+    }
+
+    private static Command CreateShow()
+    {
+        var (domain, timeout, json) = (OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(), JsonOption());
+        var id = AlarmChoice.One();
+        id.Description = "ID of the incident or of one of its alarms; a prefix of at least 6 digits is enough.";
+        var command = new Command(
+            "show",
+            "Show an incident in detail. Prints the entities involved, the alarms in order of their start time, and suggested next " +
+            "steps.\n\n" +
+            "Exit status:\n0: Success.\n1: The incident does not exist, or fewer than f + 1 replicas responded.")
+        {
+            id, domain, timeout, json,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            var (code, found) = await KnownIncidents.AskAsync(parse, parse.GetValue(domain)!, parse.GetValue(timeout), cancel);
+            if (found is null) return code;
+            var incidents = found.Incidents.Select(one => one.Incident).ToList();
+            if (IncidentIds.Find(incidents, [parse.GetValue(id)!], parse.InvocationConfiguration.Error.WriteLine) is not [var incident])
+                return ExitCodes.Failed;
+            var info = found.Incidents.First(one => one.Incident == incident);
+            if (parse.GetValue(json)) IncidentView.PrintJson(parse, [info], found.Assets);
+            else IncidentView.Print(parse, info, found);
+            return code;
+        });
+        return command.WithExamples(
+            "massif incident show $(massif incident ls --json | jq -r .id | head -n 1)  # show the incident with the highest risk");
+    }
+
+    private static Option<bool> JsonOption() => new("--json") { Description = "Print one JSON object per incident." };
+}
+
+/// <summary>The incidents of a domain, of alarms that f + 1 replicas report identically.</summary>
+/// <param name="Incidents">The incidents, highest risk first.</param>
+/// <param name="Assets">What the machines are worth.</param>
+/// <param name="Work">What people did with the alarms.</param>
+/// <param name="Rules">What people should know of the rules.</param>
+internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Assets Assets, AlarmWork Work, RuleFacts Rules)
+{
+    /// <summary>Asks the replicas. Returns the exit code, and null if there is nothing to show; the reason is told.</summary>
+    public static async Task<(int Code, KnownIncidents? Found)> AskAsync(
+        ParseResult parse, string directory, int? timeout, CancellationToken cancel)
+    {
+        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return (ExitCodes.Usage, null);
+        var errors = new ConfigErrors();
+        var assets = AssetFile.LoadIn(directory, errors) ?? Assets.None;
+        Report.Errors(errors.Items, parse); // A mistake there must not hide incidents.
+        using var client = new VotingClient(options.Within(timeout));
+        var (worked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
+        var list = await client.GetAlarmsAsync(cancel);
+        var (work, rules) = (await worked, await ruled);
+        Output.Notes(parse, list.Replicas);
+        var error = parse.InvocationConfiguration.Error;
+        if (!list.Answered)
+        {
+            await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas answered, so no alarm can be confirmed.");
+            return (ExitCodes.Failed, null);
+        }
+
+        if (!work.Answered) await error.WriteLineAsync("f + 1 replicas do not say what people did with the alarms. See: massif status");
+        var now = TimeProvider.System.GetUtcNow();
+        var incidents = IncidentInfo.Join(list.Alarms, rules, assets).Select(one => IncidentInfo.Of(one, work, now));
+        return (ExitCodes.Ok, new([.. incidents], assets, work, rules));
+    }
+}

@@ -1,0 +1,170 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Events;
+
+namespace Massif.Cli;
+
+/// <summary>Prints incidents.</summary>
+internal static partial class IncidentView
+{
+    private const long Second = 1_000_000_000;
+
+    /// <summary>Prints a table.</summary>
+    /// <param name="parse">The command line.</param>
+    /// <param name="incidents">What is shown.</param>
+    /// <param name="all">How many there are.</param>
+    public static void PrintList(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, int all)
+    {
+        if (incidents.Count == 0)
+        {
+            parse.InvocationConfiguration.Output.WriteLine(all == 0 ? "No incidents." : "No open incidents.");
+            return;
+        }
+
+        var table = new TextTable("RISK", "SEVERITY", "STATE", "WHO", "LAST", "ALARMS", "TITLE", "ID");
+        foreach (var (incident, state, assignees) in incidents)
+        {
+            var severity = Word(incident.Severity);
+            table.Row(
+                Text(incident.Risk),
+                new(severity, Output.ColourOf(severity)),
+                YamlMap.Word(state),
+                string.Join(", ", assignees),
+                Time(incident.Last),
+                Text(incident.Alarms.Count),
+                incident.Title,
+                incident.Id);
+        }
+
+        table.Print(parse);
+    }
+
+    /// <summary>Prints all of one incident.</summary>
+    public static void Print(ParseResult parse, IncidentInfo info, KnownIncidents known)
+    {
+        var (incident, state, assignees) = info;
+        var output = parse.InvocationConfiguration.Output;
+        var risk = IncidentRisk.Of(incident.Alarms, known.Assets);
+        output.WriteLine(Output.Printable(incident.Title));
+        output.WriteLine($"id        {incident.Id}");
+        output.WriteLine($"severity  {Word(incident.Severity)}");
+        var parts = $"severity {risk.Severity}, rules {risk.Rules}, techniques {risk.Techniques}, assets {risk.Worth}";
+        output.WriteLine($"risk      {risk.Sum} of 100: {parts}");
+        output.WriteLine($"state     {YamlMap.Word(state)}");
+        if (assignees.Count > 0) output.WriteLine($"who       {string.Join(", ", assignees)}");
+        output.WriteLine($"first     {Time(incident.First)}");
+        output.WriteLine($"last      {Time(incident.Last)}");
+        output.WriteLine("about:");
+        foreach (var entity in incident.Entities)
+        {
+            var asset = known.Assets.Find(entity) is { } one ? $"  ({Describe(one)})" : "";
+            output.WriteLine($"  {entity.Field}={Output.Printable(entity.Value)}{asset}");
+        }
+
+        output.WriteLine("alarms:");
+        var now = TimeProvider.System.GetUtcNow();
+        var table = new TextTable("FIRST", "LAST", "SEVERITY", "STATE", "RULE", "KEY", "COUNT", "ID");
+        foreach (var alarm in incident.Alarms)
+        {
+            var severity = Word(alarm.Severity);
+            table.Row(
+                Time(alarm.First),
+                Time(alarm.Last),
+                new(severity, Output.ColourOf(severity)),
+                YamlMap.Word(known.Work.StateOf(alarm.Id, now)),
+                Output.RuleName(alarm.Rule, alarm.Title),
+                string.Join(' ', alarm.Key.Select(field => $"{field.Field}={field.Value}")),
+                Text(alarm.Count),
+                alarm.Id);
+        }
+
+        table.Print(parse);
+        var rules = incident.Alarms.OrderByDescending(alarm => alarm.Severity).DistinctBy(alarm => alarm.Rule)
+            .Select(alarm => (alarm.Rule, alarm.Title, known.Rules.Of(alarm.Rule).Description))
+            .Where(rule => rule.Description.Length > 0).ToList();
+        if (rules.Count > 0) output.WriteLine("what it means, and what to do:");
+        foreach (var (rule, title, description) in rules)
+            output.WriteLine($"  {Output.RuleName(rule, title)}: {Output.Printable(description)}");
+        output.WriteLine("next:");
+        foreach (var command in Next(info)) output.WriteLine($"  {command}");
+    }
+
+    /// <summary>Prints one JSON object per line.</summary>
+    public static void PrintJson(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, Assets assets)
+    {
+        foreach (var (incident, state, assignees) in incidents)
+        {
+            Output.PrintJson(parse, new
+            {
+                id = incident.Id,
+                title = incident.Title,
+                severity = Word(incident.Severity),
+                risk = incident.Risk,
+                state = YamlMap.Word(state),
+                assignees,
+                first = Time(incident.First),
+                last = Time(incident.Last),
+                count = incident.Count,
+                techniques = incident.Alarms.SelectMany(alarm => alarm.Techniques).Distinct().Order(StringComparer.Ordinal),
+                entities = incident.Entities.Select(entity => Describe(entity, assets.Find(entity))),
+                alarms = incident.Alarms.Select(Describe),
+            });
+        }
+    }
+
+    private static object Describe(AlarmKeyField entity, Asset? asset) => new
+    {
+        field = entity.Field,
+        value = entity.Value,
+        asset = asset?.Name,
+        worth = asset?.Worth,
+        owner = asset is { Owner.Length: > 0 } ? asset.Owner : null,
+    };
+
+    private static object Describe(IncidentAlarm alarm) => new
+    {
+        id = alarm.Id,
+        rule = alarm.Rule,
+        title = alarm.Title,
+        severity = Word(alarm.Severity),
+        key = alarm.Key.ToDictionary(field => field.Field, field => field.Value),
+        first = Time(alarm.First),
+        last = Time(alarm.Last),
+        count = alarm.Count,
+    };
+
+    private static IEnumerable<string> Next(IncidentInfo info)
+    {
+        var incident = info.Incident;
+        var worst = incident.Alarms.MaxBy(alarm => (alarm.Severity, alarm.First))!;
+        yield return $"massif alarm show {worst.Id[..8]}  # the events of the worst alarm";
+        // Values come from attackers, and people copy these lines into a shell.
+        if (incident.Entities.FirstOrDefault(one => Harmless().IsMatch(one.Value)) is { Value.Length: > 0 } entity)
+            yield return $"massif search '{entity.Field} == \"{entity.Value}\"' --since {Time(incident.First)[..19]}Z";
+        if (info.State == AlarmState.Open) yield return $"massif incident ack {incident.Id[..8]}";
+        yield return info.State == AlarmState.Closed
+            ? $"massif incident reopen {incident.Id[..8]}"
+            : $"massif incident close {incident.Id[..8]} --before {AfterLast(incident)} --text \"what you found\"";
+    }
+
+    /// <summary>Returns the second after the last event: alarms that come later are not closed unseen.</summary>
+    private static string AfterLast(Incident incident) => Time(incident.Last + Second)[..19] + "Z";
+
+    private static string Describe(Asset asset) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{Output.Printable(asset.Name)}, worth {asset.Worth}{(asset.Owner.Length > 0 ? $", owner {Output.Printable(asset.Owner)}" : "")}");
+
+    private static string Word(AlarmSeverity severity) => YamlMap.Word(severity);
+
+    private static string Time(long nanoseconds) => Rfc3339.ToString(nanoseconds);
+
+    private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(@"^[A-Za-z0-9.:_@-]+\z")]
+    private static partial Regex Harmless();
+}

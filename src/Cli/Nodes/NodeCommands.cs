@@ -1,0 +1,278 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Hosting;
+using Massif.Mis.Core;
+using Massif.Mis.Edge;
+using Massif.Outputs.Gateway;
+using Massif.Reb.Overlay;
+using Massif.Replicated.Rules;
+using Massif.Storage;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Cli;
+
+/// <summary>
+/// <c>massif edge</c>, <c>massif core</c> and <c>massif relay</c>: run one node in the foreground until SIGTERM or Ctrl-C.
+/// </summary>
+internal static partial class NodeCommands
+{
+    /// <summary>Makes the command for an edge.</summary>
+    public static Command CreateEdge() => Create(
+        "edge",
+        "Run an edge node. An edge receives events, stores them in a durable spool, and sends them to the replicas.",
+        NodeRole.Edge,
+        (config, actors, logger, _) => EdgeNode.StartAsync(config, actors, logger));
+
+    /// <summary>Makes the command for a core replica.</summary>
+    public static Command CreateCore() => Create(
+        "core",
+        "Run a core replica. A core reaches consensus on events with the other replicas, correlates them, and serves the HTTPS API.",
+        NodeRole.Core,
+        (config, actors, logger, _) =>
+        {
+            var errors = new ConfigErrors();
+            var rules = LocalRules.Load(config.Options.Core!.RulesFile, errors);
+            if (rules is null || !errors.None) throw new ConfigException(errors.Items);
+            return CoreNode.StartAsync(config, actors, rules, logger);
+        });
+
+    /// <summary>Makes the command for a gateway.</summary>
+    public static Command CreateGateway() => Create(
+        "gateway",
+        "Run a gateway node. A gateway writes events and alarms to a SIEM, queue, or file. It accepts only data confirmed by f + 1 " +
+        "replicas.",
+        NodeRole.Gateway,
+        (config, actors, logger, _) => GatewayNode.StartAsync(config, actors, logger));
+
+    /// <summary>Makes the command for a relay.</summary>
+    public static Command CreateRelay()
+    {
+        var misbehave = new Option<string>("--misbehave")
+        {
+            Description = "Comma-separated faults to inject for a demonstration: corrupt, delay, replay, drop, misroute. Requires demo: " +
+                "true in domain.yaml.",
+            HelpName = "KINDS",
+        };
+        var when = new Option<string>("--misbehave-when")
+        {
+            Description = "Inject the faults only while this file exists. Default: always.",
+            HelpName = "FILE",
+        };
+        var command = Create(
+            "relay",
+            "Run a relay node. A relay forwards messages between edges and replicas. The other nodes do not need to trust it.",
+            NodeRole.Relay,
+            (config, actors, logger, parse) =>
+            {
+                var kinds = Parse(parse.GetValue(misbehave));
+                var file = parse.GetValue(when);
+                return RelayNode.StartAsync(config, actors, kinds, file is null ? () => true : () => File.Exists(file), logger);
+            });
+        command.Add(misbehave);
+        command.Add(when);
+        return command;
+    }
+
+    private delegate Task<INode> StartNode(NodeConfig config, NodeSupervisor actors, ILogger logger, ParseResult parse);
+
+    private static Command Create(
+        string name,
+        string description,
+        NodeRole role,
+        StartNode start)
+    {
+        var file = new Option<string>("--config", "-c")
+        {
+            Description = "Path to the node's node.yaml.",
+            Required = true,
+            HelpName = "FILE",
+        };
+        var withInput = StopWithInputOption();
+        var command = new NodeCommand(name, $"{description}\n\n{ExitCodes.OfNodes}") { file, withInput };
+        command.SetAction((parse, _) => RunAsync(parse, parse.GetValue(file)!, role, start, parse.GetValue(withInput)));
+        return command.WithExamples(
+            $"massif {name} -c /etc/massif/nodes/{name}1/node.yaml",
+            $"massif check-config /etc/massif/nodes/{name}1/node.yaml");
+    }
+
+    private static async Task<int> RunAsync(
+        ParseResult parse,
+        string file,
+        NodeRole role,
+        StartNode start,
+        bool stopWithInput)
+    {
+        var (config, errors) = NodeConfig.Load(file, EdgeOptions.Read);
+        if (errors.Count > 0 && NodeConfig.WasReplaced(file, EdgeOptions.Read))
+        {
+            await parse.InvocationConfiguration.Error.WriteLineAsync(
+                $"{file}: this node was removed from the domain or replaced. It starts when its directory has the files of the new one.");
+            return ExitCodes.Removed;
+        }
+
+        if (errors.Count > 0)
+            return Report.Errors(CheckConfigCommand.CheckNode(file), parse) ?? ExitCodes.Usage; // Includes the mistakes in the rules.
+        var error = parse.InvocationConfiguration.Error;
+        if (config!.Self.Role != role)
+        {
+            var actual = Word(config.Self.Role);
+            var article = config.Self.Role == NodeRole.Edge ? "an" : "a";
+            await error.WriteLineAsync($"{file}: the node {config.Self.Id} is {article} {actual}: run massif {actual} -c {file}");
+            return ExitCodes.Usage;
+        }
+
+        using var logging = NodeLog.Create(LevelOf(config.Options.LogLevel));
+        var logger = logging.CreateLogger(config.Self.Id);
+        try
+        {
+            var host = await NodeHost.StartAsync(
+                config.Self.Id,
+                async (actors, next) =>
+                {
+                    if (next is null) return await start(config, actors, logger, parse);
+                    using var before = config; // The node of the last epoch has stopped.
+                    config = config.ContinueWith(next, EdgeOptions.Read);
+                    NodeEpoch.Log(logger, config.Domain.Epoch, next.Operator);
+                    return await start(config, actors, logger, parse);
+                },
+                logger,
+                ownsProcess: true);
+            LogStarted(logger, Word(role), config.Self.Id, config.Domain.Name, Environment.ProcessId);
+            if (stopWithInput) StopWithInput(host);
+            await host.WaitForStopAsync();
+            var code = Explain(host.Completion.Exception?.GetBaseException(), logger);
+            return await host.StopAsync() ? code : ExitCodes.Failed; // The end of the process also ends threads that hang.
+        }
+        catch (OperationCanceledException)
+        {
+            return Explain(null, logger); // A signal came before the start.
+        }
+        catch (ConfigException wrong)
+        {
+            return Report.Errors(wrong.Errors, parse) ?? ExitCodes.Usage;
+        }
+        catch (DiskFailedException failure)
+        {
+            LogDiskFailed(logger, failure.Message);
+            return ExitCodes.Disk;
+        }
+        catch (Exception failure) when (failure is IOException
+            or StorageFormatException or UnauthorizedAccessException or InvalidOperationException or InvalidDataException)
+        {
+            await error.WriteLineAsync($"{config.Self.Id}: {failure.Message}");
+            return StartFailure.CodeOf(failure);
+        }
+    }
+
+    /// <summary>Makes the option for a program that starts nodes.</summary>
+    internal static Option<bool> StopWithInputOption() => new("--stop-with-input")
+    {
+        Description = "Stop when standard input is closed, which signals that the parent process has exited.",
+        Hidden = true,
+    };
+
+    /// <summary>Stops a node when standard input ends.</summary>
+    /// <remarks>Reading blocks until the other end closes the pipe. The system closes it even if that process was killed.</remarks>
+    internal static void StopWithInput(NodeHost host)
+    {
+        void ReadToEnd()
+        {
+            using var input = Console.OpenStandardInput();
+            while (input.ReadByte() >= 0)
+            {
+                // Only the end of the input matters, not its contents.
+            }
+
+            host.RequestStop();
+        }
+
+        new Thread(ReadToEnd) { IsBackground = true, Name = "stop with input" }.Start();
+    }
+
+    /// <summary>Logs why a node ends, and returns the exit code.</summary>
+    /// <param name="failure">The error that ended it; null if it was asked to stop.</param>
+    /// <param name="logger">The log of the node.</param>
+    internal static int Explain(Exception? failure, ILogger logger)
+    {
+        switch (failure)
+        {
+            case null:
+                LogStopping(logger);
+                return ExitCodes.Ok;
+            case DiskFailedException disk:
+                LogDiskFailed(logger, disk.Message);
+                return ExitCodes.Disk;
+            case IOException trouble:
+                LogFailed(logger, trouble.Message);
+                return ExitCodes.Failed;
+            case NotInDomainException gone:
+                LogFailed(logger, gone.Message);
+                return ExitCodes.Removed;
+            default:
+                LogBroken(logger, failure);
+                return ExitCodes.Failed;
+        }
+    }
+
+    private static Misbehaviours Parse(string? kinds)
+    {
+        var all = Misbehaviours.None;
+        foreach (var kind in kinds?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [])
+        {
+            if (!Enum.TryParse<Misbehaviours>(kind, ignoreCase: true, out var one) || one == Misbehaviours.None)
+                throw new InvalidOperationException($"--misbehave {kind}: not one of corrupt, delay, replay, drop, misroute.");
+            all |= one;
+        }
+
+        return all;
+    }
+
+    /// <summary>Returns the least important level of a log.</summary>
+    internal static LogLevel LevelOf(LogThreshold threshold) => threshold switch
+    {
+        LogThreshold.Debug => LogLevel.Debug,
+        LogThreshold.Information => LogLevel.Information,
+        LogThreshold.Warning => LogLevel.Warning,
+        _ => LogLevel.Error,
+    };
+
+    private static string Word(NodeRole role) => role switch
+    {
+        NodeRole.Edge => "edge",
+        NodeRole.Relay => "relay",
+        NodeRole.Gateway => "gateway",
+        _ => "core",
+    };
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Role} {Id} of domain {Domain} runs as process {ProcessId}")]
+    private static partial void LogStarted(ILogger logger, string role, string id, string domain, int processId);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "stopping")]
+    private static partial void LogStopping(ILogger logger);
+
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "an internal invariant is broken. The node ends, because the group tolerates a silent node but not a wrong answer")]
+    private static partial void LogBroken(ILogger logger, Exception failure);
+
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "the disk did not return the data that it had confirmed: {Trouble}. The node ends, because it cannot rely on this " +
+            "disk. Check the disk (dmesg, smartctl). Then start the node again, or move its data directory away and start with an " +
+            "empty one")]
+    private static partial void LogDiskFailed(ILogger logger, string trouble);
+
+    [LoggerMessage(Level = LogLevel.Critical, Message = "the node ends: {Trouble}")]
+    private static partial void LogFailed(ILogger logger, string trouble);
+
+    /// <summary>A command that runs a node: the Generic Host obeys the signals.</summary>
+    internal sealed class NodeCommand(string name, string description) : Command(name, description);
+
+    /// <summary>Mistakes in a file that the <c>node.yaml</c> names.</summary>
+    private sealed class ConfigException(IReadOnlyList<ConfigError> errors) : Exception
+    {
+        public IReadOnlyList<ConfigError> Errors => errors;
+    }
+}

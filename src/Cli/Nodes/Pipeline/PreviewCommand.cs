@@ -1,0 +1,52 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Domain;
+using Massif.Mis.Edge;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif edge preview</c>: what the pipeline and the probes of an edge would do with lines.</summary>
+internal static class PreviewCommand
+{
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var file = new Option<string>("--config", "-c")
+        {
+            Description = "Path to the edge's node.yaml.",
+            Required = true,
+            HelpName = "FILE",
+        };
+        var totals = new Option<bool>("--totals") { Description = "Print only the totals." };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per line; the last one contains the totals." };
+        var app = LineInput.AppOption();
+        var command = new Command(
+            "preview",
+            "Preview what an edge's pipeline does to log lines. Reads lines from standard input and shows the result for each, the " +
+            "bytes saved, and the alerts raised by probes. Nothing is started or stored, and time follows the timestamps in the " +
+            "lines.\n\n" +
+            "Exit status:\n0: All lines were read.\n2: Invalid arguments, or an error in node.yaml.")
+        {
+            file, app, totals, json,
+        };
+        command.SetAction(parse =>
+        {
+            var path = parse.GetValue(file)!;
+            var (node, errors) = NodeOptions.Load(path, EdgeOptions.Read);
+            if (Report.Errors(errors, parse) is { } code) return code;
+            if (node!.Edge is not EdgeOptions edge || (edge.Pipeline.Count == 0 && edge.Probes.Count == 0))
+            {
+                parse.InvocationConfiguration.Error.WriteLine($"{path}: edge.pipeline: has no steps, and edge.probes no probe");
+                return ExitCodes.Usage;
+            }
+
+            using var input = Console.OpenStandardInput();
+            var output = new PreviewOutput(parse, parse.GetValue(json), parse.GetValue(totals));
+            Preview.Run(input, edge, parse.GetValue(app) ?? "", output);
+            return ExitCodes.Ok;
+        });
+        return command.WithExamples(
+            "massif edge preview -c /etc/massif/nodes/edge1/node.yaml < /var/log/syslog",
+            "massif edge preview -c node.yaml --totals < /var/log/syslog  # estimate the savings");
+    }
+}

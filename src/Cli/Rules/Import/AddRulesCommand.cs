@@ -1,0 +1,54 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Mis.Core;
+using Massif.Replicated.Rules;
+using Massif.RuleLanguages;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif rules add</c>: more rules. Each other language is a file here and a word in this list.</summary>
+internal static class AddRulesCommand
+{
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var (domain, yes) = (OperatorAccess.DomainOption(), RuleChange.YesOption());
+        var files = new Argument<string[]>("FILE")
+        {
+            Description = "Rule files in Massif's rule language. See docs/detect/rules.md.",
+            Arity = ArgumentArity.ZeroOrMore,
+        };
+        var command = new Command(
+            "add",
+            "Add or update rules in the domain. A rule replaces the existing rule with the same ID; all other rules are kept. Sigma and " +
+            "OSSIM rules are translated and replace the rules previously imported from the same language.")
+        {
+            files, yes, domain, SigmaCommand.Create(), OssimCommand.Create(),
+        };
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(files) is not { Length: > 0 }) result.AddError("Name a file with rules, or a language: sigma or ossim.");
+        });
+        command.SetAction(async (parse, cancel) =>
+        {
+            var (errors, ids, added) = (new ConfigErrors(), new HashSet<string>(StringComparer.Ordinal), "");
+            foreach (var file in parse.GetValue(files)!)
+            {
+                if (LocalRules.Load(file, errors) is not { } rules) continue;
+                ExampleTest.Check(rules, file, errors);
+                foreach (var rule in rules.Rules)
+                    if (!ids.Add(rule.Definition.Id)) errors.Add(file, 0, rule.Definition.Id, "is also in another one of these files");
+                added += RuleFileEdit.ItemsOf(file, await File.ReadAllTextAsync(file, cancel), errors);
+            }
+
+            if (Report.Errors(errors.Items, parse) is { } code) return code;
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            var next = RuleFileEdit.Replace(present, ids.Contains, added, errors);
+            if (Report.Errors(errors.Items, parse) is not null) return ExitCodes.Failed;
+            return await RuleChange.MakeAsync(session, present, next!, null, parse.GetValue(yes), cancel);
+        });
+        return command.WithExamples("massif rules add my-rules.yaml", "massif rules add sigma ./sigma/rules/linux ./sigma/rules/web");
+    }
+}

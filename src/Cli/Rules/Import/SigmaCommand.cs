@@ -1,0 +1,98 @@
+using System.CommandLine;
+using Massif.Configuration;
+using Massif.Mis.Edge.Parsers;
+using Massif.RuleLanguages;
+using Massif.RuleLanguages.Sigma;
+using Massif.RuleLanguages.Sigma.Pipelines;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif rules add sigma</c>.</summary>
+internal static class SigmaCommand
+{
+    private const string Prefix = "sigma-";
+
+    private static readonly Argument<string[]> Rules = new("DIR")
+    {
+        HelpName = "PATH",
+        Description = "Sigma rule files or directories, such as a SigmaHQ checkout or parts of it.",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private static readonly Option<string[]> Pipelines = new("--pipeline")
+    {
+        Description = "A pySigma processing pipeline that maps your field names and log sources. It is applied before the built-in " +
+            "pipeline.",
+        HelpName = "FILE",
+    };
+
+    private static readonly Option<string?> Parsers = new("--parsers")
+    {
+        Description = "Also consider the parser files in this directory, like edge.parsers in node.yaml.",
+        HelpName = "DIR",
+    };
+
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var domain = OperatorAccess.DomainOption();
+        var command = new Command(
+            "sigma",
+            "Import Sigma rules. Translates the rules, reports which can raise alarms, and adds those to the domain. Without a domain, " +
+            "the command only checks them.\n\n" +
+            "Exit status:\n0: Success, even if some rules could not be translated.\n1: The domain rejected the rules.\n2: Invalid " +
+            "arguments.")
+        {
+            Rules, Pipelines, Parsers, domain,
+        };
+        TranslationResult.AddOptions(command);
+        command.SetAction((parse, cancel) => RunAsync(parse, domain, cancel));
+        return command.WithExamples(
+            "massif rules add sigma ./sigma/rules",
+            "massif rules add sigma ./sigma/rules/linux ./sigma/rules/web  # import only these directories",
+            "massif rules add sigma ./sigma/rules --out sigma.yaml",
+            "massif rules add sigma ./sigma/rules --pipeline my-fields.yaml --domain /root/massif --yes");
+    }
+
+    private static async Task<int> RunAsync(ParseResult parse, Option<string> domain, CancellationToken cancel)
+    {
+        var errors = new ConfigErrors();
+        var pipelines = parse.GetValue(Pipelines)!.Select(file => ReadPipeline(file, errors)).OfType<SigmaPipeline>().ToList();
+        var parsers = parse.GetValue(Parsers) is { } own ? ParserSet.Load(own, errors) : ParserSet.Standard;
+        var read = parse.GetValue(Rules)!.Select(directory => Read(directory, errors)).ToList();
+        if (Report.Errors(errors.Items, parse) is { } code) return code;
+
+        pipelines = [.. pipelines.OrderBy(pipeline => pipeline.Priority), SigmaPipeline.Standard];
+        var rules = new SigmaTranslator(CatalogOf(parsers!), pipelines).Translate(read.SelectMany(one => one.Files))
+            .Concat(read.SelectMany(one => one.Broken)).ToList();
+        return await TranslationResult.UseAsync(parse, domain, Prefix, rules, cancel);
+    }
+
+    private static RuleFiles Read(string directory, ConfigErrors errors)
+    {
+        var isCheckout = Directory.Exists(Path.Combine(directory, "rules"));
+        return RuleFiles.Read(directory, name => IsRule(name, isCheckout), errors);
+    }
+
+    /// <summary>
+    /// Returns whether a file has rules. A checkout of SigmaHQ also has rules that were given up and data for tests, outside of its
+    /// directories <c>rules*</c>.
+    /// </summary>
+    private static bool IsRule(string name, bool isCheckout) =>
+        Path.GetExtension(name).ToLowerInvariant() is ".yml" or ".yaml"
+        && (!isCheckout || Path.GetDirectoryName(name) is "" or null || name.StartsWith("rules", StringComparison.Ordinal));
+
+    private static SigmaPipeline? ReadPipeline(string file, ConfigErrors errors)
+    {
+        if (File.Exists(file)) return SigmaPipeline.Parse(file, File.ReadAllText(file), errors);
+        errors.Add(file, 0, "", "does not exist");
+        return null;
+    }
+
+    private static SourceCatalog CatalogOf(ParserSet parsers)
+    {
+        var catalog = new SourceCatalog();
+        foreach (var (dataset, fields) in parsers.Fields) catalog.Add(dataset, fields);
+        return catalog;
+    }
+}

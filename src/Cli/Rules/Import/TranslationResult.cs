@@ -1,0 +1,85 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Cep;
+using Massif.RuleLanguages;
+
+namespace Massif.Cli;
+
+/// <summary>What happens with translated rules, equal for all languages: a report, and a file or a change of the domain.</summary>
+internal static class TranslationResult
+{
+    private static readonly Option<string?> Out = new("--out")
+    {
+        Description = "Write the translated rules to this file instead of changing a domain.",
+        HelpName = "FILE",
+    };
+
+    private static readonly Option<bool> All = new("--all") { Description = "List every rule, with the reason if it is inactive." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print the counts and errors as one JSON object." };
+    private static readonly Option<bool> Yes = RuleChange.YesOption();
+
+    /// <summary>Adds the options for it to the command of a language.</summary>
+    public static void AddOptions(Command command)
+    {
+        foreach (Option option in new Option[] { Out, All, Json, Yes }) command.Options.Add(option);
+    }
+
+    /// <summary>Reports what became of the rules, and writes them or brings them into the domain. Returns the exit code.</summary>
+    /// <param name="parse">The command line.</param>
+    /// <param name="domain">The option for the domain.</param>
+    /// <param name="prefix">How the ids of all rules from this language begin.</param>
+    /// <param name="rules">The rules.</param>
+    /// <param name="cancel">Ends the command.</param>
+    public static async Task<int> UseAsync(
+        ParseResult parse, Option<string> domain, string prefix, IReadOnlyList<TranslatedRule> rules, CancellationToken cancel)
+    {
+        if (!parse.GetValue(Json)) TranslationReport.Print(parse, rules, parse.GetValue(All));
+        var result = await UseAsync(parse, domain, prefix, [.. rules.SelectMany(rule => rule.Definitions)], cancel);
+        if (parse.GetValue(Json)) TranslationReport.PrintJson(parse, rules, parse.GetValue(All));
+        return result;
+    }
+
+    private static async Task<int> UseAsync(
+        ParseResult parse, Option<string> domain, string prefix, IReadOnlyList<RuleDefinition> active, CancellationToken cancel)
+    {
+        var error = parse.InvocationConfiguration.Error;
+        var (file, home, rules) = (parse.GetValue(Out), parse.GetValue(domain)!, new AddedRules(prefix, active));
+        if (file is null && WhyCheckedOnly(parse, domain) is { } reason)
+        {
+            await error.WriteLineAsync($"Checked only: {reason}");
+            return ExitCodes.Ok;
+        }
+
+        if (active.Count == 0)
+        {
+            // A wrong directory must not remove the rules that are there.
+            await error.WriteLineAsync($"No rule is active, so nothing was changed. To remove earlier ones: massif rules rm '{prefix}*'");
+            return ExitCodes.Failed;
+        }
+
+        if (file is null)
+        {
+            return await OperatorAccess.OpenSessionAsync(parse, home, cancel) is { } session
+                ? await rules.ApplyAsync(session, parse.GetValue(Yes), cancel)
+                : ExitCodes.Usage;
+        }
+
+        try
+        {
+            rules.Write(file);
+            return ExitCodes.Ok;
+        }
+        catch (Exception wrong) when (wrong is IOException or UnauthorizedAccessException)
+        {
+            await error.WriteLineAsync($"{file} cannot be written: {wrong.Message}");
+            return ExitCodes.Failed;
+        }
+    }
+
+    private static string? WhyCheckedOnly(ParseResult parse, Option<string> domain)
+    {
+        if (!DomainLocation.IsChosen(parse) && !File.Exists(Path.Combine(parse.GetValue(domain)!, "domain.yaml")))
+            return "no domain here. Name one with --domain, or write the rules to a file with --out.";
+        return parse.GetValue(Json) && !parse.GetValue(Yes) ? "add --yes to change the domain." : null;
+    }
+}

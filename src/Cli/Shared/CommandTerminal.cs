@@ -1,0 +1,29 @@
+using System.CommandLine;
+using Massif.Admin;
+
+namespace Massif.Cli;
+
+/// <summary>The streams of a command, and prompts on standard input.</summary>
+internal sealed class CommandTerminal(ParseResult parse) : ITerminal
+{
+    /// <inheritdoc />
+    public TextWriter Output => parse.InvocationConfiguration.Output;
+
+    /// <inheritdoc />
+    public TextWriter Error => parse.InvocationConfiguration.Error;
+
+    /// <inheritdoc />
+    public bool Confirm()
+    {
+        if (Console.IsInputRedirected)
+        {
+            Error.WriteLine("Not a terminal: pass --yes to confirm. Nothing was changed.");
+            return false;
+        }
+
+        Error.Write("Continue? [y/N] ");
+        if (Console.ReadLine()?.Trim() is "y" or "Y" or "yes") return true;
+        Error.WriteLine("Nothing was changed.");
+        return false;
+    }
+}

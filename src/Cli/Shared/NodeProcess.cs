@@ -1,0 +1,57 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using Massif.Benchmarks;
+
+namespace Massif.Cli;
+
+/// <summary>One node of a demonstration or a benchmark, with its output in a file.</summary>
+/// <param name="id">The node's id in the domain.</param>
+/// <param name="arguments">The command line after the program's name, such as <c>core -c FILE</c>.</param>
+/// <param name="logFile">File for the output of all runs of the process.</param>
+/// <param name="program">The beginning of the command line; null for this program itself.</param>
+internal sealed class NodeProcess(
+    string id, IReadOnlyList<string> arguments, string logFile, IReadOnlyList<string>? program = null) : ChildProcess(id), INodeProcess
+{
+    /// <summary>Gets the file with the output.</summary>
+    public string LogFile => logFile;
+
+    /// <summary>Returns the last lines that it printed.</summary>
+    public string LastWords(int lines = 5)
+    {
+        if (!File.Exists(logFile)) return "";
+        return string.Join(Environment.NewLine, File.ReadLines(logFile).TakeLast(lines));
+    }
+
+    /// <inheritdoc />
+    protected override ProcessStartInfo Describe()
+    {
+        // The shell only connects the output with the file and is then replaced by the node, with the same process id. So the last
+        // lines of a killed node are not lost, as they could be in a pipe. The shell does not interpret the command line.
+        string[] line = ["-c", "exec \"$@\" >>\"$0\" 2>&1", logFile, .. program ?? SelfCommand.Line, .. arguments];
+        return new("/bin/sh", line);
+    }
+}
+
+/// <summary>How to start this program again as another process.</summary>
+internal static class SelfCommand
+{
+    /// <summary>Gets the beginning of the command line: the program itself, or dotnet and the program's assembly.</summary>
+    public static IReadOnlyList<string> Line { get; } = Find();
+
+    private static string[] Find()
+    {
+        var self = Environment.ProcessPath ?? throw new InvalidOperationException("This process has no program file.");
+        var assembly = Path.Combine(AppContext.BaseDirectory, "massif.dll");
+        var isHost = !Path.GetFileNameWithoutExtension(self).Equals("massif", StringComparison.Ordinal);
+        return isHost && File.Exists(assembly) ? [FindDotnet(self), assembly] : [self];
+    }
+
+    /// <summary>If a test host runs this code, the dotnet program beside it must be used instead.</summary>
+    private static string FindDotnet(string self)
+    {
+        if (Path.GetFileNameWithoutExtension(self) == "dotnet") return self;
+        var root = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
+        var dotnet = Path.Combine(root, "dotnet");
+        return File.Exists(dotnet) ? dotnet : "dotnet";
+    }
+}

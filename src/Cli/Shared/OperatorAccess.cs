@@ -1,0 +1,108 @@
+using System.CommandLine;
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary>The common options of commands that query a domain: the domain description and the operator's certificate.</summary>
+internal static class OperatorAccess
+{
+    private const int TimeoutSecondsMax = 3600;
+
+    /// <summary>Makes the option <c>--domain</c>.</summary>
+    public static Option<string> DomainOption() => DomainLocation.CreateOption();
+
+    /// <summary>Makes the option <c>--timeout</c>.</summary>
+    public static Option<int?> TimeoutOption()
+    {
+        var timeout = new Option<int?>("--timeout")
+        {
+            Description = "Seconds to wait for each replica. Default: 2, extended to 10 while more than f replicas have not responded.",
+            HelpName = "N",
+        };
+        timeout.Validators.Add(result =>
+        {
+            // The parser reports values that are not numbers.
+            if (result.Tokens is [var token] && int.TryParse(token.Value, NumberStyles.Integer, CultureInfo.InvariantCulture, out var value)
+                && value is < 1 or > TimeoutSecondsMax)
+                result.AddError($"--timeout is {token.Value}; allowed: 1 to {TimeoutSecondsMax}.");
+        });
+        return timeout;
+    }
+
+    /// <summary>Returns the options of a client with the time limit of <c>--timeout</c>.</summary>
+    public static ClientOptions Within(this ClientOptions options, int? timeoutSeconds) => timeoutSeconds is { } seconds
+        ? options with { Timeout = TimeSpan.FromSeconds(seconds), LongestTimeout = TimeSpan.FromSeconds(seconds), SearchWaitsForAll = true }
+        : options;
+
+    /// <summary>
+    /// Reads the domain description, the CA and the operator's certificate. Prints all mistakes and returns false on failure.
+    /// </summary>
+    public static bool TryOpen(string directory, ParseResult parse, [NotNullWhen(true)] out ClientOptions? options)
+    {
+        options = null;
+        var home = Path.Combine(directory, "clients", "operator");
+        if (!Directory.Exists(home)) home = directory;
+        var (domain, found) = DomainDescription.Load(Path.Combine(directory, "domain.yaml"));
+        var errors = new List<ConfigError>(found);
+        var key = Path.Combine(home, "key.pem");
+        var certificate = Read(Path.Combine(home, "cert.pem"), file => X509Certificate2.CreateFromPemFile(file, key), errors);
+        if (certificate is not null && certificate.NotAfter < DateTime.Now)
+        {
+            var expired = $"expired on {certificate.NotAfter:yyyy-MM-dd}; create a new one with: massif renew";
+            errors.Add(new(Path.Combine(home, "cert.pem"), 0, "", expired));
+        }
+
+        if (Report.Errors(errors, parse) is not null || domain is null || certificate is null)
+        {
+            var source = DomainLocation.SourceOf(directory, parse);
+            parse.InvocationConfiguration.Error.WriteLine(
+                $"{source} must name the directory that massif init created, or a copy of its clients/operator.");
+            return false;
+        }
+
+        if (OperatorCertificate.Warning(IdIn(certificate), certificate, TimeProvider.System.GetUtcNow()) is { } warning)
+            parse.InvocationConfiguration.Error.WriteLine($"WARNING: {warning}");
+        options = ClientOptions.For(domain, certificate) with { OnSlow = parse.InvocationConfiguration.Error.WriteLine };
+        return true;
+    }
+
+    /// <summary>Opens a directory and updates it to the domain's current epoch. Returns null after printing errors.</summary>
+    public static async Task<DomainSession?> OpenSessionAsync(ParseResult parse, string path, CancellationToken cancel)
+    {
+        if (OpenSession(parse, path) is not { } session) return null;
+        await session.CatchUpAsync(cancel);
+        return session;
+    }
+
+    /// <summary>Opens a directory without asking the cores. Returns null after printing errors.</summary>
+    public static DomainSession? OpenSession(ParseResult parse, string path)
+    {
+        if (!TryOpen(path, parse, out var options)) return null;
+        var (domain, _) = DomainDescription.Load(Path.Combine(path, "domain.yaml"));
+        return new(new CommandTerminal(parse), path, options, domain!);
+    }
+
+    private static string IdIn(X509Certificate2 certificate) => DomainTrust.NameOf(certificate)?.Split('/')[^1] ?? "operator";
+
+    private static X509Certificate2? Read(string file, Func<string, X509Certificate2> read, List<ConfigError> errors)
+    {
+        try
+        {
+            if (File.Exists(file)) return read(file);
+            errors.Add(new(file, 0, "", "does not exist"));
+            return null;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or CryptographicException)
+        {
+            errors.Add(new(file, 0, "", $"cannot be read: {exception.Message.TrimEnd('.')}"));
+            return null;
+        }
+    }
+}

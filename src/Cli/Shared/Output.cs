@@ -1,0 +1,58 @@
+using System.CommandLine;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Client;
+using Massif.Events;
+using Spectre.Console;
+
+namespace Massif.Cli;
+
+/// <summary>Prints answers of a domain. Text from replicas and sources is escaped before it reaches a terminal.</summary>
+internal static class Output
+{
+    private static readonly JsonSerializerOptions Readable = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
+
+    /// <summary>Prints on standard error the replicas that do not agree.</summary>
+    public static void Notes(ParseResult parse, IEnumerable<ReplicaStatus> replicas)
+    {
+        foreach (var replica in replicas.Where(replica => replica.State != ReplicaState.Agrees))
+            parse.InvocationConfiguration.Error.WriteLine($"{replica.Id}: {Word(replica.State)}: {Printable(replica.Note ?? "")}");
+    }
+
+    /// <summary>Returns the colour of a state or a severity; null if it needs no attention.</summary>
+    public static Color? ColourOf(string word) => word switch
+    {
+        "agrees" or "ok" => Color.Green,
+        "behind" or "medium" or "checking" => Color.Yellow,
+        "differs" or "silent" or "lost" or "high" or "critical" => Color.Red,
+        _ => null,
+    };
+
+    /// <summary>Returns the word for a state.</summary>
+    public static string Word(ReplicaState state) => state.ToString().ToLowerInvariant();
+
+    /// <summary>Returns what tables call a rule: its id, or its title if the id is a long number, as that of a Sigma rule.</summary>
+    public static string RuleName(string id, string title) =>
+        id.Length > 36 && Guid.TryParse(id.AsSpan(id.Length - 36), out _) ? Printable(title) : id;
+
+    /// <summary>Returns a text in which control characters are escaped.</summary>
+    public static string Printable(string text) => EventText.Printable(text);
+
+    /// <summary>
+    /// Returns JSON byte for byte as the replicas sent it, if a program reads it. On a terminal, characters that could disguise a
+    /// line are replaced by equivalent escapes.
+    /// </summary>
+    public static string Json(ParseResult parse, string json) => IsTerminal(parse) ? Printable(json) : json;
+
+    /// <summary>Prints a value as JSON in one line. What is null is left out.</summary>
+    public static void PrintJson<T>(ParseResult parse, T value) =>
+        parse.InvocationConfiguration.Output.WriteLine(Json(parse, JsonSerializer.Serialize(value, Readable)));
+
+    private static bool IsTerminal(ParseResult parse) =>
+        ReferenceEquals(parse.InvocationConfiguration.Output, Console.Out) && !Console.IsOutputRedirected;
+}

@@ -1,0 +1,40 @@
+using System.Globalization;
+using Massif.Client;
+
+namespace Massif.Cli;
+
+/// <summary>The outputs of a domain as a table.</summary>
+internal static class OutputTable
+{
+    /// <summary>Returns the outputs as a table.</summary>
+    public static TextTable Of(IReadOnlyList<OutputReport> outputs)
+    {
+        var table = new TextTable("OUTPUT", "GATEWAY", "STATE", "POSITION", "RECORDS", "WAITING", "SINCE", "REFUSED", "NOTE");
+        foreach (var output in outputs)
+        {
+            table.Row(
+                output.Name,
+                output.Gateway,
+                StateOf(output),
+                Number(output.Position),
+                Number(output.Records),
+                Number(output.LagEvents),
+                (output.WaitingSince ?? output.StandsSince) is { } since ? Age(DateTimeOffset.UtcNow - since) : "-",
+                Number(output.Refused),
+                Output.Printable(output.Trouble ?? ""));
+        }
+
+        return table;
+    }
+
+    private static string StateOf(OutputReport output)
+    {
+        if (output.Paused) return "paused";
+        return output.IsStuck || output.Trouble is not null ? "stuck" : "works";
+    }
+
+    private static string Number(IFormattable number) => number.ToString(null, CultureInfo.InvariantCulture);
+
+    private static string Age(TimeSpan age) => string.Create(
+        CultureInfo.InvariantCulture, $"{Math.Max(0, age.TotalSeconds):0.0} s");
+}

@@ -1,0 +1,163 @@
+using System.CommandLine;
+using System.Globalization;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif status</c>: compares the state of the replicas.</summary>
+internal static class StatusCommand
+{
+    /// <summary>Makes the command.</summary>
+    public static Command Create()
+    {
+        var domain = OperatorAccess.DomainOption();
+        var timeout = OperatorAccess.TimeoutOption();
+        var json = new Option<bool>("--json") { Description = "Print one JSON object." };
+        var command = new Command(
+            "status",
+            "Show the health of a domain. Asks all replicas whether a new event would be agreed on and stored, and whether the outputs " +
+            "are writing. If not, it prints the cause and a command that helps. It also reports each replica that is behind, differs, " +
+            "or is silent, and the feature level. Streams and the replicated state are compared at the latest point that f + 1 replicas " +
+            "report. Process IDs, counters, and similar values come from a single replica and are not confirmed by the others.\n\n" +
+            "Exit status:\n0: The domain is operational; there may be warnings.\n1: The domain is not operational.\n2: Invalid " +
+            "arguments or configuration.")
+        {
+            domain, timeout, json,
+        };
+        command.SetAction((parse, cancel) => RunAsync(
+            parse, parse.GetValue(domain)!, parse.GetValue(timeout), parse.GetValue(json), cancel));
+        return command.WithExamples("massif status --domain /etc/massif", "massif status --json | jq .agreed");
+    }
+
+    private static async Task<int> RunAsync(ParseResult parse, string directory, int? timeout, bool json, CancellationToken cancel)
+    {
+        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        using var client = new VotingClient(options.Within(timeout));
+        var status = await client.GetFullStatusAsync(cancel);
+        if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(status.ToJson());
+        else Print(parse, status);
+        return status.Trouble is null ? ExitCodes.Ok : ExitCodes.Failed;
+    }
+
+    private static void Print(ParseResult parse, DomainStatus status)
+    {
+        var output = parse.InvocationConfiguration.Output;
+        var verdict = !status.Agreed ? "NOT AGREED" : status.Replicas.Count == 1 ? "well, but nobody checks a single core" : "agreed";
+        if (status is { Agreed: true, Trouble: not null }) verdict += ", but AN OUTPUT STANDS STILL";
+        output.WriteLine(Output.Printable($"Domain {status.Domain}: {status.Replicas.Count} replicas, f = {status.Faults}: {verdict}"));
+        if (status.Trouble is { } trouble) output.WriteLine(Output.Printable(trouble));
+        foreach (var warning in status.Warnings) output.WriteLine(Output.Printable($"WARNING: {warning}"));
+        if (status.FeatureLevel is { } level) output.WriteLine($"Feature level {Number(level)}{LevelHint(level)}");
+        output.WriteLine();
+        Replicas(status).Print(parse);
+        if (status.Streams.Count > 0)
+        {
+            output.WriteLine();
+            Streams(status).Print(parse);
+        }
+
+        if (status.Outputs.Count > 0)
+        {
+            output.WriteLine();
+            OutputTable.Of(status.Outputs).Print(parse);
+        }
+
+        if (status.Replicas.Any(replica => replica.Report?.Members.Count > 0))
+        {
+            output.WriteLine();
+            Members(status).Print(parse);
+        }
+
+        foreach (var line in Troubles(status)) output.WriteLine(Output.Printable(line));
+    }
+
+    private static string LevelHint(int level) => level switch
+    {
+        < FeatureLevels.Newest => $"; level {FeatureLevels.Newest} is available. After upgrading all nodes, run: massif domain upgrade",
+        > FeatureLevels.Newest => $"; this version of Massif supports levels up to {FeatureLevels.Newest}. Install a newer version.",
+        _ => "",
+    };
+
+    private static TextTable Replicas(DomainStatus status)
+    {
+        var table = new TextTable("REPLICA", "STATE", "PID", "START", "EPOCH", "VOTE LOG", "EVENTS", "ALARMS", "JOURNAL", "LINKS", "NOTE");
+        foreach (var replica in status.Replicas)
+        {
+            var said = replica.Report;
+            table.Row(
+                replica.Id,
+                new(Output.Word(replica.State), Output.ColourOf(Output.Word(replica.State))),
+                Number(said?.ProcessId),
+                Number(said?.StartCounter),
+                Number(said?.Epoch),
+                new(said?.VoteLog ?? "-", Output.ColourOf(said?.VoteLog ?? "")),
+                Number(said?.EventsDelivered),
+                Number(said?.Alarms),
+                said is null ? "-" : Bytes(said.JournalBytes),
+                said is null ? "-" : $"{said.Peers.Count(peer => peer.Up)}/{said.Peers.Count}",
+                replica.Note ?? "");
+        }
+
+        return table;
+    }
+
+    private static TextTable Streams(DomainStatus status)
+    {
+        var table = new TextTable("EDGE", "CLASS", "INCARNATION", "BATCH", "CHAINED DIGEST", "AGREEING");
+        foreach (var stream in status.Streams)
+        {
+            table.Row(
+                stream.Edge,
+                stream.Class == 0 ? "bulk" : "urgent",
+                stream.Incarnation,
+                Number(stream.Seq),
+                stream.Digest is { Length: > 16 } digest ? digest[..16] : "-",
+                string.Join(' ', stream.Agreeing));
+        }
+
+        return table;
+    }
+
+    private static TextTable Members(DomainStatus status)
+    {
+        var table = new TextTable("MEMBER", "OF", "ADDRESS", "STATE", "LOAD", "BATCHES", "NOTE");
+        foreach (var replica in status.Replicas)
+        {
+            foreach (var member in replica.Report?.Members ?? [])
+            {
+                table.Row(
+                    Output.Printable(member.Id),
+                    replica.Id,
+                    Output.Printable(member.Address),
+                    member.Trouble is null ? "helps" : "away",
+                    string.Create(CultureInfo.InvariantCulture, $"{member.Load} %"),
+                    Number(member.Batches),
+                    Output.Printable(member.Trouble ?? ""));
+            }
+        }
+
+        return table;
+    }
+
+    private static IEnumerable<string> Troubles(DomainStatus status)
+    {
+        foreach (var replica in status.Replicas)
+        {
+            if (replica.Report is not { } said) continue;
+            if (said.DiskTrouble is { } trouble) yield return $"{replica.Id}: the disk accepts no new data: {trouble}";
+            if (said.ArchiveTrouble is { } search) yield return $"{replica.Id}: new events cannot be searched there: {search}";
+            if (said.OrderTrouble is { } order) yield return $"{replica.Id}: {order}";
+            if (said.Peers.Where(peer => !peer.Up).Select(peer => peer.Id).ToArray() is { Length: > 0 } down)
+                yield return $"{replica.Id}: no link to {string.Join(", ", down)}";
+            var reasons = said.Reasons.Where(reason => reason.Count > 0)
+                .Select(reason => $"{reason.InWords} {Number(reason.Count)}").ToArray();
+            if (reasons.Length > 0) yield return $"{replica.Id}: detected {string.Join(", ", reasons)}";
+        }
+    }
+
+    private static string Number(IFormattable? number) => number?.ToString(null, CultureInfo.InvariantCulture) ?? "-";
+
+    private static string Bytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1048576.0:0.0} MiB");
+}

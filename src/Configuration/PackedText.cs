@@ -1,0 +1,42 @@
+using System.Buffers.Text;
+using System.IO.Compression;
+using System.Text;
+
+namespace Massif.Configuration;
+
+/// <summary>Makes a long text of rules short enough for a decision: <c>packed: BASE64</c>, of Brotli (RFC 7932).</summary>
+public static class PackedText
+{
+    /// <summary>Longest text in bytes of UTF-8: 16 MiB. A short text that becomes longer is refused.</summary>
+    public const int BytesMax = 16 * 1024 * 1024;
+
+    private const string Start = "packed: ";
+    private const int PlainMax = 256 * 1024;
+
+    /// <summary>Returns the text as it is signed: packed if it is longer than 256 KiB.</summary>
+    public static string Pack(string text)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        if (text.Length <= PlainMax) return text;
+        var bytes = Encoding.UTF8.GetBytes(text);
+        var packed = new byte[BrotliEncoder.GetMaxCompressedLength(bytes.Length)];
+        return BrotliEncoder.TryCompress(bytes, packed, out var length, quality: 9, window: 24)
+            ? $"{Start}{Convert.ToBase64String(packed.AsSpan(0, length))}\n"
+            : throw new InvalidOperationException("Brotli needs more room than it said.");
+    }
+
+    /// <summary>Returns the text as it was written; null if it is not what <see cref="Pack"/> makes, with the reason.</summary>
+    public static string? Unpack(string text, out string mistake)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        mistake = "";
+        if (!text.StartsWith(Start, StringComparison.Ordinal)) return text;
+        var base64 = text.AsSpan(Start.Length).TrimEnd('\n');
+        var packed = new byte[Base64.GetMaxDecodedFromUtf8Length(base64.Length)];
+        mistake = "is not base64";
+        if (!Convert.TryFromBase64Chars(base64, packed, out var length)) return null;
+        mistake = "is not a text that was packed with Brotli, or is longer than 16 MiB";
+        var plain = new byte[BytesMax];
+        return BrotliDecoder.TryDecompress(packed.AsSpan(0, length), plain, out var read) ? Encoding.UTF8.GetString(plain, 0, read) : null;
+    }
+}

@@ -1,0 +1,162 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Massif.Contracts;
+
+/// <summary>Where the work on an alarm stands.</summary>
+public enum AlarmState : byte
+{
+    /// <summary>Nobody has looked at it.</summary>
+    Open,
+
+    /// <summary>Somebody looks at it.</summary>
+    Acknowledged,
+
+    /// <summary>The work is done.</summary>
+    Closed,
+
+    /// <summary>It needs no work until a time.</summary>
+    Snoozed,
+}
+
+/// <summary>One thing that happened to an alarm.</summary>
+/// <param name="Time">Agreed time.</param>
+/// <param name="By">Who did it; null if the attack went on.</param>
+/// <param name="Did">What was done, as in "assigned to alice".</param>
+/// <param name="Text">The comment; null if there is none.</param>
+public sealed record AlarmNote(DateTimeOffset Time, string? By, string Did, string? Text);
+
+/// <summary>What people did with one alarm. Equal at all correct replicas.</summary>
+/// <param name="Alarm">Id of the alarm.</param>
+/// <param name="Change">
+/// The number of its last change among those of all alarms. So of two versions the one with the greater number is the later one.
+/// </param>
+public sealed record AlarmCase(string Alarm, long Change)
+{
+    /// <summary>Most notes; of further ones the oldest are left out.</summary>
+    public const int NotesMax = 50;
+
+    /// <summary>Gets whether it is open, acknowledged or closed. <see cref="StateAt"/> also knows whether it is snoozed.</summary>
+    public AlarmState State { get; init; }
+
+    /// <summary>Gets when that state began, in agreed time.</summary>
+    public DateTimeOffset Since { get; init; }
+
+    /// <summary>Gets until when it stays closed although the attack goes on; null if it does not.</summary>
+    public DateTimeOffset? ClosedUntil { get; init; }
+
+    /// <summary>Gets who has to work on it; null for nobody.</summary>
+    public string? Assignee { get; init; }
+
+    /// <summary>Gets until when it needs no work; null if it is not snoozed.</summary>
+    public DateTimeOffset? SnoozedUntil { get; init; }
+
+    /// <summary>Gets what happened, oldest first.</summary>
+    public ImmutableArray<AlarmNote> Notes { get; init; } = [];
+
+    /// <summary>Gets how many older notes are left out.</summary>
+    public int NotesOmitted { get; init; }
+
+    /// <summary>Returns the state at a time.</summary>
+    public AlarmState StateAt(DateTimeOffset now) =>
+        State != AlarmState.Closed && SnoozedUntil > now ? AlarmState.Snoozed : State;
+
+    /// <summary>Returns it with one more note.</summary>
+    public AlarmCase With(AlarmNote note) => Notes.Length < NotesMax
+        ? this with { Notes = Notes.Add(note) }
+        : this with { Notes = Notes.RemoveAt(0).Add(note), NotesOmitted = NotesOmitted + 1 };
+
+    /// <summary>Returns it as JSON; equal ones give equal bytes.</summary>
+    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, AlarmCaseJson.Readable.AlarmCase);
+
+    /// <summary>Reads what <see cref="ToJson"/> returned; null if it is something else.</summary>
+    public static AlarmCase? FromJson(string json)
+    {
+        var one = AlarmCaseJson.TryRead(json, AlarmCaseJson.Readable.AlarmCase);
+        return one is { Alarm: not null, Notes.IsDefault: false } ? one : null;
+    }
+}
+
+/// <summary>An exception: a rule raises no alarms for a key until a time.</summary>
+/// <param name="Number">Its number, from 1; never used again.</param>
+/// <param name="Rule">Id of the rule.</param>
+/// <param name="Key">The fields that an alarm must have.</param>
+/// <param name="Since">When it began, in agreed time.</param>
+/// <param name="Until">When it ends, in agreed time.</param>
+/// <param name="By">Who made it.</param>
+/// <param name="Reason">Why.</param>
+/// <param name="Alarm">Id of the alarm from which it was made.</param>
+public sealed record AlarmException(
+    long Number,
+    string Rule,
+    ImmutableArray<ExceptionField> Key,
+    DateTimeOffset Since,
+    DateTimeOffset Until,
+    string By,
+    string Reason,
+    string Alarm)
+{
+    /// <summary>How long it stays in the list after its end, so that people can review it.</summary>
+    public static readonly TimeSpan KeptAfterEnd = TimeSpan.FromDays(30);
+
+    /// <summary>Gets whether an alarm must have no other field in its key.</summary>
+    [JsonPropertyName("exact")]
+    public bool IsExact { get; init; }
+
+    /// <summary>Gets who ended it before its time; null if nobody did.</summary>
+    public string? EndedBy { get; init; }
+
+    /// <summary>Returns whether it holds at a time.</summary>
+    public bool HoldsAt(DateTimeOffset now) => now < Until;
+
+    /// <summary>Returns it as JSON; equal ones give equal bytes.</summary>
+    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, AlarmCaseJson.Readable.AlarmException);
+
+    /// <summary>Reads what <see cref="ToJson"/> returned; null if it is something else.</summary>
+    public static AlarmException? FromJson(string json)
+    {
+        var one = AlarmCaseJson.TryRead(json, AlarmCaseJson.Readable.AlarmException);
+        return one is { Rule: not null, Key.IsDefault: false, By: not null, Reason: not null } ? one : null;
+    }
+}
+
+/// <summary>Writes and reads cases and exceptions as JSON.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    Converters = [typeof(AlarmStateConverter)])]
+[JsonSerializable(typeof(AlarmCase))]
+[JsonSerializable(typeof(AlarmException))]
+internal sealed partial class AlarmCaseJson : JsonSerializerContext
+{
+    /// <summary>Gets the context that does not escape quotes, signs and letters.</summary>
+    public static AlarmCaseJson Readable => Relaxed.Context;
+
+    /// <summary>Reads a text; null if it is something else, because a faulty replica may send anything.</summary>
+    public static T? TryRead<T>(string json, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)
+        where T : class
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, type);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Created at its first use, because the order of static fields in a partial class is not defined.</summary>
+    private static class Relaxed
+    {
+        public static readonly AlarmCaseJson Context = new(new JsonSerializerOptions(Default.Options)
+        {
+            Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        });
+    }
+}
+
+/// <summary>Writes states as words.</summary>
+internal sealed class AlarmStateConverter()
+    : JsonStringEnumConverter<AlarmState>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false);

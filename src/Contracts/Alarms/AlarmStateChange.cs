@@ -1,0 +1,18 @@
+namespace Massif.Contracts;
+
+/// <summary>What a history entry says about the state of an alarm.</summary>
+/// <param name="Alarm">Id of the alarm.</param>
+/// <param name="IsClosed">Whether it was closed. Otherwise it was acknowledged, reopened or snoozed.</param>
+/// <param name="Until">Until when it stays closed even if it fires again; null if it does not.</param>
+public readonly record struct AlarmStateChange(string Alarm, bool IsClosed, DateTimeOffset? Until)
+{
+    /// <summary>Returns the state changes in a history entry.</summary>
+    public static IEnumerable<AlarmStateChange> In(PastDecision decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        return from change in decision.Details ?? decision.Changes.Select(Level1AlarmLines.Read).OfType<Change>()
+               where change.Code is "alarm.closed" or "alarm.acknowledged" or "alarm.reopened" or "alarm.snoozed"
+               let isClosed = change.Code == "alarm.closed"
+               select new AlarmStateChange(change["alarm"] ?? "", isClosed, isClosed ? change.TimeOf("until") : null);
+    }
+}

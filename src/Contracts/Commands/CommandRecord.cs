@@ -1,0 +1,179 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Reb.Protocol;
+
+namespace Massif.Contracts;
+
+/// <summary>Where a command stands, over all its edges or at one of them.</summary>
+public enum CommandStage : byte
+{
+    /// <summary>It waits until a second person approves it.</summary>
+    Proposed,
+
+    /// <summary>It has no effect; it shows what a rule would have done.</summary>
+    Simulated,
+
+    /// <summary>It is on its way.</summary>
+    Sent,
+
+    /// <summary>It is in force.</summary>
+    Active,
+
+    /// <summary>It is not in force. The edge tries again.</summary>
+    Failed,
+
+    /// <summary>The own limits of the edge forbid it.</summary>
+    Refused,
+
+    /// <summary>Its time is over.</summary>
+    Expired,
+
+    /// <summary>It was ended before its time.</summary>
+    Undone,
+
+    /// <summary>It was a question, and was answered.</summary>
+    Answered,
+}
+
+/// <summary>A command at one edge.</summary>
+/// <param name="Id">Id of the edge.</param>
+/// <param name="State">Where it stands there.</param>
+/// <param name="Detail">Why; null if there is nothing to say.</param>
+/// <param name="Since">Since when, in agreed time.</param>
+public sealed record CommandPlace(string Id, CommandStage State, string? Detail, DateTimeOffset Since)
+{
+    /// <summary>The detail of a command whose time was over before the edge said anything: it may never have got there.</summary>
+    public const string NeverConfirmed = "the edge never confirmed it";
+
+    /// <summary>Gets the id of the command that it replaces there, until the edge has answered; else null.</summary>
+    public string? Replaces { get; init; }
+
+    /// <summary>Gets whether the command has ended, but the edge has not said yet that it has no effect any more.</summary>
+    [JsonIgnore]
+    public bool IsNotLifted => State is CommandStage.Undone or CommandStage.Expired or CommandStage.Refused
+        && Detail?.StartsWith(CommandFollower.NotLifted, StringComparison.Ordinal) == true;
+}
+
+/// <summary>One thing that happened to a command.</summary>
+/// <param name="Time">Agreed time.</param>
+/// <param name="Did">What happened, as in "approved".</param>
+/// <param name="By">Who or what did it: a person, an operator, a rule or an edge; null for the time.</param>
+/// <param name="Text">A reason or a detail; null if there is none.</param>
+public sealed record CommandStep(DateTimeOffset Time, string Did, string? By, string? Text);
+
+/// <summary>A command to edges, and everything that became of it. Equal at all correct replicas.</summary>
+/// <param name="Id">Its id: 16 hex digits.</param>
+/// <param name="Change">The number of its last change among those of all commands: of two versions, the greater one is later.</param>
+/// <param name="Action">What it does: deny, allow, set or query.</param>
+/// <param name="Target">To what: addresses, or the name of a setting.</param>
+/// <param name="State">Where it stands.</param>
+/// <param name="By">Who ordered it, or <c>rule NAME</c>.</param>
+/// <param name="From">When it was ordered, in agreed time.</param>
+/// <param name="Until">When it ends, in agreed time.</param>
+public sealed record CommandRecord(
+    string Id,
+    long Change,
+    CommandDeed Action,
+    string Target,
+    CommandStage State,
+    string By,
+    DateTimeOffset From,
+    DateTimeOffset Until)
+{
+    /// <summary>Most steps; with further ones the oldest reports of edges are left out.</summary>
+    public const int StepsMax = 40;
+
+    /// <summary>Gets the edges, and where it stands at each.</summary>
+    public ImmutableArray<CommandPlace> Edges { get; init; } = [];
+
+    /// <summary>Gets whether it is for all edges, also for those that are added later.</summary>
+    public bool IsForAll { get; init; }
+
+    /// <summary>Gets for how long it holds after it was approved, in seconds.</summary>
+    public long Seconds { get; init; }
+
+    /// <summary>Gets the value of a setting.</summary>
+    public string? Value { get; init; }
+
+    /// <summary>Gets why it was ordered.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Gets the id of the alarm behind it.</summary>
+    public string? Alarm { get; init; }
+
+    /// <summary>Gets what happened, oldest first.</summary>
+    public ImmutableArray<CommandStep> Steps { get; init; } = [];
+
+    /// <summary>Gets whether it can still take effect, or does.</summary>
+    [JsonIgnore]
+    public bool IsOpen => State is CommandStage.Proposed or CommandStage.Sent or CommandStage.Active or CommandStage.Failed;
+
+    /// <summary>Gets whether its time was over before any edge had it in force, as far as the cores know.</summary>
+    [JsonIgnore]
+    public bool IsNeverConfirmed => State == CommandStage.Expired
+        && Edges.All(place => place.State != CommandStage.Expired || place.Detail == CommandPlace.NeverConfirmed);
+
+    /// <summary>Returns whether it is of interest at a time: it can take effect, or shows what a rule would do now.</summary>
+    public bool IsPresentAt(DateTimeOffset now) => IsOpen || (State == CommandStage.Simulated && Until > now) || IsNotLiftedAt(now);
+
+    /// <summary>Returns whether it has ended, but may still take effect at some edge.</summary>
+    /// <remarks>An edge that is away ends it at its time. One whose enforcer fails says so after each attempt, at least hourly.</remarks>
+    public bool IsNotLiftedAt(DateTimeOffset now) => !IsOpen && Edges.Any(place =>
+        place.IsNotLifted && (Until > now || (place.Detail != CommandFollower.NotLifted && now - place.Since < TimeSpan.FromDays(1))));
+
+    /// <summary>Returns it with one more step.</summary>
+    public CommandRecord With(CommandStep step)
+    {
+        if (Steps.Length < StepsMax) return this with { Steps = Steps.Add(step) };
+        // An edge can report as often as it likes. That must not push out what people did.
+        var ofEdge = Steps.ToList().FindIndex(1, one => Edges.Any(place => place.Id == one.By));
+        return this with { Steps = Steps.RemoveAt(Math.Max(1, ofEdge)).Add(step) };
+    }
+
+    /// <summary>Returns it as JSON; equal ones give equal bytes.</summary>
+    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, CommandJson.Readable.CommandRecord);
+
+    /// <summary>Reads what <see cref="ToJson"/> returned; null if it is something else.</summary>
+    public static CommandRecord? FromJson(string json)
+    {
+        try
+        {
+            var one = JsonSerializer.Deserialize(json, CommandJson.Readable.CommandRecord);
+            return one is { Id: not null, Target: not null, By: not null, Edges.IsDefault: false, Steps.IsDefault: false } ? one : null;
+        }
+        catch (JsonException)
+        {
+            return null; // A faulty replica may send anything.
+        }
+    }
+}
+
+/// <summary>Writes and reads commands as JSON.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    Converters = [typeof(CommandStageConverter), typeof(CommandDeedConverter)])]
+[JsonSerializable(typeof(CommandRecord))]
+internal sealed partial class CommandJson : JsonSerializerContext
+{
+    /// <summary>Gets the context that does not escape quotes, signs and letters.</summary>
+    public static CommandJson Readable => Relaxed.Context;
+
+    /// <summary>Created at its first use, because the order of static fields in a partial class is not defined.</summary>
+    private static class Relaxed
+    {
+        public static readonly CommandJson Context = new(new JsonSerializerOptions(Default.Options)
+        {
+            Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        });
+    }
+}
+
+/// <summary>Writes stages as words.</summary>
+internal sealed class CommandStageConverter()
+    : JsonStringEnumConverter<CommandStage>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false);
+
+/// <summary>Writes deeds as words.</summary>
+internal sealed class CommandDeedConverter()
+    : JsonStringEnumConverter<CommandDeed>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false);

@@ -1,0 +1,207 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Contracts;
+
+/// <summary>What a person can do with commands to edges.</summary>
+public enum CommandDeed : byte
+{
+    /// <summary>Blocks addresses.</summary>
+    Deny,
+
+    /// <summary>Lets addresses through, whatever rules and other commands say.</summary>
+    Allow,
+
+    /// <summary>Ends commands before their time.</summary>
+    Undo,
+
+    /// <summary>Lets commands take effect that wait for a second person.</summary>
+    Approve,
+
+    /// <summary>Changes a setting of edges for some time.</summary>
+    Set,
+
+    /// <summary>Asks edges a question.</summary>
+    Query,
+
+    /// <summary>Decides who has to approve what, and what is never blocked.</summary>
+    Policy,
+}
+
+/// <summary>What a person wants of edges: a small text that the person signs, and all cores put into their one order.</summary>
+/// <param name="Deed">What it is.</param>
+public sealed partial record CommandRequest(CommandDeed Deed)
+{
+    /// <summary>Most addresses, or other commands, of one request.</summary>
+    public const int TargetsMax = 1_000;
+
+    /// <summary>Longest reason or value, in characters.</summary>
+    public const int TextMax = 250;
+
+    /// <summary>The allowed form of the id of a command, for messages.</summary>
+    public const string IdForm = "16 hex digits";
+
+    /// <summary>The shortest time for which a command holds.</summary>
+    public static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(10);
+
+    /// <summary>The longest time for which a command holds.</summary>
+    public static readonly TimeSpan LengthMax = TimeSpan.FromDays(366);
+
+    /// <summary>The time for which a command holds when nothing else is said.</summary>
+    public static readonly TimeSpan LengthDefault = TimeSpan.FromHours(1);
+
+    /// <summary>Gets the addresses to block or to let through.</summary>
+    public IReadOnlyList<AddressRange> Addresses { get; init; } = [];
+
+    /// <summary>Gets the ids of the edges; empty for all of them.</summary>
+    public IReadOnlyList<string> Edges { get; init; } = [];
+
+    /// <summary>Gets for how long it holds.</summary>
+    public TimeSpan Length { get; init; } = LengthDefault;
+
+    /// <summary>Gets the commands that end or are approved: 16 hex digits each.</summary>
+    public IReadOnlyList<string> Commands { get; init; } = [];
+
+    /// <summary>Gets the name of the setting, or the question.</summary>
+    public string? Setting { get; init; }
+
+    /// <summary>Gets the value of the setting.</summary>
+    public string? Value { get; init; }
+
+    /// <summary>Gets the reason; null if there is none.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Gets the policy.</summary>
+    public CommandPolicy? Policy { get; init; }
+
+    /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
+    public static CommandRequest? Parse(string text, ConfigErrors errors)
+    {
+        ArgumentNullException.ThrowIfNull(errors);
+        var before = errors.Count;
+        if (YamlDocument.Parse("commands", text, errors) is not { } root) return null;
+        var request = new CommandRequest(root.Enum<CommandDeed>("do"));
+        request = request.Deed switch
+        {
+            CommandDeed.Deny or CommandDeed.Allow => WithPlace(root, request with
+            {
+                Addresses = ReadRanges(root, "addresses", 1),
+            }),
+            CommandDeed.Undo or CommandDeed.Approve => request with
+            {
+                Commands = ReadWords(root, "commands", IsId, IdForm),
+            },
+            CommandDeed.Set => WithPlace(root, request with
+            {
+                Setting = root.Text("setting", pattern: SettingForm(), allowed: "the name of a setting"),
+                Value = Short(root, "value"),
+            }),
+            CommandDeed.Query => WithPlace(root, request with
+            {
+                Setting = root.Text("setting", pattern: SettingForm(), allowed: "the name of a question"),
+            }),
+            _ => request with { Policy = CommandPolicy.Read(root) },
+        };
+        if (root.Has("reason")) request = request with { Reason = Short(root, "reason") };
+        root.End();
+        return errors.Count == before ? request : null;
+    }
+
+    /// <summary>Returns whether a text has the form of the id of a command.</summary>
+    public static bool IsId(string text) => Id().IsMatch(text);
+
+    /// <summary>Describes the request, in lines for people.</summary>
+    public IReadOnlyList<string> Changes() => ChangeWording.Lines(Describe());
+
+    /// <summary>Describes the request as codes.</summary>
+    public IReadOnlyList<Change> Describe()
+    {
+        Change Timed(Change change) => change.With(("edges", Edges), ("seconds", Length), ("reason", Reason));
+        return Deed switch
+        {
+            CommandDeed.Deny => [.. Addresses.Select(one => Timed(Change.Of("address.denied", ("address", one))))],
+            CommandDeed.Allow => [.. Addresses.Select(one => Timed(Change.Of("address.allowed", ("address", one))))],
+            CommandDeed.Undo => [.. Commands.Select(one => Change.Of("command.undone", ("command", one), ("reason", Reason)))],
+            CommandDeed.Approve => [.. Commands.Select(one => Change.Of("command.approved", ("command", one), ("reason", Reason)))],
+            CommandDeed.Set => [Timed(Change.Of("edge.setting_changed", ("setting", Setting), ("value", Value)))],
+            CommandDeed.Query => [Change.Of("edge.queried", ("query", Setting), ("edges", Edges), ("reason", Reason))],
+            _ => Policy!.Describe(),
+        };
+    }
+
+    /// <summary>Returns a length of time as people write it, such as <c>90 min</c>.</summary>
+    public static string Shown(TimeSpan length) => ReleasedWording.Duration(length);
+
+    /// <summary>Returns the text, which <see cref="Parse"/> reads.</summary>
+    public override string ToString()
+    {
+        var text = new StringBuilder();
+        void Line(string line) => text.Append(line).Append('\n');
+        string List(IEnumerable<string> items) => $"[{string.Join(", ", items.Select(one => $"\"{one}\""))}]";
+        Line($"do: {YamlMap.Word(Deed)}");
+        if (Addresses.Count > 0) Line($"addresses: {List(Addresses.Select(one => one.ToString()))}");
+        if (Commands.Count > 0) Line($"commands: {List(Commands)}");
+        if (Setting is not null) Line($"setting: {YamlText.Quoted(Setting)}");
+        if (Value is not null) Line($"value: {YamlText.Quoted(Value)}");
+        if (Deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Set or CommandDeed.Query)
+        {
+            if (Edges.Count > 0) Line($"edges: {List(Edges)}");
+            Line(string.Create(CultureInfo.InvariantCulture, $"seconds: {(long)Length.TotalSeconds}"));
+        }
+
+        if (Policy is not null) text.Append(Policy);
+        if (Reason is not null) Line($"reason: {YamlText.Quoted(Reason)}");
+        return text.ToString();
+    }
+
+    /// <summary>Reads a list of addresses and networks. Each mistake is reported with its reason.</summary>
+    public static IReadOnlyList<AddressRange> ReadRanges(YamlMap root, string key, int min)
+    {
+        ArgumentNullException.ThrowIfNull(root);
+        var ranges = new List<AddressRange>();
+        foreach (var item in root.List(key, min, TargetsMax))
+        {
+            var mistake = $"is {item.Kind}";
+            if (item is YamlScalar { Text: var text } && AddressRange.Parse(text, out mistake) is { } range) ranges.Add(range);
+            else root.Error(item, mistake, "addresses and networks such as 192.0.2.7 or 192.0.2.0/24");
+        }
+
+        return ranges;
+    }
+
+    private static List<string> ReadWords(YamlMap root, string key, Func<string, bool> isOne, string allowed)
+    {
+        var words = new List<string>();
+        foreach (var item in root.List(key, 1, TargetsMax))
+        {
+            if (item is YamlScalar { Text: var text } && isOne(text)) words.Add(text);
+            else root.Error(item, "has another form", allowed);
+        }
+
+        return [.. words.Distinct()]; // Nobody means the same thing twice.
+    }
+
+    private static CommandRequest WithPlace(YamlMap root, CommandRequest request) => request with
+    {
+        Edges = root.Has("edges") ? ReadWords(root, "edges", one => DomainNames.IsValid(one), DomainNames.Format) : [],
+        Length = TimeSpan.FromSeconds(root.Integer(
+            "seconds", (long)LengthMin.TotalSeconds, (long)LengthMax.TotalSeconds, (long)LengthDefault.TotalSeconds)),
+    };
+
+    private static string Short(YamlMap root, string key)
+    {
+        var text = root.Text(key);
+        if (text.Length <= TextMax) return text;
+        root.Error(key, string.Create(CultureInfo.InvariantCulture, $"has {text.Length} characters"), $"at most {TextMax} characters");
+        return "";
+    }
+
+    [GeneratedRegex(@"^[0-9a-f]{16}\z")]
+    private static partial Regex Id();
+
+    [GeneratedRegex(@"^[a-z][a-z0-9_.-]{0,47}\z")]
+    private static partial Regex SettingForm();
+}

@@ -1,0 +1,97 @@
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Contracts;
+
+/// <summary>Describes the change from one description to the next.</summary>
+public static class DomainDifference
+{
+    /// <summary>Returns one line for each difference; empty if there is none. Equal descriptions give equal lines.</summary>
+    public static IReadOnlyList<string> Between(DomainDescription before, DomainDescription after) =>
+        ChangeWording.Lines(Describe(before, after));
+
+    /// <summary>Returns the differences as codes.</summary>
+    public static IReadOnlyList<Change> Describe(DomainDescription before, DomainDescription after)
+    {
+        ArgumentNullException.ThrowIfNull(before);
+        ArgumentNullException.ThrowIfNull(after);
+        var changes = new List<Change>();
+        for (var i = 0; i < after.Nodes.Count; i++)
+            if (OfNode(i < before.Nodes.Count ? before.Nodes[i] : null, after.Nodes[i]) is { } change) changes.Add(change);
+        if (after.RestartState is { } state) changes.Add(Change.Of("domain.restart_state", ("state", state.ToString()[..16])));
+        changes.AddRange(RestartNotes(after));
+        changes.AddRange(OfOperators(before, after));
+        Number(FeatureLevels.Key, before.FeatureLevel, after.FeatureLevel);
+        Number("f", before.Quorums.Faults, after.Quorums.Faults);
+        Number("k", before.Quorums.Recovering, after.Quorums.Recovering);
+        Number("t", before.PathFaults, after.PathFaults);
+        foreach (var constant in ProtocolConstants.All) Number(constant.Key, constant.Get(before.Protocol), constant.Get(after.Protocol));
+        changes.AddRange(OfChannels(before.Channels, after.Channels));
+        return changes;
+
+        void Number(string key, int from, int to)
+        {
+            if (from != to) changes.Add(Change.Of("domain.setting_changed", ("key", key), ("from", from), ("to", to)));
+        }
+    }
+
+    /// <summary>Describes the restart with which an epoch began.</summary>
+    public static IReadOnlyList<Change> DescribeRestart(DomainDescription domain)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        var replaced = domain.Members.Where(node => node.Since == domain.Epoch).Select(node => Of("node.replaced", node));
+        return [Change.Of("domain.restarted"), .. RestartNotes(domain), .. replaced];
+    }
+
+    private static IEnumerable<Change> RestartNotes(DomainDescription domain) =>
+        domain.RestartNotes.Select(note => Change.Of("domain.restart_note", ("note", note)));
+
+    private static Change Of(string code, DomainNode node) => Change.Of(code, ("role", YamlMap.Word(node.Role)), ("node", node.Id));
+
+    private static Change? OfNode(DomainNode? before, DomainNode after)
+    {
+        if (before is null || before.Role == NodeRole.Retired) return after.Role == NodeRole.Retired ? null : Of("node.added", after);
+        if (after.Role == NodeRole.Retired) return Of("node.removed", before);
+        if (!NextDomain.IsSame(before, after)) return Of("node.replaced", after);
+        var change = Change.Of(
+            "node.changed",
+            ("node", after.Id),
+            ("mac_key", !before.EndToEndKeys.Agreement.Equals(after.EndToEndKeys.Agreement)),
+            ("addresses", before.Addresses.SequenceEqual(after.Addresses) ? null : string.Join(", ", after.Addresses)),
+            ("api", before.ApiAddress == after.ApiAddress ? null : $"{after.ApiAddress}"));
+        return change.Args.Count > 1 ? change : null;
+    }
+
+    private static IEnumerable<Change> OfChannels(IReadOnlyList<DomainChannel> before, IReadOnlyList<DomainChannel> after)
+    {
+        foreach (var one in after)
+        {
+            var known = before.FirstOrDefault(other => other.Name == one.Name);
+            if (known == one) continue;
+            yield return Change.Of(
+                known is null ? "channel.added" : "channel.changed",
+                ("channel", one.Name), ("class", YamlMap.Word(one.Class)), ("paths", YamlMap.Word(one.Paths)));
+        }
+
+        foreach (var gone in before.Where(one => !after.Any(other => other.Name == one.Name)))
+            yield return Change.Of("channel.removed", ("channel", gone.Name));
+        var isSame = before.Count == after.Count && !before.Except(after).Any();
+        if (isSame && !before.SequenceEqual(after)) yield return Change.Of("channels.reordered");
+    }
+
+    private static IEnumerable<Change> OfOperators(DomainDescription before, DomainDescription after)
+    {
+        foreach (var one in after.Operators)
+        {
+            var known = before.Operators.FirstOrDefault(other => other.Id == one.Id);
+            var code = known is null ? "operator.added"
+                : !known.Key.Equals(one.Key) ? "operator.rekeyed"
+                : known.Role != one.Role ? "operator.role_changed"
+                : null;
+            if (code is not null) yield return Change.Of(code, ("operator", one.Id), ("role", YamlMap.Word(one.Role)));
+        }
+
+        foreach (var gone in before.Operators.Where(one => !after.Operators.Any(other => other.Id == one.Id)))
+            yield return Change.Of("operator.removed", ("operator", gone.Id));
+    }
+}

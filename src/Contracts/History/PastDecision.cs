@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Contracts;
+
+/// <summary>A decision that all replicas put into their order.</summary>
+/// <param name="Number">Its number, from 1.</param>
+/// <param name="Time">Agreed time.</param>
+/// <param name="DecidedAt">When it was signed, by the operator's clock.</param>
+/// <param name="Operator">Who signed it.</param>
+/// <param name="Kind">What it was about.</param>
+/// <param name="Epoch">The epoch in which it holds.</param>
+/// <param name="Changes">What changed, one line each, in the <see cref="ReleasedWording"/>.</param>
+public sealed record PastDecision(
+    long Number,
+    DateTimeOffset Time,
+    DateTimeOffset DecidedAt,
+    string Operator,
+    string Kind,
+    uint Epoch,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] ImmutableArray<string> Changes)
+{
+    /// <summary>Gets the changes as codes; null for a decision made at feature level 1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Change>? Details { get; init; }
+
+    /// <summary>Gets the signature; null at feature level 1, and for entries that no operator submitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DecisionProof? Proof { get; init; }
+
+    /// <summary>Reads what <see cref="ToJson"/> returned, also for <see cref="Stored"/>.</summary>
+    /// <exception cref="JsonException">It is something else.</exception>
+    public static PastDecision FromJson(ReadOnlySpan<byte> json) =>
+        JsonSerializer.Deserialize(json, DecisionJsonContext.Default.PastDecision)?.Rendered()
+        ?? throw new JsonException("This is no decision.");
+
+    /// <summary>Returns the decision as JSON; equal decisions give equal bytes.</summary>
+    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, DecisionJsonContext.Default.PastDecision);
+
+    /// <summary>Returns the form for replicated state, which has no sentences if there are codes.</summary>
+    public PastDecision Stored() => Details is null ? this : this with { Changes = default };
+
+    /// <summary>Reverses <see cref="Stored"/>.</summary>
+    public PastDecision Rendered() => Changes.IsDefault ? this with { Changes = [.. (Details ?? []).Select(ReleasedWording.Of)] } : this;
+
+    /// <summary>Returns what changed, for people.</summary>
+    public IReadOnlyList<string> Lines() => Details is null ? Changes : ChangeWording.Lines(Details);
+}
+
+/// <summary>Writes and reads decisions as JSON.</summary>
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(PastDecision))]
+internal sealed partial class DecisionJsonContext : JsonSerializerContext;

@@ -1,0 +1,222 @@
+using System.Buffers.Binary;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Contracts;
+
+/// <summary>What an output sends.</summary>
+public enum OutputContent : byte
+{
+    /// <summary>Events.</summary>
+    Events,
+
+    /// <summary>Alarms.</summary>
+    Alarms,
+
+    /// <summary>Decisions of operators.</summary>
+    Changes,
+
+    /// <summary>Events in which an edge says what it lost.</summary>
+    Gaps,
+
+    /// <summary>Faults of nodes that cores have reported.</summary>
+    Evidence,
+
+    /// <summary>Alarms and how they grow, which a notification joins into incidents.</summary>
+    Incidents,
+}
+
+/// <summary>Where a new output begins.</summary>
+public enum OutputStart : byte
+{
+    /// <summary>With what comes after its definition.</summary>
+    Now,
+
+    /// <summary>With the oldest that the cores still have.</summary>
+    Beginning,
+}
+
+/// <summary>An output: what goes where. The settings of the destination are only read by its gateway.</summary>
+/// <param name="Name">Unique name.</param>
+/// <param name="Gateway">Id of the gateway that writes it.</param>
+/// <param name="Content">What it sends.</param>
+/// <param name="Where">The condition for what it sends, in the language of rules; null for all.</param>
+/// <param name="To">The settings of the destination, with the key <c>kind</c>.</param>
+public sealed record OutputDefinition(string Name, string Gateway, OutputContent Content, string? Where, YamlMap To)
+{
+    /// <summary>If an output writes nothing for so long although something waits, and is not paused, operators are told.</summary>
+    public static readonly TimeSpan StuckAfter = TimeSpan.FromSeconds(60);
+
+    /// <summary>Gets where it begins.</summary>
+    public OutputStart From { get; init; }
+
+    /// <summary>Gets the name of the format; null for that of the destination.</summary>
+    public string? Format { get; init; }
+
+    /// <summary>Gets whether it waits until an operator lets it go on.</summary>
+    public bool Paused { get; init; }
+
+    /// <summary>Gets the longest time that a record waits for its destination. Older ones are left out and reported as a gap.</summary>
+    public TimeSpan WaitMax { get; init; } = TimeSpan.FromDays(30);
+
+    /// <summary>Gets how often an operator asked to send refused records again.</summary>
+    public int Retries { get; init; }
+
+    /// <summary>Gets the map from which it was read, for messages.</summary>
+    public required YamlMap Map { get; init; }
+
+    /// <summary>Gets a number for the settings of the destination: another one almost always has another number.</summary>
+    public ulong Destination => OutputList.HashOf(TextOf(To));
+
+    /// <summary>Returns whether another definition sends the same from the cores.</summary>
+    public bool SendsLike(OutputDefinition other) =>
+        (Name, Gateway, Content, Where) == (other?.Name, other?.Gateway, other?.Content, other?.Where);
+
+    /// <summary>Returns whether another definition says the same in every key.</summary>
+    public bool IsEqualTo(OutputDefinition other) => TextOf(Map) == TextOf(other?.Map);
+
+    /// <summary>Returns whether another definition differs at most in whether the output is paused, and in its retries.</summary>
+    public bool IsSteeredFrom(OutputDefinition other) => KeysThatDiffer(other).All(key => key is PausedKey or RetriesKey);
+
+    /// <summary>Returns the keys whose values are others in another definition.</summary>
+    public IEnumerable<string> KeysThatDiffer(OutputDefinition other)
+    {
+        ArgumentNullException.ThrowIfNull(other);
+        return Map.Entries.Concat(other.Map.Entries).Select(one => one.Key).Distinct()
+            .Where(key => TextOf(Map.Entries.GetValueOrDefault(key)) != TextOf(other.Map.Entries.GetValueOrDefault(key)));
+    }
+
+    internal const string PausedKey = "paused";
+    internal const string RetriesKey = "retries";
+
+    private static string TextOf(YamlNode? node) => node switch
+    {
+        YamlScalar scalar => $"\"{scalar.Text}\"",
+        YamlList list => $"[{string.Join(',', list.Items.Select(TextOf))}]",
+        YamlMap map => string.Concat(
+            map.Entries.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => $"{{{one.Key}:{TextOf(one.Value)}}}")),
+        _ => "",
+    };
+}
+
+/// <summary>All outputs of a domain: a text that an operator decides for all cores and gateways.</summary>
+public sealed class OutputList
+{
+    /// <summary>Most outputs of a domain.</summary>
+    public const int OutputsMax = DomainDescription.OutputsMax;
+
+    private const int ShownMax = 400; // Characters of a condition.
+
+    private OutputList(string text, IReadOnlyList<OutputDefinition> outputs) => (Text, Outputs) = (text, outputs);
+
+    /// <summary>Gets a number for the text, by which a change names the list that it replaces.</summary>
+    public string Hash => HashOf(Text).ToString("x16", CultureInfo.InvariantCulture);
+
+    /// <summary>
+    /// Gets the hash of the list that this one replaces; null if it replaces any. So of two operators who change the outputs at once, the
+    /// second one is told.
+    /// </summary>
+    public string? Replaces { get; private init; }
+
+    /// <summary>Gets a list without outputs.</summary>
+    public static OutputList Empty { get; } = new("outputs: []\n", []);
+
+    /// <summary>Gets the text.</summary>
+    public string Text { get; }
+
+    /// <summary>Gets the outputs in their order.</summary>
+    public IReadOnlyList<OutputDefinition> Outputs { get; }
+
+    /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
+    /// <param name="file">The name of the text in messages.</param>
+    /// <param name="text">The text.</param>
+    /// <param name="errors">Gets the mistakes.</param>
+    public static OutputList? Parse(string file, string text, ConfigErrors errors)
+    {
+        ArgumentNullException.ThrowIfNull(errors);
+        var before = errors.Count;
+        if (YamlDocument.Parse(file, text, errors) is not { } root) return null;
+        var outputs = new List<OutputDefinition>();
+        foreach (var map in root.Maps("outputs", 0, OutputsMax))
+        {
+            var output = Read(map);
+            if (outputs.Exists(other => other.Name == output.Name)) map.Error("name", $"\"{output.Name}\" is the name of two outputs");
+            outputs.Add(output);
+        }
+
+        var replaces = root.Has("replaces") ? root.Text("replaces") : null;
+        root.End();
+        return errors.Count == before ? new(text, outputs) { Replaces = replaces } : null;
+    }
+
+    /// <summary>
+    /// Returns the text of the list that replaces this one, with another value in one key of an output; null leaves the key out.
+    /// </summary>
+    public string With(string name, string key, string? value) => Next(Outputs.Select(output => YamlText.Of(
+        output.Map, 4, output.Name == name ? new Dictionary<string, string?> { [key] = value } : null)));
+
+    /// <summary>Returns the text of the list that replaces this one, with these outputs, each in lines after <c>  - </c>.</summary>
+    public string Next(IEnumerable<string> outputs) => // They come last, so that another one can follow.
+        $"replaces: \"{Hash}\"\noutputs:\n{string.Concat(outputs.Select(output => $"  - {output}\n"))}";
+
+    /// <summary>Returns whether the next list only pauses outputs, lets them go on, or sends refused records again.</summary>
+    public bool IsSteeredTo(OutputList next)
+    {
+        ArgumentNullException.ThrowIfNull(next);
+        return Outputs.Count == next.Outputs.Count && Outputs.Zip(next.Outputs).All(pair => pair.Second.IsSteeredFrom(pair.First));
+    }
+
+    /// <summary>Describes the change to the next list.</summary>
+    public IReadOnlyList<Change> ChangesTo(OutputList next)
+    {
+        ArgumentNullException.ThrowIfNull(next);
+        var before = Outputs.ToDictionary(output => output.Name);
+        var after = next.Outputs.Select(output => output.Name).ToHashSet();
+        return
+        [
+            .. next.Outputs.SelectMany(output => before.TryGetValue(output.Name, out var known) ? Changes(known, output) : Added(output)),
+            .. Outputs.Where(output => !after.Contains(output.Name)).Select(output => Of("output.removed", output)),
+        ];
+    }
+
+    internal static ulong HashOf(string text) =>
+        BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private static Change Of(string code, OutputDefinition output) => Change.Of(code, ("output", output.Name));
+
+    private static IEnumerable<Change> Added(OutputDefinition output) =>
+        [Of("output.added", output).With(("send", YamlMap.Word(output.Content)), ("where", Short(output.Where)))];
+
+    private static IEnumerable<Change> Changes(OutputDefinition before, OutputDefinition output) =>
+        output.KeysThatDiffer(before).Select(key => key switch
+        {
+            OutputDefinition.PausedKey => Of(output.Paused ? "output.paused" : "output.resumed", output),
+            OutputDefinition.RetriesKey => Of("output.retried", output),
+            "where" => Of("output.filtered", output).With(("where", Short(output.Where))),
+            _ => Of("output.changed", output).With(("key", key)),
+        });
+
+    private static string? Short(string? condition) => condition is { Length: > ShownMax } ? $"{condition[..ShownMax]} ..." : condition;
+
+    private static OutputDefinition Read(YamlMap map)
+    {
+        var content = map.Enum<OutputContent>("send", OutputContent.Events);
+        var to = map.Map("to");
+        to?.Text("kind");
+        var output = new OutputDefinition(
+            map.Name("name"), map.Name("gateway"), content, map.Has("where") ? map.Text("where") : null, to ?? map)
+        {
+            Map = map,
+            From = map.Enum<OutputStart>("from", OutputStart.Now),
+            Format = map.Has("format") ? map.Text("format") : null,
+            Paused = map.Flag(OutputDefinition.PausedKey, false),
+            WaitMax = map.Duration("wait_max", TimeSpan.FromMinutes(1), TimeSpan.FromDays(3650), TimeSpan.FromDays(30)),
+            Retries = (int)map.Integer(OutputDefinition.RetriesKey, 0, int.MaxValue, 0),
+        };
+        map.End();
+        return output;
+    }
+}

@@ -1,0 +1,7 @@
+namespace Massif.Domain;
+
+/// <summary>The operator's signature of a decision (docs/internals/formats.md).</summary>
+/// <param name="Digest">SHA-256 of the signed decision, which also names its receipt.</param>
+/// <param name="TextSha256">SHA-256 of its text.</param>
+/// <param name="Signature">The Ed25519 signature in base64.</param>
+public sealed record DecisionProof(string Digest, string TextSha256, string Signature);

@@ -1,0 +1,208 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Massif.Domain;
+
+namespace Massif.Provisioning;
+
+/// <summary>
+/// The directory that <c>massif init</c> made, as the place where an operator prepares changes. A change is first written to <c>next/</c>
+/// with all its keys, then sent to the cores, and put in place when they have taken it. So a crash in between loses nothing.
+/// </summary>
+/// <remarks>
+/// A node that is replaced or removed keeps its old directory under <c>replaced/</c>: the spool of an edge may have events that nobody else
+/// has.
+/// </remarks>
+public sealed class DomainDirectory(string path)
+{
+    private const string DescriptionFile = "domain.yaml";
+    private const string StateFile = "restart.state";
+
+    private static readonly string[] Owners = ["nodes", "partners", "clients"]; // Folders whose folders have a copy of the description.
+
+    private string Staged => Path.Combine(path, "next");
+
+    /// <summary>Returns the change that was prepared and not put in place; null if there is none.</summary>
+    public SignedText? Pending() => DecisionIn(Staged);
+
+    /// <summary>Keeps the state of a restart beside the change that names it, so that an interrupted command can go on.</summary>
+    public void KeepState(ReadOnlySpan<byte> state) => File.WriteAllBytes(Path.Combine(Staged, StateFile), state);
+
+    /// <summary>Returns the restarts that were prepared, with their states, also those that were put aside: a core may have one.</summary>
+    public IEnumerable<(SignedText Decision, byte[] State)> PreparedRestarts()
+    {
+        foreach (var prepared in Directory.EnumerateDirectories(path, "next*"))
+        {
+            var state = Path.Combine(prepared, StateFile);
+            if (File.Exists(state) && DecisionIn(prepared) is { } decision) yield return (decision, File.ReadAllBytes(state));
+        }
+    }
+
+    /// <summary>Returns the settings of the nodes whose directories are here.</summary>
+    /// <param name="edge">Reads the section of an edge.</param>
+    public IReadOnlyList<NodeOptions> Nodes(EdgeSectionReader edge)
+    {
+        var home = Path.Combine(path, "nodes");
+        if (!Directory.Exists(home)) return [];
+        return
+        [
+            .. Directory.EnumerateDirectories(home).Select(node => Path.Combine(node, "node.yaml")).Where(File.Exists)
+                .Select(file => NodeOptions.Load(file, edge).Options).OfType<NodeOptions>(),
+        ];
+    }
+
+    /// <summary>Returns the text of a node's <c>node.yaml</c>; null if it is not here.</summary>
+    public string? NodeText(string id)
+    {
+        var file = Path.Combine(path, "nodes", id, "node.yaml");
+        return File.Exists(file) ? File.ReadAllText(file) : null;
+    }
+
+    /// <summary>Returns the rules of the cores here, for a new core; null if there are none.</summary>
+    public string? Rules()
+    {
+        var home = Path.Combine(path, "nodes");
+        return Directory.Exists(home)
+            ? Directory.EnumerateFiles(home, "rules.yaml", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
+                .Select(File.ReadAllText).FirstOrDefault()
+            : null;
+    }
+
+    /// <summary>
+    /// Returns whether an operator with this id was removed. The cores know operators by their ids, so with a new one the old certificate
+    /// would be valid again.
+    /// </summary>
+    public bool HadOperator(string id, OperatorRole role)
+    {
+        var removed = Path.Combine(path, "replaced");
+        if (!Directory.Exists(removed)) return false;
+        var certificates = Directory.EnumerateDirectories(removed, id + "-*").Select(home => Path.Combine(home, "cert.pem"));
+        return certificates.Where(File.Exists).Any(file =>
+        {
+            using var certificate = X509CertificateLoader.LoadCertificateFromFile(file);
+            return DomainTrust.NameOf(certificate)?.EndsWith($"/{DomainTrust.RoleOf(role)}/{id}", StringComparison.Ordinal) == true;
+        });
+    }
+
+    /// <summary>Writes a change to <c>next/</c>, with a complete directory for each new member.</summary>
+    /// <param name="domain">The description, which <paramref name="decision"/> has as text.</param>
+    /// <param name="decision">The signed description.</param>
+    /// <param name="made">The new nodes and operators.</param>
+    /// <param name="rules">The rules for new cores.</param>
+    /// <exception cref="IOException">Something cannot be written, or <c>ca.key</c> is missing.</exception>
+    public void Prepare(DomainDescription domain, SignedText decision, IReadOnlyCollection<INewMember> made, string rules)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        ArgumentNullException.ThrowIfNull(decision);
+        ArgumentNullException.ThrowIfNull(made);
+        PutAside();
+        DomainFiles.MakeDirectory(Staged);
+        var authorityPem = File.ReadAllText(Path.Combine(path, "ca.pem"));
+        using var authority = made.Count == 0 ? null : Authority(domain.Name, authorityPem);
+        foreach (var member in made)
+        {
+            var home = Path.Combine(Staged, member.Folder, member.Id);
+            using var certificate = authority!.Issue(
+                member.CertificateKey, member.CertificateRole, member.Id, TimeProvider.System.GetUtcNow(),
+                CertificateAuthority.DefaultDays);
+            DomainFiles.WriteIdentity(home, certificate, member.ExportKeys());
+            DomainFiles.WriteShared(home, decision.ToString(), authorityPem);
+            if (member.Settings is var (name, text))
+            {
+                DomainFiles.MakeDirectory(Path.Combine(home, "data"));
+                File.WriteAllText(Path.Combine(home, name), text);
+            }
+
+            if (member is NewNode { Node.Role: NodeRole.Edge }) ComponentKeys.Make(Path.Combine(home, ComponentKeys.FileName));
+            if (member is NewNode { Node.Role: NodeRole.Core }) File.WriteAllText(Path.Combine(home, "rules.yaml"), rules);
+        }
+
+        File.WriteAllText(Path.Combine(Staged, DescriptionFile), decision.ToString()); // Last: with it the change is complete.
+    }
+
+    /// <summary>
+    /// Puts a change aside that was prepared and not taken. Its keys are kept until the epoch ends, because a core may still have it.
+    /// </summary>
+    public void PutAside()
+    {
+        if (!Directory.Exists(Staged)) return;
+        var number = 1;
+        while (Directory.Exists(NameAside(number))) number++;
+        Directory.Move(Staged, NameAside(number));
+    }
+
+    /// <summary>Puts the prepared change in place, after the cores have taken it. May be repeated after a crash.</summary>
+    /// <param name="decision">The description that the cores have now.</param>
+    public void Install(SignedText decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        var (domain, _) = DomainDescription.Parse(decision.Text);
+        foreach (var node in domain!.Nodes.Where(node => node.Role == NodeRole.Retired))
+        {
+            PutAside("partners", node.Id, domain.Epoch);
+            PutAside("nodes", node.Id, domain.Epoch);
+        }
+
+        var before = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.Operators ?? [];
+        foreach (var id in before.Select(one => one.Id).Except(domain.Operators.Select(one => one.Id)))
+            PutAside("clients", id, domain.Epoch);
+        var prepared = Directory.EnumerateDirectories(path, "next*").Where(one => DecisionIn(one)?.ToString() == decision.ToString());
+        foreach (var made in MembersIn(prepared).ToList())
+        {
+            var (folder, id) = (Path.GetFileName(Path.GetDirectoryName(made)!), Path.GetFileName(made));
+            if (folder == "nodes") PutAside("partners", id, domain.Epoch); // It has the old keys.
+            PutAside(folder, id, domain.Epoch);
+            DomainFiles.MakeDirectory(Path.Combine(path, folder));
+            Directory.Move(made, Path.Combine(path, folder, id));
+        }
+
+        Update(decision);
+        foreach (var old in Directory.EnumerateDirectories(path, "next*").ToList()) Directory.Delete(old, recursive: true);
+    }
+
+    /// <summary>Writes a description to every copy in this directory.</summary>
+    public void Update(SignedText decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        foreach (var file in MembersIn([path]).Append(path).Select(home => Path.Combine(home, DescriptionFile)).Where(File.Exists))
+        {
+            File.WriteAllText(file + ".new", decision.ToString());
+            File.Move(file + ".new", file, overwrite: true);
+        }
+    }
+
+    /// <summary>Returns the directories of all nodes and clients below some directories.</summary>
+    private static IEnumerable<string> MembersIn(IEnumerable<string> homes) =>
+        homes.SelectMany(home => Owners.Select(folder => Path.Combine(home, folder))).Where(Directory.Exists)
+            .SelectMany(Directory.EnumerateDirectories);
+
+    private static SignedText? DecisionIn(string prepared)
+    {
+        var file = Path.Combine(prepared, DescriptionFile);
+        return File.Exists(file) && SignedText.TryParse(File.ReadAllText(file), out var decision) ? decision : null;
+    }
+
+    private string NameAside(int number) => string.Create(CultureInfo.InvariantCulture, $"{Staged}-{number}");
+
+    private void PutAside(string folder, string id, uint epoch)
+    {
+        var old = Path.Combine(path, folder, id);
+        if (!Directory.Exists(old)) return;
+        var aside = Path.Combine(path, "replaced");
+        DomainFiles.MakeDirectory(aside);
+        var end = folder == "partners" ? "-partner" : "";
+        Directory.Move(old, Path.Combine(aside, string.Create(CultureInfo.InvariantCulture, $"{id}-{epoch - 1}{end}")));
+    }
+
+    private CertificateAuthority Authority(string name, string pem)
+    {
+        try
+        {
+            return CertificateAuthority.FromPem(name, pem, File.ReadAllText(Path.Combine(path, "ca.key")));
+        }
+        catch (CryptographicException wrong)
+        {
+            throw new IOException($"{Path.Combine(path, "ca.key")} does not match ca.pem.", wrong);
+        }
+    }
+}

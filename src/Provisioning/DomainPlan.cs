@@ -1,0 +1,205 @@
+using System.Globalization;
+using System.Net;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Reb.Protocol;
+
+namespace Massif.Provisioning;
+
+/// <summary>One node of a new domain.</summary>
+internal sealed record PlannedNode(
+    string Id, NodeRole Role, string Host, int BusPort, int ApiPort, int HttpPort, int SyslogPort, int ReplayPort, int DecisionsPort)
+{
+    /// <summary>Returns its entry in the description.</summary>
+    public DomainNode Describe(NodeIndex index, NodeKeys keys) => new(
+        index,
+        Id,
+        Role,
+        BusPort > 0 ? [new(Host, BusPort)] : [],
+        ApiPort > 0 ? new HostPort(Host, ApiPort) : null,
+        keys.Tls.ExportSubjectPublicKeyInfo(),
+        keys.Public);
+}
+
+/// <summary>Ids, addresses and ports of a new domain, and the texts of its files with comments.</summary>
+internal sealed class DomainPlan
+{
+    private readonly DomainMakerOptions _options;
+
+    private DomainPlan(DomainMakerOptions options, IReadOnlyList<PlannedNode> nodes) => (_options, Nodes) = (options, nodes);
+
+    /// <summary>
+    /// Gets the nodes. Edges come last, because most nodes added later are edges, and the indexes of other nodes must not change.
+    /// </summary>
+    public IReadOnlyList<PlannedNode> Nodes { get; }
+
+    public static DomainPlan For(DomainMakerOptions options)
+    {
+        var nodes = new List<PlannedNode>();
+        int Port(int first, int step) => options.PickPort?.Invoke() ?? first + step;
+        foreach (var (id, role, place) in Slots(options))
+        {
+            // Cores get the first bus ports, then relays, so that the first core has the first port.
+            var bus = role == NodeRole.Core ? place : options.Replicas + place;
+            nodes.Add(new(
+                id,
+                role,
+                options.Addresses.GetValueOrDefault(id, options.Address),
+                role is NodeRole.Edge or NodeRole.Gateway ? 0 : Port(options.BusPort, bus),
+                role == NodeRole.Core ? Port(options.ApiPort, place) : 0,
+                Port(options.HttpPort, nodes.Count),
+                role == NodeRole.Edge ? Port(options.SyslogPort, 2 * place) : 0,
+                role == NodeRole.Edge ? Port(options.ReplayPort, 2 * place) : 0,
+                role == NodeRole.Edge ? Port(options.DecisionsPort, place) : 0));
+        }
+
+        return new(options, nodes);
+    }
+
+    /// <summary>Returns the largest f for a number of cores.</summary>
+    public static int FaultsOf(int replicas) => (replicas - 1) / 3;
+
+    public static IEnumerable<string> Ids(DomainMakerOptions options) => Slots(options).Select(slot => slot.Id);
+
+    /// <summary>Returns a message for each port that is invalid or would be used by two listeners of one machine.</summary>
+    public IEnumerable<string> Clashes()
+    {
+        var listeners = Nodes.SelectMany(node => new (string Host, int Port, string What)[]
+        {
+            (node.Host, node.BusPort, $"the bus of {node.Id}"),
+            (node.Host, node.ApiPort, $"the API of {node.Id}"),
+            (node.Host, node.HttpPort, $"the health port of {node.Id}"),
+            (node.Host, node.SyslogPort, $"syslog on {node.Id}"),
+            (node.Host, node.ReplayPort, $"replay on {node.Id}"),
+            (node.Host, node.DecisionsPort, $"the block list of {node.Id}"),
+        }).Where(listener => listener.Port > 0);
+        foreach (var place in listeners.GroupBy(listener => (listener.Host, listener.Port)))
+        {
+            var port = string.Create(CultureInfo.InvariantCulture, $"port {place.Key.Port} of {place.Key.Host}");
+            if (place.Key.Port > ushort.MaxValue)
+                yield return $"{port} would be used for {place.First().What}, but the highest port is {ushort.MaxValue}";
+            else if (place.Count() > 1)
+                yield return $"{port} would be used for both {string.Join(" and ", place.Select(listener => listener.What))}";
+        }
+    }
+
+    /// <summary>Returns the description of the new domain.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The numbers of nodes do not allow f.</exception>
+    public DomainDescription Describe(IReadOnlyDictionary<string, NodeKeys> keys, IReadOnlyList<DomainOperator> operators)
+    {
+        var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys[node.Id])).ToList();
+        return new(
+            _options.Name,
+            _options.Faults ?? FaultsOf(_options.Replicas),
+            recovering: 0,
+            _options.PathFaults ?? (_options.Relays / 2),
+            epoch: 1,
+            _options.Demo,
+            nodes,
+            [new("events", StreamClass.Bulk, _options.Paths), new("urgent", StreamClass.Urgent, ChannelPaths.Copies)],
+            new(),
+            _options.FeatureLevel)
+        {
+            Operators = operators,
+        };
+    }
+
+    /// <summary>Returns the text of a <c>node.yaml</c>.</summary>
+    public string NodeText(PlannedNode node)
+    {
+        var text = new Lines();
+        var word = YamlMap.Word(node.Role);
+        text.Add($"# Settings of node \"{node.Id}\" in domain \"{_options.Name}\". Paths are relative to this file.");
+        text.Add($"# Check it with: massif check-config node.yaml        Start it with: massif {word} -c node.yaml");
+        text.Add($"id: {node.Id}");
+        text.Add($"role: {word}");
+        text.Add($"domain: domain.yaml");
+        text.Add($"data: data");
+        text.Add($"certificate: cert.pem");
+        text.Add($"key: key.pem           # mode 600");
+        text.Add($"ca: ca.pem");
+        text.Add($"durability: {YamlMap.Word(_options.Durability),-10} # power: survives power loss; process: only a process crash");
+        text.Add($"log_level: information # debug, information, warning, error");
+        if (node.BusPort > 0)
+        {
+            text.Add($"bus:");
+            text.Add($"  listen: \"{new HostPort(ListenHost(node.Host), node.BusPort)}\"   # TCP, TLS 1.3; open it to the other nodes");
+        }
+
+        text.Add($"http:");
+        text.Add($"  listen: \"{new HostPort(LoopbackOf(node.Host), node.HttpPort)}\"   # /healthz and /metrics, loopback only");
+        if (node.Role == NodeRole.Core) AddCore(text, node);
+        if (node.Role == NodeRole.Edge) AddEdge(text, node);
+        return text.ToString();
+    }
+
+    private static IEnumerable<(string Id, NodeRole Role, int Place)> Slots(DomainMakerOptions options)
+    {
+        var groups = new[]
+        {
+            (NodeRole.Core, options.Replicas),
+            (NodeRole.Relay, options.Relays),
+            (NodeRole.Edge, options.Edges),
+            (NodeRole.Gateway, options.Gateways),
+        };
+        foreach (var (role, count) in groups)
+        {
+            for (var i = 0; i < count; i++)
+                yield return (string.Create(CultureInfo.InvariantCulture, $"{YamlMap.Word(role)}{i + 1}"), role, i);
+        }
+    }
+
+    // On the node itself a host name may resolve to another address, so a node described by name listens on all its addresses.
+    private static string ListenHost(string host) => IPAddress.TryParse(host, out _) ? host : "0.0.0.0";
+
+    // A domain on 127.0.0.2 uses this address for all its ports, so several domains on one machine can use the same ports.
+    private static string LoopbackOf(string host) => IsLoopback(host) ? host : "127.0.0.1";
+
+    private static bool IsLoopback(string host) => IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address);
+
+    private static string SendersOf(string host) =>
+        IsLoopback(host) ? "[127.0.0.0/8, \"::1\"]" : "[0.0.0.0/0, \"::/0\"]";
+
+    private void AddCore(Lines text, PlannedNode node)
+    {
+        text.Add($"core:");
+        text.Add($"  api_listen: \"{new HostPort(ListenHost(node.Host), node.ApiPort)}\"   # HTTPS; open it to operators");
+        text.Add($"  rules: rules.yaml");
+        text.Add($"  journal_limit_mib: {_options.DiskLimitMebibytes}   # delivered batches; the oldest are deleted first");
+        text.Add($"  stop_at_free_percent: 5     # stop writing when free disk space falls below this");
+    }
+
+    private void AddEdge(Lines text, PlannedNode node)
+    {
+        var host = ListenHost(node.Host);
+        text.Add($"edge:");
+        text.Add($"  spool_limit_mib: {_options.DiskLimitMebibytes}     # when full, TCP senders are blocked and UDP drops are counted");
+        text.Add($"  stop_at_free_percent: 5     # the spool also counts as full when free disk space falls below this");
+        text.Add($"  batch_delay_ms: 5           # a batch is closed after this time even if it is not full");
+        text.Add($"  partial_frames_mib: 32      # memory for incomplete messages; when exceeded, the oldest one's connection is closed");
+        text.Add($"  probes: [all]               # alert on abnormal sequences of events (docs/collect/probes.md)");
+        text.Add($"  commands:                   # local limits on commands from the cores (docs/respond/blocking.md)");
+        text.Add($"    never: []                 # addresses and networks that are never blocked, such as your customers'");
+        text.Add($"    longest: 30d              # maximum duration of a block");
+        text.Add($"    # Firewalls and web servers poll this endpoint for the block list. Their keys are in {ComponentKeys.FileName}.");
+        text.Add($"    decisions:");
+        text.Add($"      listen: \"{new HostPort(LoopbackOf(node.Host), node.DecisionsPort)}\"");
+        text.Add($"  syslog:");
+        AddListener(text, "syslog-udp", "udp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
+        AddListener(text, "syslog-tcp", "tcp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
+        text.Add($"    # Replayed events keep their original timestamps, so only local senders are allowed.");
+        AddListener(text, "replay", "tcp", new(LoopbackOf(node.Host), node.ReplayPort), "replay", SendersOf("127.0.0.1"));
+    }
+
+    private static void AddListener(Lines text, string name, string protocol, HostPort address, string mode, string senders)
+    {
+        text.Add($"    - name: {name}");
+        text.Add($"      protocol: {protocol}");
+        text.Add($"      address: \"{address}\"");
+        text.Add($"      mode: {mode}");
+        text.Add($"      max_message_bytes: 65536");
+        text.Add($"      default_timezone: \"+00:00\"   # for timestamps without a time zone");
+        text.Add($"      allowed_senders: {senders}");
+        if (protocol == "tcp") text.Add($"      max_connections: 1000");
+    }
+}

@@ -1,0 +1,75 @@
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Provisioning;
+
+/// <summary>A node that is made for an existing domain: new keys, and addresses of its own or those of the node that it replaces.</summary>
+/// <param name="Node">Its entry in the description.</param>
+/// <param name="Keys">Its private keys.</param>
+/// <param name="NodeText">The text of its <c>node.yaml</c>.</param>
+public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : INewMember
+{
+    /// <inheritdoc />
+    public string Id => Node.Id;
+
+    /// <inheritdoc />
+    public string Folder => "nodes";
+
+    /// <inheritdoc />
+    public string CertificateRole => YamlMap.Word(Node.Role);
+
+    /// <inheritdoc />
+    public byte[] CertificateKey => Keys.Tls.ExportSubjectPublicKeyInfo();
+
+    /// <inheritdoc />
+    public (string Name, string Text)? Settings => ("node.yaml", NodeText);
+
+    /// <inheritdoc />
+    public string ExportKeys() => Keys.ExportPem();
+
+    /// <summary>Makes a node with the role, addresses and settings of another one, but with new keys.</summary>
+    /// <param name="old">The node that it replaces.</param>
+    /// <param name="nodeText">Its <c>node.yaml</c>, which stays as it is.</param>
+    public static NewNode InPlaceOf(DomainNode old, string nodeText)
+    {
+        ArgumentNullException.ThrowIfNull(old);
+        var keys = NodeKeys.Create();
+        return new(old with { PublicKey = keys.Tls.ExportSubjectPublicKeyInfo(), EndToEndKeys = keys.Public }, keys, nodeText);
+    }
+
+    /// <summary>Makes a node with new keys.</summary>
+    /// <param name="domain">The present domain.</param>
+    /// <param name="others">The settings of the nodes that are known here.</param>
+    /// <param name="role">Its role.</param>
+    /// <param name="id">Its id.</param>
+    /// <param name="host">Its host name or IP address.</param>
+    /// <param name="port">Chooses the port for each listener that the role has.</param>
+    public static NewNode Make(
+        DomainDescription domain, IReadOnlyCollection<NodeOptions> others, NodeRole role, string id, string host, Func<PortKind, int> port)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        ArgumentNullException.ThrowIfNull(others);
+        ArgumentNullException.ThrowIfNull(port);
+        var defaults = new DomainMakerOptions
+        {
+            Name = domain.Name,
+            RulesText = "",
+            Durability = others.FirstOrDefault()?.Durability ?? default,
+        };
+        var planned = new PlannedNode(
+            id,
+            role,
+            host,
+            role is NodeRole.Edge or NodeRole.Gateway ? 0 : port(PortKind.Bus),
+            role == NodeRole.Core ? port(PortKind.Api) : 0,
+            port(PortKind.Http),
+            role == NodeRole.Edge ? port(PortKind.Syslog) : 0,
+            role == NodeRole.Edge ? port(PortKind.Replay) : 0,
+            role == NodeRole.Edge ? port(PortKind.Decisions) : 0);
+        var keys = NodeKeys.Create();
+        return new(planned.Describe(new(0), keys), keys, DomainPlan.For(defaults).NodeText(planned));
+    }
+
+    /// <inheritdoc />
+    public void Dispose() => Keys.Dispose();
+}

@@ -1,0 +1,49 @@
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Provisioning;
+
+/// <summary>An operator, made for an existing domain: somebody who signs, or a console for a team.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="Domain">Name of the domain.</param>
+/// <param name="Role">What it may sign.</param>
+/// <param name="Keys">Its private keys.</param>
+public sealed record NewOperator(string Id, string Domain, OperatorRole Role, OperatorKeys Keys) : INewMember
+{
+    /// <summary>The port of a console unless another one is chosen.</summary>
+    public const int DefaultConsolePort = 7700;
+
+    /// <summary>Gets the loopback port of a console.</summary>
+    public int ConsolePort { get; init; } = DefaultConsolePort;
+
+    /// <summary>Makes an operator with new keys.</summary>
+    public static NewOperator Make(DomainDescription domain, string id, OperatorRole role) =>
+        new(id, domain.Name, role, OperatorKeys.Create());
+
+    /// <summary>Gets its entry in the description.</summary>
+    public DomainOperator Operator => new(Id, Role, Keys.Signature.PublicKey);
+
+    /// <inheritdoc />
+    public string Folder => "clients";
+
+    /// <inheritdoc />
+    public string CertificateRole => DomainTrust.RoleOf(Role);
+
+    /// <inheritdoc />
+    public byte[] CertificateKey => Keys.Tls.ExportSubjectPublicKeyInfo();
+
+    /// <inheritdoc />
+    public (string Name, string Text)? Settings => Role != OperatorRole.Console ? null : ("console.yaml", $"""
+        # Settings of console "{Id}" in domain "{Domain}". Paths are relative to this file.
+        id: {Id}
+        listen: "{new HostPort("127.0.0.1", ConsolePort)}"   # address that browsers connect to
+        data: data                 # accounts and sessions
+
+        """);
+
+    /// <inheritdoc />
+    public string ExportKeys() => Keys.ExportPem();
+
+    /// <inheritdoc />
+    public void Dispose() => Keys.Dispose();
+}

@@ -1,0 +1,35 @@
+namespace Massif.Provisioning;
+
+/// <summary>The purpose of a port that is assigned when a domain is created or extended.</summary>
+public enum PortKind
+{
+    /// <summary>The bus of a core or relay.</summary>
+    Bus,
+
+    /// <summary>The HTTPS API of a core.</summary>
+    Api,
+
+    /// <summary>Health checks and metrics of a node.</summary>
+    Http,
+
+    /// <summary>Live syslog at an edge.</summary>
+    Syslog,
+
+    /// <summary>Replayed syslog at an edge.</summary>
+    Replay,
+
+    /// <summary>The block list that an edge serves to firewalls.</summary>
+    Decisions,
+
+    /// <summary>A member of a core.</summary>
+    Member,
+
+    /// <summary>A core's listener for its members.</summary>
+    Core,
+
+    /// <summary>The link between the two machines of an edge.</summary>
+    Pair,
+
+    /// <summary>A team console.</summary>
+    Console,
+}
