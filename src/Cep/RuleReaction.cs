@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Security.Cryptography;
+using System.Text.Json.Serialization;
 
 namespace Massif.Cep;
 
@@ -7,12 +8,15 @@ namespace Massif.Cep;
 public enum ReactionMode : byte
 {
     /// <summary>Nothing happens.</summary>
+    [JsonStringEnumMemberName("off")]
     Off,
 
     /// <summary>It shows what it would have done.</summary>
+    [JsonStringEnumMemberName("simulated")]
     Simulated,
 
     /// <summary>It takes effect.</summary>
+    [JsonStringEnumMemberName("on")]
     On,
 }
 

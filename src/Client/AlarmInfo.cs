@@ -1,5 +1,6 @@
 using System.Globalization;
-using System.Text.Json;
+using System.Text;
+using Massif.Contracts;
 
 namespace Massif.Client;
 
@@ -61,38 +62,25 @@ public sealed record AlarmInfo
     /// <exception cref="FormatException">The text is not an alarm. This cannot happen if f+1 replicas have sent it.</exception>
     public static AlarmInfo Parse(string json)
     {
-        try
+        var alarm = ApiJson.TryRead<AlarmRecord>(Encoding.UTF8.GetBytes(json)) ?? throw new FormatException("This is not an alarm.");
+        return new()
         {
-            using var document = JsonDocument.Parse(json);
-            var alarm = document.RootElement;
-            string Text(string name) => alarm.GetProperty(name).GetString() ?? "";
-            return new()
-            {
-                Id = Text("id"),
-                Revision = alarm.GetProperty("revision").GetInt32(),
-                Rule = Text("rule"),
-                Title = Text("title"),
-                Severity = Text("severity"),
-                Edge = Text("edge"),
-                Channels = [.. alarm.GetProperty("channels").EnumerateArray().Select(name => name.GetString() ?? "")],
-                Key =
-                [
-                    .. alarm.GetProperty("key").EnumerateObject()
-                        .Select(field => KeyValuePair.Create(field.Name, field.Value.GetString() ?? "")),
-                ],
-                First = Text("first"),
-                Last = Text("last"),
-                Closes = Text("closes"),
-                Count = alarm.GetProperty("count").GetInt64(),
-                Events = [.. alarm.GetProperty("events").EnumerateArray().Select(id => id.GetString() ?? "")],
-                EventsOmitted = alarm.GetProperty("events_omitted").GetInt32(),
-                Json = json,
-            };
-        }
-        catch (Exception exception) when (exception is JsonException or InvalidOperationException or KeyNotFoundException)
-        {
-            throw new FormatException("This is not an alarm.", exception);
-        }
+            Id = alarm.Id,
+            Revision = alarm.Revision,
+            Rule = alarm.Rule,
+            Title = alarm.Title,
+            Severity = alarm.Severity,
+            Edge = alarm.Edge,
+            Channels = alarm.Channels,
+            Key = [.. alarm.Key],
+            First = alarm.First,
+            Last = alarm.Last,
+            Closes = alarm.Closes,
+            Count = alarm.Count,
+            Events = alarm.Events,
+            EventsOmitted = alarm.EventsOmitted,
+            Json = json,
+        };
     }
 }
 

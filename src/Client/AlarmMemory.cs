@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Massif.Contracts;
 
 namespace Massif.Client;
 
@@ -42,21 +43,18 @@ public sealed class AlarmMemory
     }
 
     /// <summary>Returns what to ask a replica next.</summary>
-    internal string QueryFor(int replica) =>
-        string.Create(CultureInfo.InvariantCulture, $"after={_told[replica].Last}{(_dropped is { } some ? $"&dropped={some}" : "")}");
+    internal AlarmsRequest RequestFor(int replica, int limit) => new(_told[replica].Last, limit, _dropped);
 
     /// <summary>Takes a page of the list of one replica. Thread-safe.</summary>
     /// <returns>What is wrong with the page; null if nothing is.</returns>
-    /// <exception cref="InvalidOperationException">It cannot be read; so also the two below.</exception>
-    /// <exception cref="KeyNotFoundException">A property is missing.</exception>
-    /// <exception cref="FormatException">A property has another form.</exception>
-    internal string? Take(int replica, JsonElement page, out bool isLast)
+    /// <exception cref="FormatException">An item is not an alarm.</exception>
+    internal string? Take(int replica, AlarmsResponse page, out bool isLast)
     {
-        var (next, told) = (page.GetProperty("next").GetInt64(), _told[replica]);
-        told.Dropped = page.GetProperty("dropped").GetInt64();
+        var (next, told) = (page.Next, _told[replica]);
+        told.Dropped = page.Dropped;
         told.DroppedFirst ??= told.Dropped;
         isLast = next == told.Last;
-        if (page.TryGetProperty("gone", out var gone)) told.Gone = [.. gone.EnumerateArray().Take(GoneMax).Select(one => one.GetInt64())];
+        if (page.Gone is { } gone) told.Gone = [.. gone.Take(GoneMax)];
         else if (isLast && told.Dropped > _dropped) told.IsOther = true;
         if (next < told.Last)
         {
@@ -73,7 +71,7 @@ public sealed class AlarmMemory
 
         lock (_gate)
         {
-            foreach (var item in page.GetProperty("alarms").EnumerateArray()) Take(replica, item);
+            foreach (var item in page.Alarms) Take(replica, item);
             if (told.Inventions > InventionsMax) return "too many alarms in the response";
         }
 
@@ -112,11 +110,12 @@ public sealed class AlarmMemory
         return all.Length == 1 ? all[0] : all[^1] with { Events = [.. all.SelectMany(alarm => alarm.Events)] };
     }
 
-    private void Take(int replica, JsonElement item)
+    private void Take(int replica, ListedAlarm item)
     {
-        var (ordinal, alarm) = (item.GetProperty("ordinal").GetInt64(), item.GetProperty("alarm"));
-        var (name, revision) = (alarm.GetProperty("id").GetString() ?? "", alarm.GetProperty("revision").GetInt32());
-        if (name.Length > IdCharactersMax || revision < 1) throw new FormatException("This is not an alarm."); // Only a liar sends it.
+        var (ordinal, alarm) = item;
+        var parsed = ApiJson.TryRead<RevisionName>(alarm.Utf8.Span);
+        if (parsed is not { Id: { Length: <= IdCharactersMax } name, Revision: >= 1 and var revision })
+            throw new FormatException("This is not an alarm."); // Only a liar sends it.
         var id = AlarmInfo.NameOf(name, revision);
         if (!_alarms.TryGetValue(id, out var opinions))
         {
@@ -126,9 +125,9 @@ public sealed class AlarmMemory
         }
 
         if (opinions.Of.Length == 0 || opinions.Of[replica] != 0) return;
-        var said = DigestOf(JsonMarshal.GetRawUtf8Value(item));
+        var said = DigestOf([.. BitConverter.GetBytes(ordinal), .. alarm.Utf8.Span]);
         opinions.Of[replica] = said;
-        if (!opinions.IsConfirmed && opinions.Of.AsSpan().Count(said) >= _oneCorrect) Confirm(id, ordinal, said, alarm.GetRawText());
+        if (!opinions.IsConfirmed && opinions.Of.AsSpan().Count(said) >= _oneCorrect) Confirm(id, ordinal, said, alarm.ToString());
         if (!opinions.IsConfirmed || opinions.Of.AsSpan().Count(opinions.Agreed) < _told.Length) return;
         opinions.Of = [];
         _open.Remove(id);
@@ -301,4 +300,7 @@ public sealed class AlarmMemory
         /// <summary>Gets or sets how many alarms it was the first to tell that are not confirmed.</summary>
         public int Inventions { get; set; }
     }
+
+    /// <summary>The part of an <see cref="AlarmRecord"/> that is needed before the vote.</summary>
+    private sealed record RevisionName(string Id, int Revision);
 }

@@ -44,11 +44,11 @@ internal static class AlarmWorkVote
     /// <param name="before">What was known when they were asked for later changes.</param>
     public static AlarmWork Count(ClientOptions options, IEnumerable<JsonElement?> answers, AlarmWork before)
     {
-        var read = answers.Select(TryRead).OfType<Answer>().ToList();
+        var read = answers.Select(answer => ApiJson.TryRead<AlarmCasesResponse>(answer)).OfType<AlarmCasesResponse>().ToList();
         if (read.Count < options.OneCorrect) return before with { Answered = false };
 
         var cases = before.Cases.ToBuilder();
-        foreach (var text in Agreed(options, read.SelectMany(answer => answer.Cases)))
+        foreach (var text in Votes.Items(options, read.Select(answer => answer.Cases)))
         {
             if (AlarmCase.FromJson(text) is { } next && !(cases.GetValueOrDefault(next.Alarm)?.Change >= next.Change))
                 cases[next.Alarm] = next;
@@ -56,13 +56,10 @@ internal static class AlarmWorkVote
 
         // A correct replica has come so far. What it has up to there need not be asked again, if it is known.
         var reached = read.Select(answer => answer.Change).OrderDescending().ElementAt(options.OneCorrect - 1);
-        var isWhole = read.SelectMany(answer => answer.Changes).All(one =>
+        var isWhole = read.SelectMany(answer => answer.Cases).Select(one => one.Read()).OfType<AlarmCase>().All(one =>
             one.Change > reached || cases.GetValueOrDefault(one.Alarm)?.Change >= one.Change);
-        // Of 2f + 1 replicas that have come so far, f + 1 are correct, and have told everything up to there. What one replica says does not
-        // change that; otherwise a false case would make every client ask for all cases again and again.
-        var told = read.Count > 2 * options.Faults
-            ? read.Select(answer => answer.Change).OrderDescending().ElementAt(2 * options.Faults)
-            : 0;
+        // One core cannot lower this; otherwise a false case would make every client request all cases again and again.
+        var told = Votes.CompleteUpTo(options, read.Select(answer => answer.Change));
         // The domain may have been restarted with an earlier state, or there are too many old cases.
         var isOld = reached < before.Change || cases.Count > CasesMax;
         return new()
@@ -74,50 +71,19 @@ internal static class AlarmWorkVote
         };
     }
 
-    private static IEnumerable<AlarmExceptionReport> ExceptionsOf(ClientOptions options, List<Answer> answers)
+    private static IEnumerable<AlarmExceptionReport> ExceptionsOf(ClientOptions options, List<AlarmCasesResponse> answers)
     {
         // Of two versions, the one that somebody ended is the later one.
-        var agreed = Agreed(options, answers.SelectMany(answer => answer.Exceptions)).Select(AlarmException.FromJson)
+        var agreed = Votes.Items(options, answers.Select(answer => answer.Exceptions)).Select(AlarmException.FromJson)
             .OfType<AlarmException>().GroupBy(one => one.Number).Select(same => same.MinBy(one => one.Until)!);
+        var counts = answers.Select(answer => answer.Held.DistinctBy(one => one.Number).ToDictionary(one => one.Number)).ToList();
         foreach (var exception in agreed.OrderBy(one => one.Number))
         {
-            var held = answers.Select(answer => answer.Held.GetValueOrDefault(exception.Number)).ToList();
+            var held = counts.Select(ofCore => ofCore.GetValueOrDefault(exception.Number)).ToList();
             yield return new(
                 exception,
-                held.Select(one => one.Alarms).OrderDescending().ElementAt(options.OneCorrect - 1),
-                held.Select(one => one.Last).OrderDescending().ElementAt(options.OneCorrect - 1));
+                held.Select(one => one?.Alarms ?? 0).OrderDescending().ElementAt(options.OneCorrect - 1),
+                held.Select(one => one?.Last).OrderDescending().ElementAt(options.OneCorrect - 1));
         }
     }
-
-    private static IEnumerable<string> Agreed(ClientOptions options, IEnumerable<string> texts) =>
-        texts.GroupBy(text => text, StringComparer.Ordinal).Where(same => same.Count() >= options.OneCorrect).Select(same => same.Key);
-
-    // A faulty replica may send anything, also one text several times.
-    private static Answer? TryRead(JsonElement? answer)
-    {
-        if (answer is not { } json) return null;
-        try
-        {
-            var cases = json.GetProperty("cases").EnumerateArray().ToList();
-            return new(
-                json.GetProperty("change").GetInt64(),
-                [.. cases.Select(one => one.GetRawText()).Distinct()],
-                [.. cases.Select(one => (one.GetProperty("alarm").GetString() ?? "", one.GetProperty("change").GetInt64()))],
-                [.. json.GetProperty("exceptions").EnumerateArray().Select(one => one.GetRawText()).Distinct()],
-                json.GetProperty("held").EnumerateArray().DistinctBy(one => one.GetProperty("number").GetInt64()).ToDictionary(
-                    one => one.GetProperty("number").GetInt64(),
-                    one => (one.GetProperty("alarms").GetInt64(), (DateTimeOffset?)one.GetProperty("last").GetDateTimeOffset())));
-        }
-        catch (Exception wrong) when (wrong is InvalidOperationException or KeyNotFoundException or FormatException)
-        {
-            return null;
-        }
-    }
-
-    private sealed record Answer(
-        long Change,
-        IReadOnlyList<string> Cases,
-        IReadOnlyList<(string Alarm, long Change)> Changes,
-        IReadOnlyList<string> Exceptions,
-        IReadOnlyDictionary<long, (long Alarms, DateTimeOffset? Last)> Held);
 }

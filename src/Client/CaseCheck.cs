@@ -24,7 +24,7 @@ public static class CaseCheck
         {
             var answer = await search(
                 request with { Kind = SearchKind.Events, Where = caseless, Limit = 1, From = null, IsUrgent = true }, timeout.Token);
-            return answer.Json?.GetProperty("events").GetArrayLength() > 0 ? caseless : null;
+            return answer.Read()?.Events?.Count > 0 ? caseless : null;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

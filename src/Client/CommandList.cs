@@ -44,24 +44,22 @@ internal static class CommandVote
     /// <param name="before">What was known when they were asked for later changes.</param>
     public static CommandList Count(ClientOptions options, IEnumerable<JsonElement?> answers, CommandList before)
     {
-        var read = answers.Select(TryRead).OfType<Answer>().ToList();
+        var read = answers.Select(answer => ApiJson.TryRead<CommandsResponse>(answer)).OfType<CommandsResponse>().ToList();
         if (read.Count < options.OneCorrect) return before with { Answered = false };
-        // Of 2f + 1 replicas that have come so far, f + 1 are correct, and have told everything up to there.
-        var told = read.Count > 2 * options.Faults
-            ? read.Select(answer => answer.Change).OrderDescending().ElementAt(2 * options.Faults)
-            : 0;
+        var told = Votes.CompleteUpTo(options, read.Select(answer => answer.Change));
         // A replica may be behind, or the domain was restarted with an earlier state. The next question asks for everything.
         if (told < before.Change && read.Count > 2 * options.Faults) return before with { Answered = false, Change = 0 };
         var commands = (before.Change == 0 ? CommandList.None : before).Commands.ToBuilder();
-        foreach (var text in Agreed(options, read.SelectMany(answer => answer.Commands)))
+        foreach (var text in Votes.Items(options, read.Select(answer => answer.Commands)))
         {
             if (CommandRecord.FromJson(text) is { } next && !(commands.GetValueOrDefault(next.Id)?.Change >= next.Change))
                 commands[next.Id] = next;
         }
 
-        var policy = Agreed(options, read.Select(answer => answer.Policy))
+        var policy = Votes.Identical(options, read.Select(answer => answer.Policy))
             .Select(text => CommandRequest.Parse($"do: policy\n{text}", new())?.Policy).FirstOrDefault(one => one is not null);
-        var addresses = Agreed(options, read.Select(answer => answer.Addresses)).FirstOrDefault();
+        var addresses = read.Select(answer => answer.Addresses)
+            .FirstOrDefault(list => read.Count(other => other.Addresses.SequenceEqual(list)) >= options.OneCorrect);
         return new()
         {
             Answered = true,
@@ -72,37 +70,7 @@ internal static class CommandVote
         };
     }
 
-    private static IEnumerable<string> Agreed(ClientOptions options, IEnumerable<string> texts) =>
-        texts.GroupBy(text => text, StringComparer.Ordinal).Where(same => same.Count() >= options.OneCorrect).Select(same => same.Key);
-
     // f + 1 replicas have said the same, so a correct one has.
-    private static ImmutableArray<EdgeAddress> ReadAddresses(string text)
-    {
-        using var json = JsonDocument.Parse(text);
-        return
-        [
-            .. json.RootElement.EnumerateArray().Select(one => new EdgeAddress(
-                one.GetProperty("edge").GetString()!, AddressRange.Parse(one.GetProperty("address").GetString()!, out _)!.Value)),
-        ];
-    }
-
-    // A faulty replica may send anything, also one text several times.
-    private static Answer? TryRead(JsonElement? answer)
-    {
-        if (answer is not { } json) return null;
-        try
-        {
-            return new(
-                json.GetProperty("change").GetInt64(),
-                json.GetProperty("policy").GetString() ?? "",
-                json.TryGetProperty("addresses", out var addresses) ? addresses.GetRawText() : "[]", // Earlier versions have none.
-                [.. json.GetProperty("commands").EnumerateArray().Select(one => one.GetRawText()).Distinct()]);
-        }
-        catch (Exception wrong) when (wrong is InvalidOperationException or KeyNotFoundException or FormatException)
-        {
-            return null;
-        }
-    }
-
-    private sealed record Answer(long Change, string Policy, string Addresses, IReadOnlyList<string> Commands);
+    private static ImmutableArray<EdgeAddress> ReadAddresses(IEnumerable<OwnAddressReport> addresses) =>
+        [.. addresses.Select(one => new EdgeAddress(one.Edge, AddressRange.Parse(one.Address, out _)!.Value))];
 }

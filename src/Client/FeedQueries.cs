@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Client;
@@ -55,20 +56,11 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
     }
 
     /// <summary>Returns the request that resolves a time or a cursor without reading any entries.</summary>
-    public static string PathFor(string from) => $"/v1/feed?limit=0&from={Uri.EscapeDataString(from)}";
+    public static string PathFor(string from) => FeedApi.Page.PathFor(new(from, Limit: 0));
 
     /// <summary>Parses the response to that request; null if it is invalid.</summary>
-    public static FeedFacts? Read(JsonElement page)
-    {
-        try
-        {
-            if (!FeedPlace.TryParse(page.GetProperty("next").GetString(), out var place)) return null;
-            long? count = page.TryGetProperty("events_before", out var events) ? events.GetInt64() : null;
-            return new(place, page.TryGetProperty("gap", out _), count);
-        }
-        catch (Exception wrong) when (wrong is InvalidOperationException or KeyNotFoundException or FormatException)
-        {
-            return null;
-        }
-    }
+    public static FeedFacts? Read(JsonElement response) =>
+        ApiJson.TryRead<FeedPage>(response) is { } page && FeedPlace.TryParse(page.Next, out var place)
+            ? new(place, page.Gap is not null, page.EventsBefore)
+            : null;
 }

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Client;
@@ -33,7 +34,7 @@ public sealed class ReplicaArchive : IDisposable
     public async IAsyncEnumerable<ArchivedBatch> ReadAsync(
         string edge, ulong incarnation, ulong after, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var path = string.Create(CultureInfo.InvariantCulture, $"/v1/batches/{Uri.EscapeDataString(edge)}/{incarnation}?after={after}");
+        var path = FeedApi.Batches.PathFor(new(edge, incarnation, after));
         using var response = await _replica.OpenStreamAsync(path, cancel);
         await using var stream = await response.Content.ReadAsStreamAsync(cancel);
         var head = new byte[HeadBytes];

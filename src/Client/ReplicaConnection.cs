@@ -5,6 +5,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Unicode;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Client;
@@ -37,6 +38,8 @@ internal sealed class ReplicaConnection : IDisposable
     private const long RefusalBytesMax = 4 * 1024;
     private readonly ClientOptions _options;
     private readonly HttpClient _http;
+    private readonly ReplicaConnection? _owner; // Of the HTTP client, if this is a view.
+    private readonly string? _user;
     private string? _refusal;
 
     public ReplicaConnection(ReplicaAddress address, ClientOptions options)
@@ -61,10 +64,16 @@ internal sealed class ReplicaConnection : IDisposable
         };
     }
 
+    private ReplicaConnection(ReplicaConnection owner, string user) =>
+        (Address, _options, _http, _owner, _user) = (owner.Address, owner._options, owner._http, owner, user);
+
     public ReplicaAddress Address { get; }
 
     /// <summary>Gets when the certificate that the replica showed last expires.</summary>
     public DateTimeOffset CertificateEnds { get; private set; }
+
+    /// <summary>Returns a view that reads on behalf of a console user.</summary>
+    public ReplicaConnection For(string user) => new(this, user);
 
     /// <summary>Sends a query. Waits no longer than the common time limit of all replicas.</summary>
     public async Task<Answer> GetAsync(string path, QuorumTimeout patience, CancellationToken cancel)
@@ -114,7 +123,7 @@ internal sealed class ReplicaConnection : IDisposable
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         patience.CancelAfter(_options.LongestTimeout);
-        using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(path, UriKind.Relative));
+        using var request = CreateGet(path);
         var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, patience.Token);
         if (response.IsSuccessStatusCode) return response;
         using (response) throw new HttpRequestException(await RefusalAsync(response, patience.Token));
@@ -124,7 +133,7 @@ internal sealed class ReplicaConnection : IDisposable
     public string TroubleOf(Exception exception)
     {
         if (exception is JsonException) return "the response is not JSON";
-        if (_refusal is { } refusal) return refusal;
+        if ((_owner ?? this)._refusal is { } refusal) return refusal;
         while (exception.InnerException is { } inner) exception = inner;
         if (exception is HttpIOException { HttpRequestError: HttpRequestError.ResponseEnded })
             return "connection closed without a response; the core may have rejected the operator certificate";
@@ -138,7 +147,8 @@ internal sealed class ReplicaConnection : IDisposable
     {
         try
         {
-            using var response = await _http.GetAsync(new Uri(path, UriKind.Relative), cancel);
+            using var request = CreateGet(path);
+            using var response = await _http.SendAsync(request, cancel);
             if (response.StatusCode == HttpStatusCode.NotFound) return new(null, true, "not found");
             if (!response.IsSuccessStatusCode)
                 return new(null, false, await RefusalAsync(response, cancel)) { ErrorStatus = response.StatusCode };
@@ -152,6 +162,13 @@ internal sealed class ReplicaConnection : IDisposable
         }
     }
 
+    private HttpRequestMessage CreateGet(string path)
+    {
+        var request = new HttpRequestMessage(HttpMethod.Get, new Uri(path, UriKind.Relative));
+        if (_user is not null) request.Headers.Add(ApiEndpoint.UserHeader, _user);
+        return request;
+    }
+
     // With the reason that the replica gives: which limit was reached, for example.
     private static async Task<string> RefusalAsync(HttpResponseMessage response, CancellationToken cancel) =>
         (await ErrorAsync(response, cancel)).Message;
@@ -162,12 +179,10 @@ internal sealed class ReplicaConnection : IDisposable
         try
         {
             await response.Content.LoadIntoBufferAsync(RefusalBytesMax, cancel);
-            using var refusal = JsonDocument.Parse(await response.Content.ReadAsByteArrayAsync(cancel));
-            var code = refusal.RootElement.TryGetProperty("code", out var found) ? found.GetString() : null;
-            return ($"{status}: {refusal.RootElement.GetProperty("error").GetString()}", code);
+            var error = ApiJson.TryRead<ApiError>(await response.Content.ReadAsByteArrayAsync(cancel));
+            return (error is null ? status : $"{status}: {error.Error}", error?.Code);
         }
-        catch (Exception exception) when (exception is HttpRequestException or IOException or JsonException
-            or InvalidOperationException or KeyNotFoundException)
+        catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
             return (status, null);
         }

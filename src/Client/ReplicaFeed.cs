@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Threading.Channels;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Client;
@@ -14,7 +15,7 @@ namespace Massif.Client;
 /// <param name="reached">Returns the place up to which everything is decided.</param>
 /// <param name="arrived">Called when there is something new here.</param>
 internal sealed class ReplicaFeed(
-    ReplicaConnection replica, ClientOptions options, string query, Func<FeedPlace> reached, Action arrived)
+    ReplicaConnection replica, ClientOptions options, FollowRequest query, Func<FeedPlace> reached, Action arrived)
 {
     private const int PieceCharsMax = 64 * 1024; // Exceeded by at most one item.
     private const int PiecesWaiting = 4;
@@ -76,7 +77,7 @@ internal sealed class ReplicaFeed(
         {
             // What was decided while it was away is not needed from it.
             var from = reached() is var place && place > _last ? place : _last;
-            var opening = replica.OpenStreamAsync($"/v1/stream/feed?{query}&from={from}", cancel);
+            var opening = replica.OpenStreamAsync(FeedApi.Follow.PathFor(query with { From = from.ToString() }), cancel);
             await TellWhenSlowAsync(opening, cancel);
             using var response = await opening;
             using var body = await response.Content.ReadAsStreamAsync(cancel);
@@ -143,17 +144,8 @@ internal sealed class ReplicaFeed(
     {
         if (!FeedPlace.TryParse(message.Id, out var place)) throw new IOException("invalid feed message");
         if (message.Kind != "gap") return new(message.Kind.Length > 0 ? FeedMessageKind.Item : FeedMessageKind.Place, place, message.Data);
-        try
-        {
-            using var gap = JsonDocument.Parse(message.Data ?? "");
-            if (FeedPlace.TryParse(gap.RootElement.GetProperty("from").GetString(), out var from))
-                return new(FeedMessageKind.Gap, place, null, from);
-        }
-        catch (Exception wrong) when (wrong is JsonException or InvalidOperationException or KeyNotFoundException)
-        {
-            // Handled below.
-        }
-
+        var gap = ApiJson.TryRead<FeedGap>(System.Text.Encoding.UTF8.GetBytes(message.Data ?? ""));
+        if (FeedPlace.TryParse(gap?.From, out var from)) return new(FeedMessageKind.Gap, place, null, from);
         throw new IOException("invalid gap message");
     }
 

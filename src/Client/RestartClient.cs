@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using Massif.Contracts;
 
 namespace Massif.Client;
 
@@ -24,9 +25,12 @@ public sealed class RestartClient : IDisposable
         var patience = new QuorumTimeout(_options);
         return await Task.WhenAll(_replicas.Select(async replica =>
         {
-            var answer = await replica.GetAsync("/v1/restart-point", patience, cancel);
+            var answer = await replica.GetAsync(RestartApi.Point.Path, patience, cancel);
             using (answer.Document)
-                return (replica.Address.Id, answer.Document is null ? null : RestartPoint.Read(answer.Document), answer.Trouble);
+            {
+                var point = ApiJson.TryRead<RestartPoint>(answer.Document?.RootElement);
+                return (replica.Address.Id, point is { State: null or { Length: 2 * HashBytes } } ? point : null, answer.Trouble);
+            }
         }));
     }
 
@@ -35,7 +39,7 @@ public sealed class RestartClient : IDisposable
     {
         try
         {
-            using var answer = await Find(replica).OpenStreamAsync("/v1/restart-state", cancel);
+            using var answer = await Find(replica).OpenStreamAsync(RestartApi.State.Path, cancel);
             return await answer.Content.ReadAsByteArrayAsync(cancel);
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException
@@ -59,18 +63,18 @@ public sealed class RestartClient : IDisposable
         BinaryPrimitives.WriteInt32LittleEndian(body.AsSpan(HashBytes), decision.Length);
         decision.CopyTo(body.AsMemory(HashBytes + sizeof(int)));
         state.CopyTo(body.AsMemory(HashBytes + sizeof(int) + decision.Length));
-        return Find(replica).PostAsync("/v1/restart", body, cancel);
+        return Find(replica).PostAsync(RestartApi.Restart.Path, body, cancel);
     }
 
     /// <summary>Returns whether a core has gone on from an epoch with this signed description; null if it does not say.</summary>
     public async Task<bool?> HasBegunAsync(string replica, uint epoch, string description, CancellationToken cancel)
     {
-        var path = string.Create(CultureInfo.InvariantCulture, $"/v1/domain/{epoch}");
+        var path = DecisionApi.NextDescription.PathFor(new(epoch));
         var answer = await Find(replica).GetAsync(path, new QuorumTimeout(_options), cancel);
         using (answer.Document)
         {
             if (answer.Document is null) return answer.Absent ? false : null;
-            return answer.Document.RootElement.TryGetProperty("description", out var text) && text.GetString() == description;
+            return ApiJson.TryRead<DescriptionResponse>(answer.Document.RootElement)?.Description == description;
         }
     }
 

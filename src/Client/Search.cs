@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Client;
@@ -92,24 +93,21 @@ public sealed record SearchRequest
     internal string PathFor(SearchScope scope)
     {
         if (FeedPlace.TryParse(From, out var from)) scope = Rest(scope, from.Position);
-        var path = new StringBuilder(256);
-        path.Append(CultureInfo.InvariantCulture, $"/v1/search?first={scope.First}&last={scope.Last}&result={Word(Kind)}&limit={Limit}");
-        void Add(string name, string? value)
+        var channels = scope.Channels.Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Key}:{one.Value}"));
+        return SearchApi.Search.PathFor(new((long)scope.First, (long)scope.Last)
         {
-            if (value is not null) path.Append('&').Append(name).Append('=').Append(Uri.EscapeDataString(value));
-        }
-
-        Add("channels", scope.Channels.IsEmpty ? null : string.Join(',', scope.Channels.Select(one =>
-            string.Create(CultureInfo.InvariantCulture, $"{one.Key}:{one.Value}"))));
-        Add("where", Where);
-        Add("since", Since is { } since ? TimeOf(since) : null);
-        Add("until", Until is { } until ? TimeOf(until) : null);
-        Add("field", Kind == SearchKind.Values ? Field : null);
-        Add("step", Kind == SearchKind.Times ? Step.ToString(CultureInfo.InvariantCulture) : null);
-        Add("sql", Kind == SearchKind.Rows ? Sql : null);
-        Add("order", NewestFirst ? "newest" : null);
-        Add("from", From);
-        return path.ToString();
+            Channels = scope.Channels.IsEmpty ? null : string.Join(',', channels),
+            Where = Where,
+            Since = Since is { } since ? TimeOf(since) : null,
+            Until = Until is { } until ? TimeOf(until) : null,
+            Result = Word(Kind),
+            Field = Kind == SearchKind.Values ? Field : null,
+            Step = Kind == SearchKind.Times ? Step : null,
+            Sql = Kind == SearchKind.Rows ? Sql : null,
+            Order = NewestFirst ? "newest" : "oldest",
+            From = From,
+            Limit = Limit,
+        });
     }
 
     /// <summary>Returns the positions that are left from a place on, so that no replica reads the others again.</summary>
@@ -134,6 +132,9 @@ public sealed record SearchRequest
 /// <param name="Trouble">Why there is no answer; null if there is one.</param>
 public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnlyList<ReplicaStatus> Replicas, string? Trouble)
 {
+    /// <summary>Returns <see cref="Json"/> as a record; null if there is no answer.</summary>
+    public SearchResponse? Read() => ApiJson.TryRead<SearchResponse>(Json);
+
     /// <summary>Gets whether the same question about fewer positions has no better answer.</summary>
     internal bool IsFinal { get; init; }
 

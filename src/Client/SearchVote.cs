@@ -236,7 +236,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
         async Task<Answer> AskOneAsync(ReplicaConnection replica)
         {
-            var answer = await replica.GetAsync("/v1/archive", patience, cancel);
+            var answer = await replica.GetAsync(SearchApi.Archive.Path, patience, cancel);
             // One without an archive says so, and nobody has to wait for it.
             if (answer.Absent || answer.ErrorStatus is not null) patience.Answered(replica.Address.Id);
             return answer.Absent ? answer with { Trouble = NoArchive } : answer;
@@ -246,17 +246,10 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     /// <summary>Reads an answer of /v1/archive. Null if it cannot be read.</summary>
     internal static SearchScope? ReadRange(JsonElement answer)
     {
-        try
-        {
-            var range = new SearchScope(answer.GetProperty("first").GetUInt64(), answer.GetProperty("last").GetUInt64());
-            if (!answer.TryGetProperty("channels", out var channels)) return range;
-            var firsts = channels.EnumerateObject().Take(ChannelsMax).Where(one => Person.IsChannel(one.Name));
-            return range with { Channels = firsts.ToImmutableSortedDictionary(one => one.Name, one => Math.Max(1, one.Value.GetUInt64())) };
-        }
-        catch (Exception wrong) when (wrong is InvalidOperationException or FormatException or KeyNotFoundException or ArgumentException)
-        {
-            return null;
-        }
+        if (ApiJson.TryRead<ArchiveResponse>(answer) is not { } range) return null;
+        var firsts = range.Channels?.Take(ChannelsMax).Where(one => Person.IsChannel(one.Key)) ?? [];
+        var channels = firsts.ToImmutableSortedDictionary(one => one.Key, one => Math.Max(1, one.Value));
+        return new(range.First, range.Last) { Channels = channels };
     }
 
     private static ReplicaState StateOf(string? trouble) => trouble is NotCovered or NoArchive ? ReplicaState.Behind : ReplicaState.Silent;

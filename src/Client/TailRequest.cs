@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Client;
@@ -30,8 +31,7 @@ public sealed record TailRequest(TailKind Kind)
         text is "beginning" or "now" || FeedPlace.TryParse(text, out _) || Rfc3339.TryParse(text, out _);
 
     /// <summary>Returns the query without the place.</summary>
-    internal string ToQuery() =>
-        (Kind == TailKind.Alarms ? "what=alarms" : "what=events") + (Where is null ? "" : $"&where={Uri.EscapeDataString(Where)}");
+    internal FollowRequest ToQuery() => new(What: Kind == TailKind.Alarms ? "alarms" : "events", Where: Where);
 }
 
 /// <summary>An output of a tail: an item that f+1 replicas sent identically, a change in the state of a replica, or a gap.</summary>

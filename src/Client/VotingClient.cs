@@ -30,6 +30,7 @@ public sealed class VotingClient : IDisposable
     private readonly ClientOptions _options;
     private readonly ReplicaConnection[] _replicas;
     private readonly SemaphoreSlim _searching = new(2); // As many as a replica answers at once; the time of a search begins after the wait.
+    private readonly bool _isView;
 
     /// <summary>Creates a client. It connects at the first query.</summary>
     public VotingClient(ClientOptions options)
@@ -38,6 +39,19 @@ public sealed class VotingClient : IDisposable
         _options = options;
         _replicas = [.. options.Replicas.Select(address => new ReplicaConnection(address, options))];
     }
+
+    private VotingClient(VotingClient client, string user) => (_options, _replicas, _searching, _isView) =
+        (client._options, [.. client._replicas.Select(replica => replica.For(user))], client._searching, true);
+
+    /// <summary>Returns a view of this client to which the cores apply the read limits of a console user. It needs no disposal.</summary>
+    public VotingClient For(string user) => new(this, user);
+
+    /// <summary>Returns the response that f + 1 cores send identically; of several, the latest. Null if there is none.</summary>
+    public Task<TResponse?> QueryAsync<TRequest, TResponse>(
+        ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)
+        where TRequest : class
+        where TResponse : class =>
+        VoteAsync(endpoint.PathFor(request), responses => Votes.Latest(_options, responses, endpoint.VersionOf), cancel);
 
     /// <summary>Returns the state of the domain and of each replica.</summary>
     public Task<DomainStatus> GetStatusAsync(CancellationToken cancel) => StatusAsync(null, cancel);
@@ -50,7 +64,7 @@ public sealed class VotingClient : IDisposable
     {
         var timeout = new QuorumTimeout(_options with { OnSlow = null });
         var responses = await Task.WhenAll(_replicas.Select(async replica =>
-            FeatureResponse.Read(replica.Address.Id, await replica.GetAsync("/v1/features", timeout, cancel))));
+            FeatureResponse.Read(replica.Address.Id, await replica.GetAsync(StatusApi.Features.Path, timeout, cancel))));
         return new(responses, _options.OneCorrect);
     }
 
@@ -60,7 +74,7 @@ public sealed class VotingClient : IDisposable
         var answers = await Task.WhenAll(_replicas.Select(async replica =>
         {
             var asked = DateTimeOffset.UtcNow;
-            var answer = await replica.GetAsync("/v1/status", patience, cancel);
+            var answer = await replica.GetAsync(StatusApi.Status.Path, patience, cancel);
             var answered = DateTimeOffset.UtcNow;
             using (answer.Document)
             {
@@ -99,14 +113,15 @@ public sealed class VotingClient : IDisposable
     /// <summary>Returns one alarm with its events.</summary>
     public async Task<AlarmDetail> GetAlarmAsync(string id, CancellationToken cancel)
     {
-        var path = $"/v1/alarms/{Uri.EscapeDataString(id)}";
+        var path = AlarmApi.Get.PathFor(new(id));
         var (patience, forEvents) = (new QuorumTimeout(_options), new QuorumTimeout(_options));
-        var eventsAsked = Task.WhenAll(_replicas.Select(replica => EventsAsync(replica, path + "/events", forEvents, cancel)));
+        var eventsAsked = Task.WhenAll(
+            _replicas.Select(replica => EventsAsync(replica, AlarmApi.Events.PathFor(new(id)), forEvents, cancel)));
         var answers = await Task.WhenAll(_replicas.Select(replica => replica.GetAsync(path, patience, cancel)));
         var told = await eventsAsked;
         var texts = answers.Select(answer => answer.Document?.RootElement.GetRawText()).ToArray();
         // Of several revisions, the latest: replicas that are behind and a faulty one that repeats their answer can be f+1 too.
-        var info = AllAgreed(texts).Select(AlarmInfo.Parse).MaxBy(alarm => alarm.Revision);
+        var info = Votes.Identical(_options, texts).Select(AlarmInfo.Parse).MaxBy(alarm => alarm.Revision);
         foreach (var answer in answers) answer.Document?.Dispose();
         if (info is null)
         {
@@ -120,8 +135,10 @@ public sealed class VotingClient : IDisposable
         var missing = new List<string>();
         foreach (var wanted in info.Events)
         {
-            if (Agreed(told.Select(one => one.GetValueOrDefault(wanted))) is { } json) events.Add(json);
-            else missing.Add(wanted);
+            if (Votes.Identical(_options, told.Select(one => one.GetValueOrDefault(wanted))).FirstOrDefault() is { } json)
+                events.Add(json);
+            else
+                missing.Add(wanted);
         }
 
         var agreeing = _replicas.Where((_, i) => texts[i] == info.Json).Select(replica => replica.Address.Id);
@@ -130,101 +147,64 @@ public sealed class VotingClient : IDisposable
 
     /// <summary>Sends the signed decision of an operator to all replicas. It is ordered once f+1 of them have it.</summary>
     public async Task<IReadOnlyList<PostAnswer>> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
-        await Task.WhenAll(_replicas.Select(replica => replica.PostAsync("/v1/decisions", decision, cancel)));
+        await Task.WhenAll(_replicas.Select(replica => replica.PostAsync(DecisionApi.Submit.Path, decision, cancel)));
 
     /// <summary>Returns the receipt for a decision; null until f+1 replicas return the same one.</summary>
-    public async Task<Receipt?> GetReceiptAsync(SignedText decision, CancellationToken cancel)
-    {
-        ArgumentNullException.ThrowIfNull(decision);
-        var digest = decision.Digest.ToString();
-        return await AgreedAsync($"/v1/decisions/{digest}", cancel) is { } receipt
-            ? new(digest, Property(receipt, "number")?.GetInt64(), Property(receipt, "code")?.GetString())
+    public Task<Receipt?> GetReceiptAsync(SignedText decision, CancellationToken cancel) =>
+        QueryAsync(DecisionApi.Receipt, new(decision.Digest.ToString()), cancel);
+
+    /// <summary>Returns the signed description that follows an epoch; null if f + 1 cores do not have the same.</summary>
+    public async Task<string?> GetDescriptionAfterAsync(uint epoch, CancellationToken cancel) =>
+        (await QueryAsync(DecisionApi.NextDescription, new(epoch), cancel))?.Description;
+
+    /// <summary>Returns the decisions of operators, oldest first; null if f + 1 cores do not agree.</summary>
+    public async Task<IReadOnlyList<PastDecision>?> GetHistoryAsync(CancellationToken cancel) =>
+        (await QueryAsync(DecisionApi.History, Empty.Value, cancel))?.Decisions;
+
+    /// <summary>Returns the definitions of all outputs; null if f + 1 cores do not agree.</summary>
+    public async Task<string?> GetOutputsAsync(CancellationToken cancel) =>
+        (await QueryAsync(DecisionApi.Outputs, Empty.Value, cancel))?.Text;
+
+    /// <summary>Returns the decided rules, which are empty while the cores use their own files; null if f + 1 do not agree.</summary>
+    public async Task<string?> GetRulesAsync(CancellationToken cancel) => (await QueryAsync(DecisionApi.Rules, Empty.Value, cancel))?.Text;
+
+    /// <summary>Like <see cref="GetRulesAsync"/>, for the rules before the last change.</summary>
+    public async Task<string?> GetEarlierRulesAsync(CancellationToken cancel) =>
+        (await QueryAsync(DecisionApi.EarlierRules, Empty.Value, cancel))?.Text;
+
+    /// <summary>Returns the retained versions of the rules, oldest first; null if f + 1 cores do not agree.</summary>
+    public async Task<IReadOnlyList<RuleVersion>?> GetRuleHistoryAsync(CancellationToken cancel) =>
+        (await QueryAsync(DecisionApi.RuleHistory, Empty.Value, cancel))?.Versions;
+
+    /// <summary>Returns the rules of one of these versions; null if f + 1 cores do not have it.</summary>
+    public async Task<string?> GetRuleVersionAsync(long number, CancellationToken cancel) =>
+        (await QueryAsync(DecisionApi.RuleVersion, new(number), cancel))?.Text;
+
+    /// <summary>
+    /// Returns the users and their roles; null if f + 1 cores do not agree. The list can be older than one that was returned before, which
+    /// <see cref="PeopleList.Version"/> shows.
+    /// </summary>
+    public async Task<PeopleList?> GetPeopleAsync(CancellationToken cancel) =>
+        await QueryAsync(DecisionApi.Users, Empty.Value, cancel) is { } users
+            ? PeopleList.Parse("people", users.Text, new())?.WithVersion(users.Version)
             : null;
-    }
-
-    /// <summary>Returns <see cref="GetHistoryAsync"/> as records.</summary>
-    public async Task<IReadOnlyList<PastDecision>?> GetDecisionsAsync(CancellationToken cancel) =>
-        (await GetHistoryAsync(cancel))?.EnumerateArray().Select(one => PastDecision.FromJson(JsonMarshal.GetRawUtf8Value(one))).ToList();
-
-    /// <summary>Returns the signed description that follows an epoch; null if f+1 replicas do not have the same.</summary>
-    public async Task<string?> GetDescriptionAfterAsync(uint epoch, CancellationToken cancel)
-    {
-        var path = string.Create(CultureInfo.InvariantCulture, $"/v1/domain/{epoch}");
-        return await AgreedAsync(path, cancel) is { } answer ? Property(answer, "description")?.GetString() : null;
-    }
-
-    /// <summary>
-    /// Returns the JSON of the decisions of operators, oldest first; null if f+1 replicas do not have the same. Of several lists that f+1
-    /// replicas have, the one with the latest decision.
-    /// </summary>
-    public async Task<JsonElement?> GetHistoryAsync(CancellationToken cancel)
-    {
-        var agreed = await AllAgreedAsync("/v1/history", cancel);
-        return agreed.Select(answer => Property(answer, "decisions")).MaxBy(decisions => decisions?.EnumerateArray()
-            .Select(one => one.GetProperty("number").GetInt64()).LastOrDefault());
-    }
-
-    /// <summary>
-    /// Returns the definitions of all outputs; null if f+1 replicas do not have the same. Of several that f+1 replicas have, the latest:
-    /// replicas that are behind and a faulty one that repeats their answer can be f+1 too.
-    /// </summary>
-    public Task<string?> GetOutputsAsync(CancellationToken cancel) => LatestTextAsync("/v1/outputs", cancel);
-
-    /// <summary>
-    /// Returns the rules as an operator decided them, empty while those of the nodes' own files hold; null if f+1 replicas do not have the
-    /// same. Of several that f+1 replicas have, the latest.
-    /// </summary>
-    public Task<string?> GetRulesAsync(CancellationToken cancel) => LatestTextAsync("/v1/rules", cancel);
-
-    /// <summary>Returns the rules before the last decision about them, as <see cref="GetRulesAsync"/> returns the present ones.</summary>
-    public Task<string?> GetEarlierRulesAsync(CancellationToken cancel) => LatestTextAsync("/v1/rules/earlier", cancel);
-
-    /// <summary>
-    /// Returns the JSON of the versions of the rules that replicas keep, oldest first; null if f+1 replicas do not have the same.
-    /// </summary>
-    public Task<JsonElement?> GetRuleHistoryAsync(CancellationToken cancel) => LatestAsync("/v1/rules/history", "versions", cancel);
-
-    /// <summary>Returns the rules of one of these versions; null if f+1 replicas do not have it.</summary>
-    public Task<string?> GetRuleVersionAsync(long number, CancellationToken cancel) =>
-        LatestTextAsync(string.Create(CultureInfo.InvariantCulture, $"/v1/rules/history/{number}"), cancel);
-
-    /// <summary>
-    /// Returns the people of the domain and their roles; null if f+1 replicas do not have the same list. It may be an earlier list than one
-    /// that was returned before: <see cref="PeopleList.Version"/> shows it.
-    /// </summary>
-    public async Task<PeopleList?> GetPeopleAsync(CancellationToken cancel)
-    {
-        // Of several, because replicas that are behind and a faulty one that repeats their answer can be f+1 too.
-        var agreed = await AllAgreedAsync("/v1/people", cancel);
-        return agreed.Select(ReadPeople).MaxBy(list => list?.Version);
-    }
 
     /// <summary>Returns what people did with alarms.</summary>
     /// <param name="before">An earlier answer, so that only later changes are asked for; null for none.</param>
     /// <param name="cancel">Ends the question.</param>
-    public async Task<AlarmWork> GetAlarmWorkAsync(AlarmWork? before, CancellationToken cancel)
+    public Task<AlarmWork> GetAlarmWorkAsync(AlarmWork? before, CancellationToken cancel)
     {
-        if (before is null or { Change: < 0 }) before = AlarmWork.None;
-        var path = string.Create(CultureInfo.InvariantCulture, $"/v1/alarm-cases?after={before.Change}");
-        var patience = new QuorumTimeout(_options);
-        var answers = await Task.WhenAll(_replicas.Select(replica => replica.GetAsync(path, patience, cancel)));
-        var work = AlarmWorkVote.Count(_options, answers.Select(answer => answer.Document?.RootElement), before);
-        foreach (var answer in answers) answer.Document?.Dispose();
-        return work;
+        var known = before is { Change: >= 0 } ? before : AlarmWork.None;
+        return VoteAsync(AlarmApi.Cases.PathFor(new(known.Change)), responses => AlarmWorkVote.Count(_options, responses, known), cancel);
     }
 
     /// <summary>Returns the commands to edges.</summary>
     /// <param name="before">An earlier answer, so that only later changes are asked for; null for none.</param>
     /// <param name="cancel">Ends the question.</param>
-    public async Task<CommandList> GetCommandsAsync(CommandList? before, CancellationToken cancel)
+    public Task<CommandList> GetCommandsAsync(CommandList? before, CancellationToken cancel)
     {
-        before ??= CommandList.None;
-        var path = string.Create(CultureInfo.InvariantCulture, $"/v1/commands?after={before.Change}");
-        var patience = new QuorumTimeout(_options);
-        var answers = await Task.WhenAll(_replicas.Select(replica => replica.GetAsync(path, patience, cancel)));
-        var list = CommandVote.Count(_options, answers.Select(answer => answer.Document?.RootElement), before);
-        foreach (var answer in answers) answer.Document?.Dispose();
-        return list;
+        var known = before ?? CommandList.None;
+        return VoteAsync(CommandApi.List.PathFor(new(known.Change)), responses => CommandVote.Count(_options, responses, known), cancel);
     }
 
     /// <summary>Searches in the events that the replicas keep.</summary>
@@ -320,48 +300,20 @@ public sealed class VotingClient : IDisposable
     /// <inheritdoc />
     public void Dispose()
     {
+        if (_isView) return;
         foreach (var replica in _replicas) replica.Dispose();
         _searching.Dispose();
     }
 
-    private async Task<string?> LatestTextAsync(string path, CancellationToken cancel) =>
-        (await LatestAsync(path, "text", cancel))?.GetString();
-
-    private async Task<JsonElement?> LatestAsync(string path, string property, CancellationToken cancel)
+    /// <summary>Sends a request to all cores and votes on the responses. A core without one is passed as null.</summary>
+    private async Task<T> VoteAsync<T>(string path, Func<IEnumerable<JsonElement?>, T> vote, CancellationToken cancel)
     {
-        var agreed = await AllAgreedAsync(path, cancel);
-        return agreed.MaxBy(answer => Property(answer, "version")?.GetInt64()) is { } latest ? Property(latest, property) : null;
-    }
-
-    private async Task<string?> AgreedAsync(string path, CancellationToken cancel) => (await AllAgreedAsync(path, cancel)).FirstOrDefault();
-
-    private async Task<IEnumerable<string>> AllAgreedAsync(string path, CancellationToken cancel)
-    {
-        var patience = new QuorumTimeout(_options);
-        var answers = await Task.WhenAll(_replicas.Select(replica => replica.GetAsync(path, patience, cancel)));
-        string[] agreed = [.. AllAgreed(answers.Select(answer => answer.Document?.RootElement.GetRawText()))];
+        var timeout = new QuorumTimeout(_options);
+        var answers = await Task.WhenAll(_replicas.Select(replica => replica.GetAsync(path, timeout, cancel)));
+        var result = vote(answers.Select(answer => answer.Document?.RootElement));
         foreach (var answer in answers) answer.Document?.Dispose();
-        return agreed;
+        return result;
     }
-
-    private static PeopleList? ReadPeople(string answer) =>
-        Property(answer, "text")?.GetString() is { } text && Property(answer, "version")?.GetInt64() is { } version
-            ? PeopleList.Parse("people", text, new())?.WithVersion(version)
-            : null;
-
-    private static JsonElement? Property(string json, string name)
-    {
-        using var document = JsonDocument.Parse(json);
-        return document.RootElement.TryGetProperty(name, out var value) ? value.Clone() : null;
-    }
-
-    private string? Agreed(IEnumerable<string?> texts) => AllAgreed(texts).FirstOrDefault();
-
-    private IEnumerable<string> AllAgreed(IEnumerable<string?> texts) => texts
-        .OfType<string>()
-        .GroupBy(text => text, StringComparer.Ordinal)
-        .Where(same => same.Count() >= _options.OneCorrect)
-        .Select(same => same.Key);
 
     /// <summary>Reads what is new in the list of one replica. Returns why it cannot be read; null if it can.</summary>
     private static async Task<string?> ListAsync(
@@ -369,18 +321,19 @@ public sealed class VotingClient : IDisposable
     {
         for (var page = 0; page < PagesMax; page++)
         {
-            var path = string.Create(CultureInfo.InvariantCulture, $"/v1/alarms?{memory.QueryFor(number)}&limit={PageSize}");
+            var path = AlarmApi.List.PathFor(memory.RequestFor(number, PageSize));
             if (cancel.IsCancellationRequested) return TooSlow;
             var answer = await WithoutEndAsync(replica.GetAsync(path, patience, cancel));
             using (answer.Document)
             {
                 if (answer.Document is null) return answer.Trouble;
+                if (ApiJson.TryRead<AlarmsResponse>(answer.Document.RootElement) is not { } response) return "invalid alarm list";
                 try
                 {
-                    if (memory.Take(number, answer.Document.RootElement, out var isLast) is { } trouble) return trouble;
+                    if (memory.Take(number, response, out var isLast) is { } trouble) return trouble;
                     if (isLast) return null;
                 }
-                catch (Exception exception) when (exception is InvalidOperationException or KeyNotFoundException or FormatException)
+                catch (FormatException)
                 {
                     return "invalid alarm list";
                 }

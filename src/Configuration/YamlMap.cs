@@ -233,10 +233,9 @@ public sealed partial record YamlMap : YamlNode
         }
     }
 
-    /// <summary>Returns the word for a member of an enumeration: <c>WarnOnly</c> becomes <c>warn_only</c>.</summary>
+    /// <summary>Returns the wire name of an enum member. Without an explicit one, <c>WarnOnly</c> becomes <c>warn_only</c>.</summary>
     public static string Word<TEnum>(TEnum value)
-        where TEnum : struct, System.Enum =>
-        string.Concat(value.ToString().Select((c, i) => char.IsUpper(c) ? (i == 0 ? "" : "_") + char.ToLowerInvariant(c) : c.ToString()));
+        where TEnum : struct, System.Enum => WireNames<TEnum>.Of(value);
 
     /// <summary>Reads a duration: a whole number and one of ms, s, m, h, d. Null if it has another form.</summary>
     public static TimeSpan? ParseDuration(string text)

@@ -5,14 +5,14 @@ namespace Massif.Domain;
 /// <param name="FeatureLevel">The active feature level in the core's current epoch.</param>
 /// <param name="Epoch">The core's current epoch.</param>
 /// <param name="Peers">The nodes that are connected to the core.</param>
-/// <param name="States">Recent digests of the replicated state in this epoch, oldest first.</param>
+/// <param name="States">Digests of the replicated state in this epoch, oldest first: up to 8 checkpoints and 8 idle states.</param>
 public sealed record CoreFeatures(
     int SupportedLevel, int FeatureLevel, uint Epoch, IReadOnlyList<PeerFeatures> Peers, IReadOnlyList<StateDigest> States);
 
 /// <summary>What a core learned about a connected node during the TLS handshake.</summary>
 /// <param name="Id">The node's ID.</param>
 /// <param name="SupportedLevel">The highest level that both support. For a paired edge, the lower level of its two machines.</param>
-/// <param name="MissingMachine">The machine of a paired edge that is not connected (1 or 2), or null.</param>
+/// <param name="MissingMachine">The machine of a paired edge that is not connected (1 or 2). Absent if none is missing.</param>
 public sealed record PeerFeatures(string Id, int SupportedLevel, int? MissingMachine = null);
 
 /// <summary>The digest of the replicated state after a cut. Within an epoch, correct cores have one digest per chain.</summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json.Serialization;
 using Massif.Configuration;
 using Massif.Reb.Protocol;
 using NSec.Cryptography;
@@ -10,18 +11,23 @@ namespace Massif.Domain;
 public enum NodeRole : byte
 {
     /// <summary>Receives events and publishes them. Other nodes trust it only for its own events.</summary>
+    [JsonStringEnumMemberName("edge")]
     Edge,
 
     /// <summary>Forwards envelopes. Other nodes do not trust it.</summary>
+    [JsonStringEnumMemberName("relay")]
     Relay,
 
     /// <summary>One of the n replicas.</summary>
+    [JsonStringEnumMemberName("core")]
     Core,
 
     /// <summary>Was removed. Its entry stays, because the positions of nodes never change.</summary>
+    [JsonStringEnumMemberName("retired")]
     Retired,
 
     /// <summary>Writes events and alarms to a SIEM or a file. Believes what f + 1 replicas say.</summary>
+    [JsonStringEnumMemberName("gateway")]
     Gateway,
 }
 
@@ -29,12 +35,15 @@ public enum NodeRole : byte
 public enum OperatorRole : byte
 {
     /// <summary>Rules.</summary>
+    [JsonStringEnumMemberName("analyst")]
     Analyst,
 
     /// <summary>Everything, also who belongs to the domain.</summary>
+    [JsonStringEnumMemberName("admin")]
     Admin,
 
     /// <summary>Nothing alone: it signs for people, and each decision needs the role of that person.</summary>
+    [JsonStringEnumMemberName("console")]
     Console,
 }
 
@@ -42,15 +51,21 @@ public enum OperatorRole : byte
 /// <param name="Id">Unique name; lower-case letters, digits and hyphens.</param>
 /// <param name="Role">What the operator may sign.</param>
 /// <param name="Key">The Ed25519 key that verifies the signatures.</param>
-public sealed record DomainOperator(string Id, OperatorRole Role, PublicKey Key);
+public sealed record DomainOperator(string Id, OperatorRole Role, PublicKey Key)
+{
+    /// <summary>Gets the channels that the operator may read; empty for all. A restricted operator is read-only.</summary>
+    public IReadOnlyList<string> Channels { get; init; } = [];
+}
 
 /// <summary>How many overlay paths a channel uses (docs/internals/architecture.md).</summary>
 public enum ChannelPaths : byte
 {
     /// <summary>The best single path.</summary>
+    [JsonStringEnumMemberName("one")]
     One,
 
     /// <summary>A copy over each of 2t + 1 node-disjoint paths.</summary>
+    [JsonStringEnumMemberName("copies")]
     Copies,
 }
 

@@ -49,7 +49,7 @@ internal static partial class DomainReader
         var restartedBy = map.Has("restarted_by") ? map.Text("restarted_by", pattern: Name(), allowed: NameForm) : null;
         var notes = RestartNotes(map);
         var demo = map.Flag("demo", false);
-        var operators = Operators(map);
+        var operators = Operators(map, level);
         var channels = Channels(map);
         var beforeNodes = errors.Count;
         var nodes = Nodes(map);
@@ -92,7 +92,7 @@ internal static partial class DomainReader
         return notes;
     }
 
-    private static List<DomainOperator> Operators(YamlMap map)
+    private static List<DomainOperator> Operators(YamlMap map, int level)
     {
         var operators = new List<DomainOperator>();
         foreach (var item in map.Maps("operators", 0, 64))
@@ -101,11 +101,24 @@ internal static partial class DomainReader
             if (operators.Exists(other => other.Id == id)) item.Error("id", $"\"{id}\" is the id of two operators");
             var role = item.Enum<OperatorRole>("role");
             var key = item.Value("signature_key", SignatureKey, "an Ed25519 public key: SubjectPublicKeyInfo in base64");
+            var channels = ChannelNames(item);
+            if (channels.Length > 0 && level < FeatureLevels.Level2)
+                item.Error("channels", "requires feature level 2; run: massif domain upgrade");
+            else if (channels.Length > 0 && role != OperatorRole.Analyst) item.Error("channels", "applies only to the role analyst");
             item.End();
-            operators.Add(new(id, role, key!)); // A description with errors is not used.
+            operators.Add(new(id, role, key!) { Channels = channels }); // A description with errors is not used.
         }
 
         return operators;
+    }
+
+    private static string[] ChannelNames(YamlMap map)
+    {
+        if (!map.Has("channels")) return [];
+        var items = map.List("channels", 1, 16);
+        foreach (var item in items.Where(item => item is not YamlScalar name || !Name().IsMatch(name.Text)))
+            map.Error(item, "is not a channel name", NameForm);
+        return [.. items.OfType<YamlScalar>().Select(name => name.Text)];
     }
 
     private static List<DomainChannel> Channels(YamlMap map)

@@ -58,6 +58,7 @@ public static class DomainText
         {
             text.Add($"  - id: {one.Id}");
             text.Add($"    role: {YamlMap.Word(one.Role)}");
+            if (one.Channels.Count > 0) text.Add($"    channels: [{string.Join(", ", one.Channels)}]   # read-only, and only these");
             text.Add($"    signature_key: {Base64(one.Key)}");
         }
     }

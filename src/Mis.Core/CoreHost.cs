@@ -6,6 +6,7 @@ using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
@@ -149,12 +150,8 @@ public sealed class CoreHost
         return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost);
     }
 
-    /// <summary>Returns a reader of the feed; it may be used between turns.</summary>
-    internal FeedReader OpenFeed(OutputContent content) =>
-        new(Feed, content, Deliveries.StreamOf, _replica.ReadPayload);
-
     /// <summary>Returns the status of this replica.</summary>
-    public CoreStatus Status(int processId, string version)
+    public ReplicaReport Status(int processId, string version)
     {
         var tips = new List<StreamTip>();
         _replica.Core.CopyTips(tips);
@@ -166,7 +163,7 @@ public sealed class CoreHost
             ProcessId = processId,
             StartCounter = _replica.StartCounter,
             Epoch = _domain.Epoch,
-            VoteLog = _replica.Start.EchoForbidden ? VoteLogState.Lost : _replica.IsSettled ? VoteLogState.Ok : VoteLogState.Checking,
+            VoteLog = _replica.Start.EchoForbidden ? "lost" : _replica.IsSettled ? "ok" : "checking",
             RulesDigest = Convert.ToHexStringLower(Correlation.Rules.Digest.AsSpan()),
             Alarms = Correlation.Store.Alarms,
             AlarmsChanging = Correlation.ChangedAlarms,
@@ -182,17 +179,17 @@ public sealed class CoreHost
                 .. Correlation.Clocks.Warnings,
                 .. _domain.Edges.Select(PairWarning).OfType<string>(),
             ],
-            EdgeTroubles = [.. EdgeTroubles.All.Select(one => new EdgeTrouble(one.Edge, one.Reason))],
+            EdgeTroubles = [.. EdgeTroubles.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
             Streams = [.. tips.Select(tip => StreamOf(tip, points))
                 .OrderBy(s => s.Edge, StringComparer.Ordinal).ThenBy(s => s.Class).ThenBy(s => s.Incarnation)],
             Peers = [.. _domain.Members.Where(node => node.Index != _parts.Self).Select(PeerOf)],
-            Evidence = [.. _replica.Kernel.Evidence.Latest().Select(e => new EvidenceEntry(
-                e.Number, e.Kind, e.Against, NameOf(e.Instance), e.First.ToString(), e.Second.ToString()))],
-            Gaps = [.. _replica.Transfer.Gaps.Select(gap => new GapEntry(
+            Evidence = [.. _replica.Kernel.Evidence.Latest().Select(e => new EvidenceReport(
+                e.Kind, e.Against, NameOf(e.Instance), e.First.ToString(), e.Second.ToString(), e.Number))],
+            Gaps = [.. _replica.Transfer.Gaps.Select(gap => new GapReport(
                 _domain.Nodes[gap.Incarnation.Stream.Source].Id, (byte)gap.Incarnation.Stream.Class, gap.Incarnation.Number, gap.From,
                     gap.To))],
             Reasons = [.. _parts.Counters.All().Where(IsReason)
-                .Select(c => new ReasonCount(c.Name, c.Value))
+                .Select(c => new ReasonReport(c.Name, c.Value))
                 .OrderBy(r => r.Reason, StringComparer.Ordinal)],
             Outputs = [.. _replica.Outputs.Sessions.Select(session => session.Status())],
             JournalLimitBytes = _parts.JournalLimitBytes,
@@ -201,23 +198,21 @@ public sealed class CoreHost
         };
     }
 
-    /// <summary>Returns a delivered batch by the parts of an event id; null if this replica does not have it.</summary>
-    public DeliveredBatch? FindBatch(string edge, ulong number, ulong seq)
+    /// <summary>Locates a delivered batch by the parts of an event id; null if this replica does not have it.</summary>
+    public (SourceStream Stream, StoredBatch Batch)? LocateBatch(string edge, ulong number, ulong seq)
     {
         if (_domain.Find(edge) is not { } node) return null;
         foreach (var streamClass in Enum.GetValues<StreamClass>())
         {
             var incarnation = new StreamIncarnation(new(node.Index.Value, streamClass), number);
-            if (Deliveries.Applied(incarnation) >= seq
-                && _replica.TryRead(incarnation, seq, out var batch)
-                && BatchHeader.TryRead(batch.Header.Span, out var header))
-                return new(Deliveries.StreamOf(incarnation), seq, new(batch.Payload, header.UnpackedLength));
+            if (Deliveries.Applied(incarnation) >= seq && _replica.Locate(incarnation, seq) is { } batch)
+                return (Deliveries.StreamOf(incarnation), batch);
         }
 
         return null;
     }
 
-    private Api.StreamStatus StreamOf(StreamTip tip, int points) => new()
+    private StreamReport StreamOf(StreamTip tip, int points) => new()
     {
         Edge = _domain.Nodes[tip.Incarnation.Stream.Source].Id,
         Class = (byte)tip.Incarnation.Stream.Class,
@@ -225,7 +220,7 @@ public sealed class CoreHost
         Delivered = tip.Delivered,
         Durable = tip.Durable,
         Waiting = Math.Max(tip.Delivered, _replica.Broadcast.NewestOf(tip.Incarnation)) - tip.Delivered,
-        Chain = [.. Deliveries.RecentChain(tip.Incarnation).TakeLast(points).Select(point => new ChainPoint(point.Seq,
+        Chain = [.. Deliveries.RecentChain(tip.Incarnation).TakeLast(points).Select(point => new ChainReport(point.Seq,
             point.Chain.ToString()))],
     };
 
@@ -243,7 +238,7 @@ public sealed class CoreHost
             $"{edge.Id} has two machines, and machine {missing} has no link to the cores: what {edge.Id} acknowledges may be on one disk only")
         : null;
 
-    private PeerStatus PeerOf(DomainNode node) =>
+    private PeerReport PeerOf(DomainNode node) =>
         new(node.Id, node.Role.ToString().ToLower(CultureInfo.InvariantCulture), _parts.Links.IsUp(node.Index));
 
     /// <summary>Returns whether an operator should see a counter: drops, refusals, faults, evidence, and suspicious verdicts.</summary>

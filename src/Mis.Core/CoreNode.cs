@@ -1,5 +1,6 @@
 using System.Reflection;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Api;
@@ -77,7 +78,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             await node._runtime.ServeMetricsAsync(node.ApiMetrics, node.Trouble);
             var version = typeof(CoreNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
             var model = new CoreReadModel(
-                node._runtime.AskAsync, node._host.Feed.Growth, config.Options.Descriptions, version)
+                node._runtime.AskAsync, node._host.Feed, config.Domain, config.Options.Descriptions, version)
             {
                 Members = () => node._members.Members,
                 Features = node.Features,

@@ -8,20 +8,26 @@ using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
+using Massif.Reb.Wire;
+using Massif.Replicated;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
+using Massif.Replicated.Detection;
 using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core;
 
 /// <summary>The API's view of a running replica: every question is an input of the host and answered in one of its turns.</summary>
 /// <param name="post">Posts an input to the host's inbox for questions, waiting while it is full; false when the host has ended.</param>
-/// <param name="growth">Tells when the feed has grown.</param>
+/// <param name="feed">The feed.</param>
+/// <param name="domain">The domain in its current epoch.</param>
 /// <param name="descriptions">The descriptions that the node received.</param>
 /// <param name="version">Version of the program.</param>
 public sealed class CoreReadModel(
     Func<HostInput, CancellationToken, ValueTask<bool>> post,
-    FeedGrowth growth,
+    Feed feed,
+    DomainDescription domain,
     DescriptionFiles descriptions,
     string version) : ICoreReadModel
 {
@@ -33,7 +39,7 @@ public sealed class CoreReadModel(
     public Func<string?> ArchiveTrouble { get; set; } = static () => null;
 
     /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
-    public Func<ImmutableArray<MemberStatus>> Members { get; set; } = static () => [];
+    public Func<ImmutableArray<MemberReport>> Members { get; set; } = static () => [];
 
     /// <summary>Gets the function that describes the core's features. It is called in a turn of the host.</summary>
     public required Func<CoreFeatures> Features { get; init; }
@@ -42,10 +48,11 @@ public sealed class CoreReadModel(
     public Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel) => AskAnyTimeAsync(_ => Features(), cancel);
 
     /// <inheritdoc />
-    public IFeedReader OpenFeed(OutputContent content) => new Reader(this, growth, content);
+    public IFeedReader OpenFeed(OutputContent content) =>
+        new Reader(this, new(feed, content, source => StreamNames.Of(domain, source), LocateAsync), feed.Growth);
 
     /// <inheritdoc />
-    public async Task<CoreStatus> GetStatusAsync(CancellationToken cancel)
+    public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
     {
         var status = await AskAnyTimeAsync(host => host.Status(Environment.ProcessId, version), cancel);
         status = status with { ArchiveTrouble = ArchiveTrouble(), Members = Members() };
@@ -68,50 +75,18 @@ public sealed class CoreReadModel(
         AskAsync(host => host.Correlation.Store.Find(id), cancel);
 
     /// <inheritdoc />
-    public Task<AlarmCasesPage> GetAlarmCasesAsync(long after, CancellationToken cancel) =>
-        AskAsync(host => host.Cases.After(after), cancel);
+    public Task<T> QueryAsync<T>(Func<ReplicatedState, T> query, CancellationToken cancel) => AskAsync(host => query(host.State), cancel);
 
     /// <inheritdoc />
-    public Task<CommandPage> GetCommandsAsync(long after, CancellationToken cancel) =>
-        AskAsync(host => host.Commands.After(after), cancel);
-
-    /// <inheritdoc />
-    public Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
-        AskAsync(host => host.FindBatch(edge, incarnation, seq), cancel);
+    public async Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
+        await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
+        && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
+            ? new(stream, seq, new(batch.Payload, header.UnpackedLength))
+            : null;
 
     /// <inheritdoc />
     public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
         AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow()), cancel);
-
-    /// <inheritdoc />
-    public Task<Receipt?> FindReceiptAsync(string digest, CancellationToken cancel) =>
-        AskAsync(host => host.State.Decisions.FindReceipt(digest), cancel);
-
-    /// <inheritdoc />
-    public Task<IReadOnlyList<PastDecision>> GetHistoryAsync(CancellationToken cancel) => AskAsync(host => host.History.Decisions, cancel);
-
-    /// <inheritdoc />
-    public Task<(string Text, long Version)> GetOutputsAsync(CancellationToken cancel) =>
-        AskAsync(host => (host.Feed.Outputs.Text, host.Feed.OutputsVersion), cancel);
-
-    /// <inheritdoc />
-    public Task<(string Text, long Version)> GetRulesAsync(CancellationToken cancel) =>
-        AskAsync(host => host.Correlation.DecidedRules, cancel);
-
-    /// <inheritdoc />
-    public Task<(string Text, long Version)> GetEarlierRulesAsync(CancellationToken cancel) =>
-        AskAsync(host => (host.EarlierRules.Text, host.Correlation.DecidedRules.Version), cancel);
-
-    /// <inheritdoc />
-    public Task<(IReadOnlyList<RuleVersion> Versions, long Version)> GetRuleHistoryAsync(CancellationToken cancel) =>
-        AskAsync(host => (host.EarlierRules.Versions, host.Correlation.DecidedRules.Version), cancel);
-
-    /// <inheritdoc />
-    public Task<(string? Text, long Version)> FindRulesAsync(long number, CancellationToken cancel) =>
-        AskAsync(host => (host.EarlierRules.Find(number), host.Correlation.DecidedRules.Version), cancel);
-
-    /// <inheritdoc />
-    public Task<PeopleList> GetPeopleAsync(CancellationToken cancel) => AskAsync(host => host.People.List, cancel);
 
     /// <inheritdoc />
     public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) => AskAnyTimeAsync(host => host.RestartPoint(), cancel);
@@ -158,23 +133,27 @@ public sealed class CoreReadModel(
         return await request.Answered.WaitAsync(cancel);
     }
 
-    /// <summary>Asks the host for each part. Only the host uses what is behind it.</summary>
-    private sealed class Reader(CoreReadModel model, FeedGrowth growth, OutputContent content) : IFeedReader
+    private Task<StoredBatch?[]> LocateAsync(IReadOnlyList<(StreamIncarnation Source, ulong Seq)> batches, CancellationToken cancel) =>
+        AskAnyTimeAsync(host => batches.Select(one => host.Replica.Locate(one.Source, one.Seq)).ToArray(), cancel);
+
+    /// <summary>Positions and counts are wrong until the replica has the state of its epoch, so those requests check that first.</summary>
+    private sealed class Reader(CoreReadModel model, FeedReader reader, FeedGrowth growth) : IFeedReader
     {
-        private FeedReader? _reader;
+        public Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel) => reader.ReadAsync(position, cancel);
 
-        public Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel) =>
-            model.AskAnyTimeAsync(host => ReaderOf(host).Read(position), cancel);
+        public async Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel)
+        {
+            await model.AskAsync(static _ => true, cancel);
+            return reader.FindTime(time);
+        }
 
-        public Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel) =>
-            model.AskAsync(host => time is { } since ? ReaderOf(host).FindTime(since) : (host.Feed.Head + 1, false), cancel);
-
-        public Task<long?> CountEventsAsync(ulong position, CancellationToken cancel) =>
-            model.AskAsync(host => ReaderOf(host).CountEvents(position), cancel);
+        public async Task<long?> CountEventsAsync(ulong position, CancellationToken cancel)
+        {
+            await model.AskAsync(static _ => true, cancel);
+            return reader.CountEvents(position);
+        }
 
         public Task ReachAsync(ulong position, CancellationToken cancel) => growth.ReachAsync(position, cancel);
-
-        private FeedReader ReaderOf(CoreHost host) => _reader ??= host.OpenFeed(content);
     }
 
     private sealed class Question<T>(Func<CoreHost, T> question) : IHostRequest

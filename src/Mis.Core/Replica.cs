@@ -73,6 +73,10 @@ public sealed class Replica
     public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) =>
         Broadcast.TryRead(incarnation, seq, out batch) || Past.TryRead(incarnation, seq, out batch);
 
+    /// <summary>Returns where a delivered batch is; null if it was never here or retention has deleted it.</summary>
+    public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq) =>
+        Broadcast.Locate(incarnation, seq) ?? Past.Locate(incarnation, seq);
+
     /// <summary>Returns the packed payload of a delivered batch; null if it was never here or retention has deleted it.</summary>
     public ReadOnlyMemory<byte>? ReadPayload(StreamIncarnation incarnation, ulong seq)
     {

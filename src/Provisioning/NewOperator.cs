@@ -16,12 +16,15 @@ public sealed record NewOperator(string Id, string Domain, OperatorRole Role, Op
     /// <summary>Gets the loopback port of a console.</summary>
     public int ConsolePort { get; init; } = DefaultConsolePort;
 
+    /// <summary>Gets the channels that the operator may read; empty for all.</summary>
+    public IReadOnlyList<string> Channels { get; init; } = [];
+
     /// <summary>Makes an operator with new keys.</summary>
     public static NewOperator Make(DomainDescription domain, string id, OperatorRole role) =>
         new(id, domain.Name, role, OperatorKeys.Create());
 
     /// <summary>Gets its entry in the description.</summary>
-    public DomainOperator Operator => new(Id, Role, Keys.Signature.PublicKey);
+    public DomainOperator Operator => new(Id, Role, Keys.Signature.PublicKey) { Channels = Channels };
 
     /// <inheritdoc />
     public string Folder => "clients";

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text.Json.Serialization;
 
 namespace Massif.Reb.Protocol;
 
@@ -36,9 +37,11 @@ public readonly record struct Instant(long Nanoseconds) : IComparable<Instant>
 public enum StreamClass : byte
 {
     /// <summary>Ordinary events.</summary>
+    [JsonStringEnumMemberName("bulk")]
     Bulk,
 
     /// <summary>Events with a short deadline.</summary>
+    [JsonStringEnumMemberName("urgent")]
     Urgent,
 }
 

@@ -20,7 +20,6 @@ namespace Massif.Replicated;
 public sealed class ReplicatedState
 {
     private readonly DomainDescription _domain;
-    private readonly AgreedFeed _feed;
     private Reactions _reactions = new(RuleSet.Empty);
 
     /// <summary>Creates the applications without state.</summary>
@@ -31,7 +30,7 @@ public sealed class ReplicatedState
     public ReplicatedState(DomainDescription domain, RuleSet rules, AgreedFeed feed, Counters counters)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        (_domain, _feed) = (domain, feed);
+        (_domain, Feed) = (domain, feed);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters);
@@ -54,6 +53,7 @@ public sealed class ReplicatedState
         IOrderedApplication?[] applications =
         [
             Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages,
+            .. handlers.Select(handler => handler.State),
             feed,
         ];
         Applications = [.. applications.OfType<IOrderedApplication>()];
@@ -89,10 +89,17 @@ public sealed class ReplicatedState
     /// <summary>Gets the console users and their roles.</summary>
     public AgreedPeople People { get; } = new();
 
+    /// <summary>Gets the feed, which also holds the definitions of the outputs.</summary>
+    public AgreedFeed Feed { get; }
+
+    /// <summary>Returns the application that a handler brought along (<see cref="DecisionHandler.State"/>).</summary>
+    public T Get<T>()
+        where T : IOrderedApplication => Applications.OfType<T>().Single();
+
     /// <summary>Publishes a revision of an alarm and runs its rule's reaction, unless the alarm stays closed.</summary>
     private void Raise(Alarm alarm, RuleSet rules)
     {
-        _feed.Add(alarm);
+        Feed.Add(alarm);
         if (_reactions.Rules != rules) _reactions = new(rules, _domain.Demo);
         if (_reactions.OrderOf(alarm) is { } order && Cases.Find(order.Alarm) is not { State: AlarmState.Closed }) Commands.React(order);
     }

@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Mis.Edge;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Kernel;

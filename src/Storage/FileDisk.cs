@@ -109,6 +109,10 @@ public sealed class FileDisk : IDisk, IDisposable
         {
             return _calls.Read(handle, destination, offset);
         }
+        catch (ObjectDisposedException)
+        {
+            return 0; // Another thread has just deleted the file.
+        }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw DiskFailedException.Unreadable(stored.Path, offset, failure);

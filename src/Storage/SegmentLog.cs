@@ -38,7 +38,10 @@ public sealed class SegmentLog
     private int _slabUsed;
 
     private SegmentLog(IDisk disk, string name, int segmentBytes) =>
-        (_disk, Name, _segmentBytes) = (disk, name, segmentBytes);
+        (_disk, Name, _segmentBytes, Reader) = (disk, name, segmentBytes, new(disk, name));
+
+    /// <summary>Gets the reader for other threads.</summary>
+    public SegmentReader Reader { get; }
 
     /// <summary>Gets the name; its files have the names NAME-(16 hexadecimal digits).log.</summary>
     public string Name { get; }
@@ -192,19 +195,9 @@ public sealed class SegmentLog
         (kind, body) = (0, []);
         var segment = Find(address.FileIndex);
         if (segment is null || address.Offset >= segment.Length) return LogReadResult.Gone;
-
-        Span<byte> bytes = stackalloc byte[SegmentFormat.RecordHeaderBytes];
-        var read = ReadFully(segment.File, address.Offset, bytes);
-        if (!SegmentFormat.TryReadRecordHeader(bytes[..read], address, out var header))
-            return Damaged(segment, address.Offset, read, "Corrupt record header");
-
-        var found = new byte[header.BodyBytes];
-        read = ReadFully(segment.File, address.Offset + SegmentFormat.RecordHeaderBytes, found);
-        if (read != found.Length || Crc32C.Of(found) != header.CheckOfBody)
-            return Damaged(segment, address.Offset, bytes.Length + read, "Corrupt record body");
-
-        (kind, body) = (header.Kind, found);
-        return LogReadResult.Read;
+        return Reader.Read(segment.File, address, out kind, out body) is var (reason, bytes)
+            ? Damaged(segment, address.Offset, bytes, reason)
+            : LogReadResult.Read;
     }
 
     private void FindFiles()
@@ -224,7 +217,7 @@ public sealed class SegmentLog
     private void ReadHeader(Segment segment)
     {
         Span<byte> bytes = stackalloc byte[SegmentFormat.FileHeaderBytes];
-        bytes = bytes[..ReadFully(segment.File, 0, bytes)];
+        bytes = bytes[..Reader.ReadFully(segment.File, 0, bytes)];
         var verdict = SegmentFormat.ReadFileHeader(bytes, Name, segment.Index, out var version, out var before);
         if (verdict == SegmentFormat.FileHeaderVerdict.OtherVersion)
         {
@@ -359,19 +352,6 @@ public sealed class SegmentLog
         var guess = fileIndex - OldestFile;
         if (guess >= 0 && guess < _segments.Count && _segments[(int)guess].Index == fileIndex) return _segments[(int)guess];
         return _segments.Find(segment => segment.Index == fileIndex);
-    }
-
-    private int ReadFully(string file, long offset, Span<byte> destination)
-    {
-        var got = 0;
-        while (got < destination.Length)
-        {
-            var read = _disk.Read(file, offset + got, destination[got..]);
-            if (read == 0) break;
-            got += read;
-        }
-
-        return got;
     }
 
     private sealed class Segment(long index, string file)

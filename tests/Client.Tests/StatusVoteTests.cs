@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Contracts;
 
 namespace Massif.Client.Tests;
 

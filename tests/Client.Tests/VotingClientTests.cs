@@ -51,7 +51,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         PastDecision[] all = [.. ordered];
         foreach (var replica in _replicas.Replicas) replica.History = all;
         _replicas.Replicas[behind].History = _replicas.Replicas[liar].History = all[..9];
-        Assert.Equal(12, (await _client.GetHistoryAsync(default))!.Value.GetArrayLength());
+        Assert.Equal(12, (await _client.GetHistoryAsync(default))!.Count);
     }
 
     [Theory]

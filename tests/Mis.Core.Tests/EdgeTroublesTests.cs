@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;

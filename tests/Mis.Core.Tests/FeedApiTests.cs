@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core.Tests;

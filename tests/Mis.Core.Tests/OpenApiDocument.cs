@@ -16,17 +16,13 @@ internal sealed class OpenApiDocument
     public OpenApiDocument()
     {
         var yaml = new YamlStream();
-        using (var text = File.OpenText(Path.Combine(AppContext.BaseDirectory, "openapi.yaml"))) yaml.Load(text);
+        using (var text = File.OpenText(Path)) yaml.Load(text);
         _root = ToJson(yaml.Documents[0].RootNode)!.AsObject();
         Close(_root);
         _schemas = _root["components"]!["schemas"]!.AsObject();
     }
 
-    /// <summary>Gets the method and path of every operation.</summary>
-    public IEnumerable<string> Operations =>
-        from path in _root["paths"]!.AsObject()
-        from operation in path.Value!.AsObject()
-        select $"{operation.Key.ToUpperInvariant()} {path.Key}";
+    public static string Path { get; } = System.IO.Path.GetFullPath("../../../../../docs/reference/openapi.yaml", AppContext.BaseDirectory);
 
     /// <summary>Checks the answer to a GET request.</summary>
     /// <param name="path">The path as in the document.</param>

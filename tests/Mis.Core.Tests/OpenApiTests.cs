@@ -7,7 +7,7 @@ using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests;
 
-/// <summary>docs/reference/openapi.yaml is true: it has every route and no other, and real answers fit its schemas.</summary>
+/// <summary>docs/reference/openapi.yaml is generated from the endpoints of a running API, and real responses fit its schemas.</summary>
 public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     : IAsyncLifetime, IDisposable, IClassFixture<OpenApiTests.SharedArchive>
 {
@@ -15,6 +15,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     private readonly TestDomain _domain = new();
     private readonly FakeReplica _replica = new("core1") { Lie = WithEverything };
     private readonly CancellationTokenSource _patience = new(Wait.Hang);
+    private string _digest = "";
     private CoreApi _api = null!;
     private HttpClient _client = null!;
 
@@ -22,10 +23,14 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     {
         _replica.Deliver(1, FakeReplica.Logins(0, 2)).Deliver(2, FakeReplica.Logins(100, 2));
         _replica.Decide(new(1, default, default, "ann", "domain", 2, ["core4 replaced"]));
-        DoEverything(_replica.Cases);
         _replica.Features = new(2, 1, 1, [new("core2", 1), new("edge1", 2, MissingMachine: 1)], [new(4_096, "00", "01")]);
         using var keys = NodeKeys.Create();
         var domain = _domain.With(new DomainOperator("operator", OperatorRole.Admin, keys.Public.Signature));
+        _replica.Order = new(domain);
+        DoEverything(_replica.Order.Cases);
+        var rules = new SignedText(DecisionKind.Rules, 1, "operator", DateTimeOffset.UtcNow, Decisions.DecisionRig.Rules, default);
+        Assert.Null(_replica.Order.Force(rules));
+        _digest = rules.Digest.ToString();
         _api = await CoreApi.StartAsync(
             OwnAddress.AnyPort,
             _domain.Identity("core1"),
@@ -47,7 +52,14 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     }
 
     [Fact]
-    public void Every_route_is_in_the_document_and_the_reverse() => Assert.Equal(_document.Operations.Order(), _api.Routes.Order());
+    public void The_document_is_up_to_date()
+    {
+        var generated = new OpenApiGenerator().Render(_api.Endpoints);
+        if (Environment.GetEnvironmentVariable("MASSIF_REWRITE") == "1") File.WriteAllText(OpenApiDocument.Path, generated);
+        Assert.True(
+            File.ReadAllText(OpenApiDocument.Path) == generated,
+            "docs/reference/openapi.yaml is out of date. Regenerate it with: MASSIF_REWRITE=1 ./massif test OpenApiTests");
+    }
 
     [Theory]
     [InlineData("/v1/feed", "?from=beginning")]
@@ -86,6 +98,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/events/{edge}/{incarnation}/{seq}/{index}")]
     [InlineData("/v1/events/{edge}/{incarnation}/{seq}/{index}", "9", 404)]
     [InlineData("/v1/batches/{edge}/{incarnation}", "?after=x", 400)]
+    [InlineData("/v1/commands")]
     [InlineData("/v1/history")]
     [InlineData("/v1/decisions/{digest}")]
     [InlineData("/v1/outputs")]
@@ -106,7 +119,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             .Replace("{id}", id, StringComparison.Ordinal)
             .Replace("{edge}/{incarnation}", "edge1/7", StringComparison.Ordinal)
             .Replace("{seq}/{index}", "1/1", StringComparison.Ordinal)
-            .Replace("{digest}", new string('0', 64), StringComparison.Ordinal)
+            .Replace("{digest}", _digest, StringComparison.Ordinal)
             .Replace("{epoch}", "1", StringComparison.Ordinal)
             .Replace("{number}", "1", StringComparison.Ordinal);
         using var answer = await _client.GetAsync(new Uri(asked + more, UriKind.Relative), _patience.Token);
@@ -119,9 +132,9 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     {
         _replica.Forget(1);
         _document.Check("/v1/feed", 200, await GetAsync("/v1/feed?from=beginning"));
-        await CheckAsync("events", "Gap", "Event", "Event");
-        await CheckAsync("alarms", "Alarm", "Alarm");
-        await CheckAsync("changes", "Change");
+        await CheckAsync("events", "gap", "event", "event");
+        await CheckAsync("alarms", "alarm", "alarm");
+        await CheckAsync("changes", "change");
     }
 
     /// <summary>So that the answer has every field: an exception for an alarm, which then comes again.</summary>
@@ -147,7 +160,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
 
     private Task<string> GetAsync(string path) => _client.GetStringAsync(new Uri(path, UriKind.Relative), _patience.Token);
 
-    private static CoreStatus WithEverything(CoreStatus status) => status with
+    private static ReplicaReport WithEverything(ReplicaReport status) => status with
     {
         DiskTrouble = "full",
         ArchiveTrouble = "full",
@@ -156,7 +169,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
         Warnings = ["core4 lost its votes"],
         StreamTroubles = ["events of edge1 wait"],
         EdgeTroubles = [new("edge1", "nft is missing")],
-        Evidence = [new(1, "SourceEquivocation", "edge1", "edge1/7/1", "00", "01")],
+        Evidence = [new("SourceEquivocation", "edge1", "edge1/7/1", "00", "01", 1)],
         Gaps = [new("edge1", 0, 7, 1, 2)],
         Outputs = [new("siem", "gateway1", 7, 8, 9, 1, "refused") { WaitingSince = DateTimeOffset.UnixEpoch }],
     };
@@ -164,11 +177,11 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     private async Task CheckAsync(string what, params string[] kinds)
     {
         await using var stream = await SseLines.OpenAsync(_client, $"/v1/stream/feed?from=beginning&what={what}", _patience.Token);
-        foreach (var schema in kinds)
+        foreach (var expected in kinds)
         {
-            var (cursor, kind, data) = await stream.NextAsync();
-            Assert.Equal(schema.ToLowerInvariant(), kind);
-            _document.Check("Cursor", $"\"{cursor}\"");
+            var (_, kind, data) = await stream.NextAsync();
+            Assert.Equal(expected, kind);
+            var schema = kind switch { "gap" => "FeedGap", "event" => "EventRecord", "alarm" => "AlarmRecord", _ => "PastDecision" };
             _document.Check(schema, data);
         }
     }

@@ -23,7 +23,7 @@ public sealed class ConsoleFixture : IAsyncLifetime, IDisposable
     {
         if (!ToolFactAttribute.IsInstalled("chromium")) return; // All tests with a browser are skipped, or fail in CI.
         Replicas = await TestReplicas.StartAsync(archive: _archive.Open);
-        foreach (var replica in Replicas.Replicas) replica.Lie = status => status with { VoteLog = VoteLogState.Ok };
+        foreach (var replica in Replicas.Replicas) replica.Lie = status => status with { VoteLog = "ok" };
         var time = DateTimeOffset.UtcNow.AddMinutes(-10);
         foreach (var batch in new[] { Logins("198.51.100.7", 3), Logins("203.0.113.9", 6), [Line(Hostile)] }) Deliver(time, batch);
         Console = await StartConsoleAsync(0);

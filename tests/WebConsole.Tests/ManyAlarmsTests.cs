@@ -163,7 +163,7 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
 
         using var archive = new TestArchive(fileBytes: 4 * 1024 * 1024);
         await using var replicas = await TestReplicas.StartAsync(archive: archive.Open, alarmsKept: 2 * _alarms);
-        foreach (var replica in replicas.Replicas) replica.Lie = status => status with { VoteLog = VoteLogState.Ok };
+        foreach (var replica in replicas.Replicas) replica.Lie = status => status with { VoteLog = "ok" };
         void Deliver(IEnumerable<string> lines)
         {
             var now = (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100;

@@ -17,7 +17,7 @@ public sealed class ManyPagesTests(ITestOutputHelper output)
     public async Task A_full_console_says_so_and_those_who_are_in_notice_nothing()
     {
         await using var replicas = await TestReplicas.StartAsync();
-        foreach (var replica in replicas.Replicas) replica.Lie = status => status with { VoteLog = VoteLogState.Ok };
+        foreach (var replica in replicas.Replicas) replica.Lie = status => status with { VoteLog = "ok" };
         for (ulong seq = 1; seq <= 20; seq++) replicas.Deliver(seq, FakeReplica.Logins((long)seq * 100, 2));
         await using var console = await ConsoleServer.StartAsync(
             new(replicas.Options, new(OwnAddress.Value, 0), SignInKey.Create()) { PagesMax = _pages }, default);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.WebConsole.Pages.Map;
 using Massif.WebConsole.Pages.Search;
 using Massif.WebConsole.Shared;

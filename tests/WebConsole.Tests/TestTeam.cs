@@ -53,7 +53,7 @@ internal sealed class TestTeam : IAsyncDisposable
         foreach (var replica in team.Replicas.Replicas)
         {
             replica.Order = team.Order;
-            replica.Lie = status => status with { VoteLog = VoteLogState.Ok, Outputs = [.. team.OutputsNow()] };
+            replica.Lie = status => status with { VoteLog = "ok", Outputs = [.. team.OutputsNow()] };
         }
 
         if (isEncrypted) team._certificate = ServerCertificate.Own(team.Files, ["console.example.org"], DateTimeOffset.UtcNow);
@@ -165,6 +165,6 @@ internal sealed class TestTeam : IAsyncDisposable
         public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + By;
     }
 
-    private IEnumerable<OutputStatus> OutputsNow() => OutputList.Parse("outputs", Order.Outputs, new())!.Outputs
-        .Select(one => new OutputStatus(one.Name, one.Gateway, 0, 0, 7, 2, null) { Paused = one.Paused, GatewayIsLinked = true });
+    private IEnumerable<OutputReport> OutputsNow() => OutputList.Parse("outputs", Order.Outputs, new())!.Outputs
+        .Select(one => new OutputReport(one.Name, one.Gateway, 0, 0, 7, 2, null) { Paused = one.Paused, GatewayIsLinked = true });
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Provisioning;
 using Massif.Reb.Protocol;

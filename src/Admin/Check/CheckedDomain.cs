@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 

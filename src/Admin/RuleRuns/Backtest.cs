@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Get.Recognition;
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Spectre.Console;
 

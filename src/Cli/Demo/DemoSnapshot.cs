@@ -41,7 +41,7 @@ internal sealed record AgreedAlarm(
 {
     /// <summary>Gets the key in one line, escaped for a terminal because it contains text of an attacker.</summary>
     [JsonIgnore]
-    public string KeyText => string.Join(' ', Key.Select(pair => $"{pair.Key}={Commands.Output.Printable(pair.Value)}"));
+    public string KeyText => string.Join(' ', Key.Select(pair => $"{pair.Key}={Output.Printable(pair.Value)}"));
 }
 
 /// <summary>All data of the view at one moment.</summary>

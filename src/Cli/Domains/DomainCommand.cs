@@ -108,6 +108,11 @@ internal static class DomainCommand
                 "and proposes commands.",
         };
         rights.AcceptOnlyFromAmong("admin", "analyst");
+        var channels = new Option<string[]>("--channel")
+        {
+            Description = "Restrict an analyst to reading this channel. The cores enforce it, and the operator is read-only. Repeatable.",
+            HelpName = "NAME",
+        };
         var address = new Option<string[]>("--address")
         {
             Description = "Host name or IP address of the new node (HOST), or of one of several (ID=HOST). Members and partners also " +
@@ -123,12 +128,14 @@ internal static class DomainCommand
             "By default, each listener gets the next unused port after those that the domain already uses for the same purpose. With " +
             "several IDs, a port option applies to the first, and the others count up from it as in \"massif init\".")
         {
-            role, ids, address, streamClass, rights, domain, yes,
+            role, ids, address, streamClass, rights, channels, domain, yes,
         };
         var ports = new PortOptions();
         ports.AddTo(command, role);
         command.Validators.Add(result =>
         {
+            if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) != "analyst")
+                result.AddError("--channel applies only to an operator with --role analyst.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
             result.AddError("An operator needs --role admin or --role analyst, and nothing else has a --role.");
         });
@@ -139,7 +146,8 @@ internal static class DomainCommand
             if (parse.GetValue(role) is "operator" or "console")
             {
                 var what = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "console", ignoreCase: true);
-                return await OperatorMembership.AddAsync(session, what, names, requested, parse.GetValue(yes), cancel);
+                return await OperatorMembership.AddAsync(
+                    session, what, names, parse.GetValue(channels) ?? [], requested, parse.GetValue(yes), cancel);
             }
 
             if (parse.GetValue(role) == "channel")
@@ -182,7 +190,7 @@ internal static class DomainCommand
                 return await OperatorMembership.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
             if (ChannelChange.Has(session.Domain, parse.GetValue(id)!))
                 return await ChannelChange.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
-            if (session.Domain.Find(parse.GetValue(id)!) is null && MemberChange.CoreOf(session.GetValue(id)!) is { } core)
+            if (session.Domain.Find(parse.GetValue(id)!) is null && MemberChange.CoreOf(session, parse.GetValue(id)!) is { } core)
                 return MemberChange.Remove(session, core, parse.GetValue(id)!);
             return await Membership.RemoveAsync(
                 session, parse.GetValue(id)!, parse.GetValue(yes), parse.GetValue(force), cancel);

@@ -72,7 +72,7 @@ internal static class TargetPreview
     };
 
     private static async Task<long?> CountAsync(VotingClient client, AddressRange range, CancellationToken cancel) =>
-        (await client.SearchAsync(EventsOf(range) with { Kind = SearchKind.Count }, cancel)).Json?.GetProperty("count").GetInt64();
+        (await client.SearchAsync(EventsOf(range) with { Kind = SearchKind.Count }, cancel)).Read()?.Count;
 
     private static async Task PrintAsync(
         ParseResult parse, VotingClient client, AddressRange range, TextWriter output, CancellationToken cancel)

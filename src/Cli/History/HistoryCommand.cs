@@ -39,22 +39,22 @@ internal static class HistoryCommand
         return command.WithExamples("massif history", "massif history --json | jq .operator");
     }
 
-    private static void PrintJson(ParseResult parse, JsonElement decisions)
+    private static void PrintJson(ParseResult parse, IReadOnlyList<PastDecision> decisions)
     {
-        foreach (var decision in decisions.EnumerateArray())
-            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, decision.GetRawText()));
+        foreach (var decision in decisions)
+            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, ApiJson.Write(decision)));
     }
 
-    private static void PrintTable(ParseResult parse, JsonElement decisions)
+    private static void PrintTable(ParseResult parse, IReadOnlyList<PastDecision> decisions)
     {
-        if (decisions.GetArrayLength() == 0)
+        if (decisions.Count == 0)
         {
-            parse.InvocationConfiguration.Output.WriteLine("Nothing was changed since the domain was made.");
+            parse.InvocationConfiguration.Output.WriteLine("No decisions yet.");
             return;
         }
 
         var table = new TextTable("TIME", "OPERATOR", "EPOCH", "CHANGE");
-        foreach (var decision in decisions.EnumerateArray().Select(one => PastDecision.FromJson(JsonMarshal.GetRawUtf8Value(one))))
+        foreach (var decision in decisions)
         {
             var time = decision.Time.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
             var epoch = decision.Epoch.ToString(CultureInfo.InvariantCulture);

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using Massif.Admin;
 using Massif.Client;
+using Massif.Contracts;
 
 namespace Massif.Cli;
 

@@ -80,5 +80,5 @@ internal static class RollbackCommand
     /// <summary>Returns whether there is such a version. If too few cores answer, that is found out with the next question.</summary>
     private static async Task<bool> IsKeptAsync(VotingClient client, long number, CancellationToken cancel) =>
         await client.GetRuleHistoryAsync(cancel) is not { } versions
-        || versions.EnumerateArray().Any(one => one.GetProperty("number").GetInt64() == number);
+        || versions.Any(one => one.Number == number);
 }

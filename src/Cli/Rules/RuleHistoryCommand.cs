@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using Massif.Admin;
+using Massif.Contracts;
 
 namespace Massif.Cli;
 
@@ -32,29 +33,27 @@ internal static class RuleHistoryCommand
 
             var output = parse.InvocationConfiguration.Output;
             if (parse.GetValue(json))
-                foreach (var one in versions.EnumerateArray()) output.WriteLine(Output.Json(parse, one.GetRawText()));
-            else if (versions.GetArrayLength() == 0)
-                output.WriteLine("There are no versions before the next change of the rules.");
+                foreach (var one in versions) output.WriteLine(Output.Json(parse, ApiJson.Write(one)));
+            else if (versions.Count == 0)
+                output.WriteLine("The rules have not been changed yet.");
             else
-                Print(parse, [.. versions.EnumerateArray()]);
+                Print(parse, versions);
             return ExitCodes.Ok;
         });
         return command.WithExamples("massif rules history", "massif rules rollback --to 3");
     }
 
-    private static void Print(ParseResult parse, JsonElement[] versions)
+    private static void Print(ParseResult parse, IReadOnlyList<RuleVersion> versions)
     {
         var table = new TextTable("VERSION", "TIME", "OPERATOR", "RULES", "CHANGE");
         foreach (var one in versions)
         {
-            var isDecided = one.TryGetProperty("time", out var time);
-            var changes = one.GetProperty("changes").EnumerateArray().Select(line => line.GetString());
             table.Row(
-                one.GetProperty("number").ToString(),
-                isDecided ? time.GetDateTimeOffset().ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture) : "",
-                isDecided ? one.GetProperty("operator").GetString()! : "",
-                one.GetProperty("rules").ToString(),
-                isDecided ? string.Join("; ", changes) : "what held before");
+                one.Number.ToString(CultureInfo.InvariantCulture),
+                one.Time?.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture) ?? "",
+                one.Operator ?? "",
+                one.Rules.ToString(CultureInfo.InvariantCulture),
+                one.Time is null ? "initial rules" : string.Join("; ", one.Changes));
         }
 
         table.Print(parse);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Client;
+using Massif.Contracts;
 
 namespace Massif.Cli;
 

@@ -27,7 +27,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
     public async Task<IReadOnlyList<string>> RunAsync(string? rulesBefore, CancellationToken cancel)
     {
         var began = TimeProvider.System.GetTimestamp();
-        var history = await client.GetDecisionsAsync(cancel) ?? [];
+        var history = await client.GetHistoryAsync(cancel) ?? [];
         do
         {
             if (rulesBefore is not null && await client.GetRulesAsync(cancel) is { } current && current != rulesBefore) return [Changed];
@@ -62,7 +62,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
             for (var poll = 0; poll < (isFinal ? 1 : PollsPerSubmission); poll++)
             {
                 await Submissions.PauseAsync(cancel);
-                if (await client.GetDecisionsAsync(cancel) is not { } history) continue;
+                if (await client.GetHistoryAsync(cancel) is not { } history) continue;
                 var isUnknown = false;
                 foreach (var past in history.Where(past => (past.Kind, past.Operator, past.DecidedAt) == (kind, id, decision.Time)))
                 {
@@ -98,7 +98,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
         // Different lists can have the same lines, so the text decides. The lines decide only after a later decision has replaced it.
         var current = await CurrentTextAsync(cancel);
         if (current == decision.Text) return true;
-        if (current is null || await client.GetDecisionsAsync(cancel) is not { } history) return null;
+        if (current is null || await client.GetHistoryAsync(cancel) is not { } history) return null;
         if (history.Any(later => later.Kind == kind && later.Number > past.Number))
             return expected?.SequenceEqual(past.Changes.Take(MaxLines));
         return current == _textBefore ? null : false; // The cores that returned the earlier text may lag.

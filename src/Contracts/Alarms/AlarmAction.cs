@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
 using Massif.Domain;
@@ -10,27 +11,35 @@ namespace Massif.Contracts;
 public enum AlarmDeed : byte
 {
     /// <summary>Somebody looks at them.</summary>
+    [JsonStringEnumMemberName("acknowledge")]
     Acknowledge,
 
     /// <summary>The work is done.</summary>
+    [JsonStringEnumMemberName("close")]
     Close,
 
     /// <summary>They need work again.</summary>
+    [JsonStringEnumMemberName("reopen")]
     Reopen,
 
     /// <summary>Somebody has to work on them; without a person, nobody any more.</summary>
+    [JsonStringEnumMemberName("assign")]
     Assign,
 
     /// <summary>Adds a text.</summary>
+    [JsonStringEnumMemberName("comment")]
     Comment,
 
     /// <summary>They need no work until a time.</summary>
+    [JsonStringEnumMemberName("snooze")]
     Snooze,
 
     /// <summary>A rule raises no alarms for a key until a time.</summary>
+    [JsonStringEnumMemberName("except")]
     Except,
 
     /// <summary>Ends an exception.</summary>
+    [JsonStringEnumMemberName("unexcept")]
     Unexcept,
 }
 

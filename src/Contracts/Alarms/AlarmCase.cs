@@ -8,54 +8,58 @@ namespace Massif.Contracts;
 public enum AlarmState : byte
 {
     /// <summary>Nobody has looked at it.</summary>
+    [JsonStringEnumMemberName("open")]
     Open,
 
     /// <summary>Somebody looks at it.</summary>
+    [JsonStringEnumMemberName("acknowledged")]
     Acknowledged,
 
     /// <summary>The work is done.</summary>
+    [JsonStringEnumMemberName("closed")]
     Closed,
 
     /// <summary>It needs no work until a time.</summary>
+    [JsonStringEnumMemberName("snoozed")]
     Snoozed,
 }
 
-/// <summary>One thing that happened to an alarm.</summary>
+/// <summary>An entry in the history of an alarm.</summary>
 /// <param name="Time">Agreed time.</param>
-/// <param name="By">Who did it; null if the attack went on.</param>
+/// <param name="By">Who acted. Absent if the entry records that the attack continued.</param>
 /// <param name="Did">What was done, as in "assigned to alice".</param>
-/// <param name="Text">The comment; null if there is none.</param>
+/// <param name="Text">The comment.</param>
 public sealed record AlarmNote(DateTimeOffset Time, string? By, string Did, string? Text);
 
-/// <summary>What people did with one alarm. Equal at all correct replicas.</summary>
+/// <summary>The triage state and history of one alarm.</summary>
 /// <param name="Alarm">Id of the alarm.</param>
 /// <param name="Change">
-/// The number of its last change among those of all alarms. So of two versions the one with the greater number is the later one.
+/// Number of its last change, counted across all alarms. Of two versions, the one with the greater number is later.
 /// </param>
 public sealed record AlarmCase(string Alarm, long Change)
 {
     /// <summary>Most notes; of further ones the oldest are left out.</summary>
     public const int NotesMax = 50;
 
-    /// <summary>Gets whether it is open, acknowledged or closed. <see cref="StateAt"/> also knows whether it is snoozed.</summary>
+    /// <summary>Gets whether it is open, acknowledged or closed. A snoozed alarm is open.</summary>
     public AlarmState State { get; init; }
 
-    /// <summary>Gets when that state began, in agreed time.</summary>
+    /// <summary>Gets when the alarm entered this state.</summary>
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>Gets until when it stays closed although the attack goes on; null if it does not.</summary>
+    /// <summary>Gets the time until which it stays closed even if the attack continues. Absent if not set.</summary>
     public DateTimeOffset? ClosedUntil { get; init; }
 
-    /// <summary>Gets who has to work on it; null for nobody.</summary>
+    /// <summary>Gets the assigned user. Absent if unassigned.</summary>
     public string? Assignee { get; init; }
 
-    /// <summary>Gets until when it needs no work; null if it is not snoozed.</summary>
+    /// <summary>Gets when the snooze ends. Absent if not snoozed.</summary>
     public DateTimeOffset? SnoozedUntil { get; init; }
 
-    /// <summary>Gets what happened, oldest first.</summary>
+    /// <summary>Gets the history, oldest first. Only the last 50 entries are retained.</summary>
     public ImmutableArray<AlarmNote> Notes { get; init; } = [];
 
-    /// <summary>Gets how many older notes are left out.</summary>
+    /// <summary>Gets the number of older notes that were discarded.</summary>
     public int NotesOmitted { get; init; }
 
     /// <summary>Returns the state at a time.</summary>
@@ -78,15 +82,15 @@ public sealed record AlarmCase(string Alarm, long Change)
     }
 }
 
-/// <summary>An exception: a rule raises no alarms for a key until a time.</summary>
+/// <summary>Suppresses a rule's alarms for a key until a given time.</summary>
 /// <param name="Number">Its number, from 1; never used again.</param>
 /// <param name="Rule">Id of the rule.</param>
-/// <param name="Key">The fields that an alarm must have.</param>
+/// <param name="Key">The field values that an alarm must match. An address field also accepts a network.</param>
 /// <param name="Since">When it began, in agreed time.</param>
-/// <param name="Until">When it ends, in agreed time.</param>
-/// <param name="By">Who made it.</param>
+/// <param name="Until">Expiry time. The exception stays listed for another 30 days.</param>
+/// <param name="By">Who created it.</param>
 /// <param name="Reason">Why.</param>
-/// <param name="Alarm">Id of the alarm from which it was made.</param>
+/// <param name="Alarm">Id of the alarm from which it was created.</param>
 public sealed record AlarmException(
     long Number,
     string Rule,
@@ -100,11 +104,11 @@ public sealed record AlarmException(
     /// <summary>How long it stays in the list after its end, so that people can review it.</summary>
     public static readonly TimeSpan KeptAfterEnd = TimeSpan.FromDays(30);
 
-    /// <summary>Gets whether an alarm must have no other field in its key.</summary>
+    /// <summary>Gets whether the alarm's key must contain no other fields.</summary>
     [JsonPropertyName("exact")]
     public bool IsExact { get; init; }
 
-    /// <summary>Gets who ended it before its time; null if nobody did.</summary>
+    /// <summary>Gets who ended it early. Absent otherwise.</summary>
     public string? EndedBy { get; init; }
 
     /// <summary>Returns whether it holds at a time.</summary>

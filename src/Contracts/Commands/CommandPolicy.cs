@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Serialization;
 using Massif.Configuration;
 
 namespace Massif.Contracts;
@@ -7,15 +8,19 @@ namespace Massif.Contracts;
 public enum CommandClass : byte
 {
     /// <summary>It blocks a network, not a single address.</summary>
+    [JsonStringEnumMemberName("network")]
     Network,
 
     /// <summary>It holds for more than a day.</summary>
+    [JsonStringEnumMemberName("lasting")]
     Lasting,
 
     /// <summary>It changes a setting of an edge.</summary>
+    [JsonStringEnumMemberName("setting")]
     Setting,
 
     /// <summary>Every command.</summary>
+    [JsonStringEnumMemberName("all")]
     All,
 }
 

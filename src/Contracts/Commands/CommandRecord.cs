@@ -9,44 +9,53 @@ namespace Massif.Contracts;
 public enum CommandStage : byte
 {
     /// <summary>It waits until a second person approves it.</summary>
+    [JsonStringEnumMemberName("proposed")]
     Proposed,
 
     /// <summary>It has no effect; it shows what a rule would have done.</summary>
+    [JsonStringEnumMemberName("simulated")]
     Simulated,
 
     /// <summary>It is on its way.</summary>
+    [JsonStringEnumMemberName("sent")]
     Sent,
 
     /// <summary>It is in force.</summary>
+    [JsonStringEnumMemberName("active")]
     Active,
 
     /// <summary>It is not in force. The edge tries again.</summary>
+    [JsonStringEnumMemberName("failed")]
     Failed,
 
     /// <summary>The own limits of the edge forbid it.</summary>
+    [JsonStringEnumMemberName("refused")]
     Refused,
 
     /// <summary>Its time is over.</summary>
+    [JsonStringEnumMemberName("expired")]
     Expired,
 
     /// <summary>It was ended before its time.</summary>
+    [JsonStringEnumMemberName("undone")]
     Undone,
 
     /// <summary>It was a question, and was answered.</summary>
+    [JsonStringEnumMemberName("answered")]
     Answered,
 }
 
 /// <summary>A command at one edge.</summary>
 /// <param name="Id">Id of the edge.</param>
-/// <param name="State">Where it stands there.</param>
-/// <param name="Detail">Why; null if there is nothing to say.</param>
-/// <param name="Since">Since when, in agreed time.</param>
+/// <param name="State">Its state on this edge.</param>
+/// <param name="Detail">The cause of that state.</param>
+/// <param name="Since">When it entered that state.</param>
 public sealed record CommandPlace(string Id, CommandStage State, string? Detail, DateTimeOffset Since)
 {
     /// <summary>The detail of a command whose time was over before the edge said anything: it may never have got there.</summary>
     public const string NeverConfirmed = "the edge never confirmed it";
 
-    /// <summary>Gets the id of the command that it replaces there, until the edge has answered; else null.</summary>
+    /// <summary>Gets the ID of the command that it replaces on this edge. Present until the edge responds.</summary>
     public string? Replaces { get; init; }
 
     /// <summary>Gets whether the command has ended, but the edge has not said yet that it has no effect any more.</summary>
@@ -55,21 +64,21 @@ public sealed record CommandPlace(string Id, CommandStage State, string? Detail,
         && Detail?.StartsWith(CommandFollower.NotLifted, StringComparison.Ordinal) == true;
 }
 
-/// <summary>One thing that happened to a command.</summary>
+/// <summary>An entry in the history of a command.</summary>
 /// <param name="Time">Agreed time.</param>
 /// <param name="Did">What happened, as in "approved".</param>
-/// <param name="By">Who or what did it: a person, an operator, a rule or an edge; null for the time.</param>
-/// <param name="Text">A reason or a detail; null if there is none.</param>
+/// <param name="By">The user, operator, rule or edge that acted. Absent for an expiry.</param>
+/// <param name="Text">A reason or a detail.</param>
 public sealed record CommandStep(DateTimeOffset Time, string Did, string? By, string? Text);
 
-/// <summary>A command to edges, and everything that became of it. Equal at all correct replicas.</summary>
+/// <summary>A command to edges with its state and history.</summary>
 /// <param name="Id">Its id: 16 hex digits.</param>
-/// <param name="Change">The number of its last change among those of all commands: of two versions, the greater one is later.</param>
+/// <param name="Change">Number of its last change, counted across all commands.</param>
 /// <param name="Action">What it does: deny, allow, set or query.</param>
-/// <param name="Target">To what: addresses, or the name of a setting.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="By">Who ordered it, or <c>rule NAME</c>.</param>
-/// <param name="From">When it was ordered, in agreed time.</param>
+/// <param name="Target">An address range, a setting or a query.</param>
+/// <param name="State">Its state across all edges.</param>
+/// <param name="By">Who issued it, or <c>rule NAME</c>.</param>
+/// <param name="From">When it was issued.</param>
 /// <param name="Until">When it ends, in agreed time.</param>
 public sealed record CommandRecord(
     string Id,
@@ -84,25 +93,25 @@ public sealed record CommandRecord(
     /// <summary>Most steps; with further ones the oldest reports of edges are left out.</summary>
     public const int StepsMax = 40;
 
-    /// <summary>Gets the edges, and where it stands at each.</summary>
+    /// <summary>Gets its state on each edge.</summary>
     public ImmutableArray<CommandPlace> Edges { get; init; } = [];
 
-    /// <summary>Gets whether it is for all edges, also for those that are added later.</summary>
+    /// <summary>Gets whether it applies to all edges, including those added later.</summary>
     public bool IsForAll { get; init; }
 
-    /// <summary>Gets for how long it holds after it was approved, in seconds.</summary>
+    /// <summary>Gets how long it stays in effect after approval, in seconds.</summary>
     public long Seconds { get; init; }
 
     /// <summary>Gets the value of a setting.</summary>
     public string? Value { get; init; }
 
-    /// <summary>Gets why it was ordered.</summary>
+    /// <summary>Gets why it was issued.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Gets the id of the alarm behind it.</summary>
+    /// <summary>Gets the ID of the alarm that triggered it.</summary>
     public string? Alarm { get; init; }
 
-    /// <summary>Gets what happened, oldest first.</summary>
+    /// <summary>Gets the history, oldest first.</summary>
     public ImmutableArray<CommandStep> Steps { get; init; } = [];
 
     /// <summary>Gets whether it can still take effect, or does.</summary>

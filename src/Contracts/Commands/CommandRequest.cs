@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
 using Massif.Domain;
@@ -10,24 +11,31 @@ namespace Massif.Contracts;
 public enum CommandDeed : byte
 {
     /// <summary>Blocks addresses.</summary>
+    [JsonStringEnumMemberName("deny")]
     Deny,
 
     /// <summary>Lets addresses through, whatever rules and other commands say.</summary>
+    [JsonStringEnumMemberName("allow")]
     Allow,
 
     /// <summary>Ends commands before their time.</summary>
+    [JsonStringEnumMemberName("undo")]
     Undo,
 
     /// <summary>Lets commands take effect that wait for a second person.</summary>
+    [JsonStringEnumMemberName("approve")]
     Approve,
 
     /// <summary>Changes a setting of edges for some time.</summary>
+    [JsonStringEnumMemberName("set")]
     Set,
 
     /// <summary>Asks edges a question.</summary>
+    [JsonStringEnumMemberName("query")]
     Query,
 
     /// <summary>Decides who has to approve what, and what is never blocked.</summary>
+    [JsonStringEnumMemberName("policy")]
     Policy,
 }
 

@@ -2,7 +2,8 @@ using System.Globalization;
 
 namespace Massif.Contracts;
 
-/// <summary>One effect of a decision, as a code with arguments. <see cref="ChangeWording"/> renders it for people.</summary>
+/// <summary>One effect of a decision, as a code with arguments.</summary>
+/// <remarks><see cref="ChangeWording"/> renders it for people.</remarks>
 /// <param name="Code">A stable name such as <c>alarm.closed</c>.</param>
 /// <param name="Args">The arguments by name, in a fixed order. Absent ones are left out.</param>
 public sealed record Change(string Code, OrderedDictionary<string, string> Args)

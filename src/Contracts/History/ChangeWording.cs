@@ -12,6 +12,7 @@ public static class ChangeWording
     {
         "domain.restarted" => "the domain was restarted because its cores could not reach consensus",
         "channels.reordered" => "channels reordered",
+        "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",
         "output.retried" => $"output {c["output"]} retries rejected records",
         "user.removed" => $"user {c["user"]} removed",

@@ -89,6 +89,8 @@ public static class DomainDifference
                 : known.Role != one.Role ? "operator.role_changed"
                 : null;
             if (code is not null) yield return Change.Of(code, ("operator", one.Id), ("role", YamlMap.Word(one.Role)));
+            if (!one.Channels.SequenceEqual(known?.Channels ?? []))
+                yield return Change.Of("operator.channels_set", ("operator", one.Id), ("channels", one.Channels));
         }
 
         foreach (var gone in before.Operators.Where(one => !after.Operators.Any(other => other.Id == one.Id)))

@@ -6,14 +6,14 @@ using Massif.Domain;
 
 namespace Massif.Contracts;
 
-/// <summary>A decision that all replicas put into their order.</summary>
+/// <summary>An operator decision in the history.</summary>
 /// <param name="Number">Its number, from 1.</param>
 /// <param name="Time">Agreed time.</param>
 /// <param name="DecidedAt">When it was signed, by the operator's clock.</param>
-/// <param name="Operator">Who signed it.</param>
-/// <param name="Kind">What it was about.</param>
-/// <param name="Epoch">The epoch in which it holds.</param>
-/// <param name="Changes">What changed, one line each, in the <see cref="ReleasedWording"/>.</param>
+/// <param name="Operator">Who signed it; <c>CONSOLE/USER</c> for a console user.</param>
+/// <param name="Kind">Its kind, such as <c>rules</c> or <c>alarms</c>.</param>
+/// <param name="Epoch">The epoch in which it applies.</param>
+/// <param name="Changes">What changed, one line each. The wording never changes.</param>
 public sealed record PastDecision(
     long Number,
     DateTimeOffset Time,
@@ -23,11 +23,11 @@ public sealed record PastDecision(
     uint Epoch,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] ImmutableArray<string> Changes)
 {
-    /// <summary>Gets the changes as codes; null for a decision made at feature level 1.</summary>
+    /// <summary>Gets the lines of <c>changes</c> as codes with arguments. Absent for a decision made at feature level 1.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Change>? Details { get; init; }
 
-    /// <summary>Gets the signature; null at feature level 1, and for entries that no operator submitted.</summary>
+    /// <summary>Gets the signature. Absent at feature level 1, and for entries that no operator submitted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DecisionProof? Proof { get; init; }
 

@@ -5,8 +5,8 @@ namespace Massif.Contracts;
 
 /// <summary>The outcome of an ordered decision, equal on all correct replicas. Requires feature level 2.</summary>
 /// <param name="Digest">The SHA-256 of the signed decision, in hex.</param>
-/// <param name="Number">Its number in the history; null if it was rejected.</param>
-/// <param name="Code">Why it was rejected (<see cref="RejectionCodes"/>); null if it was applied.</param>
+/// <param name="Number">Its number in the history. Absent if it was rejected.</param>
+/// <param name="Code">The error code. Absent if it was applied.</param>
 public sealed record Receipt(
     string Digest,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] long? Number,

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Serialization;
 using Massif.Configuration;
 using Massif.Domain;
 
@@ -11,21 +12,27 @@ namespace Massif.Contracts;
 public enum OutputContent : byte
 {
     /// <summary>Events.</summary>
+    [JsonStringEnumMemberName("events")]
     Events,
 
     /// <summary>Alarms.</summary>
+    [JsonStringEnumMemberName("alarms")]
     Alarms,
 
     /// <summary>Decisions of operators.</summary>
+    [JsonStringEnumMemberName("changes")]
     Changes,
 
     /// <summary>Events in which an edge says what it lost.</summary>
+    [JsonStringEnumMemberName("gaps")]
     Gaps,
 
     /// <summary>Faults of nodes that cores have reported.</summary>
+    [JsonStringEnumMemberName("evidence")]
     Evidence,
 
     /// <summary>Alarms and how they grow, which a notification joins into incidents.</summary>
+    [JsonStringEnumMemberName("incidents")]
     Incidents,
 }
 
@@ -33,9 +40,11 @@ public enum OutputContent : byte
 public enum OutputStart : byte
 {
     /// <summary>With what comes after its definition.</summary>
+    [JsonStringEnumMemberName("now")]
     Now,
 
     /// <summary>With the oldest that the cores still have.</summary>
+    [JsonStringEnumMemberName("beginning")]
     Beginning,
 }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
 using Massif.Domain;
@@ -8,15 +9,19 @@ namespace Massif.Contracts;
 public enum PersonRole : byte
 {
     /// <summary>Reads and searches.</summary>
+    [JsonStringEnumMemberName("viewer")]
     Viewer,
 
     /// <summary>Also works with alarms, decides the rules for them, and proposes commands to edges.</summary>
+    [JsonStringEnumMemberName("analyst")]
     Analyst,
 
     /// <summary>Also decides the outputs, and what edges have to do.</summary>
+    [JsonStringEnumMemberName("operator")]
     Operator,
 
     /// <summary>Also decides who may do what.</summary>
+    [JsonStringEnumMemberName("administrator")]
     Administrator,
 }
 

@@ -52,6 +52,9 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>Returns whether an operator stands in the domain description.</summary>
     public bool HasOperator(string id) => domain.Operators.Any(known => known.Id == id);
 
+    /// <summary>Returns the channels that an operator may read; empty for all.</summary>
+    public IReadOnlyList<string> ChannelsOf(string id) => domain.Operators.FirstOrDefault(known => known.Id == id)?.Channels ?? [];
+
     /// <summary>Checks the certificate of a node at the other end of a link.</summary>
     /// <param name="certificate">The certificate of the other end; null if it sent none.</param>
     /// <param name="isServer">Whether the other end accepted the connection.</param>

@@ -26,109 +26,20 @@ internal static class ApiAnswers
     /// <summary>Sends an error. It is only a few bytes long, so it does not count as an answer for the limits.</summary>
     public static async Task ErrorAsync(HttpContext context, int status, string reason, string? code = null)
     {
-        var body = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(body, Readable))
-        {
-            json.WriteStartObject();
-            json.WriteString("error", reason);
-            json.WriteString("code", code ?? CodeOf(status));
-            json.WriteEndObject();
-        }
-
+        var body = JsonSerializer.SerializeToUtf8Bytes(new ApiError(reason, code ?? ApiError.CodeOf(status)), ApiJson.Options);
         context.Response.StatusCode = status;
         context.Response.ContentType = "application/json; charset=utf-8";
-        context.Response.ContentLength = body.WrittenCount;
-        await context.Response.Body.WriteAsync(body.WrittenMemory, context.RequestAborted);
+        context.Response.ContentLength = body.Length;
+        await context.Response.Body.WriteAsync(body, context.RequestAborted);
     }
 
-    private static string CodeOf(int status) => status switch
+    /// <summary>Returns the JSON of an event or alarm, which has its own writer.</summary>
+    public static RawJson<T> Raw<T>(Action<Utf8JsonWriter> write)
+        where T : class
     {
-        StatusCodes.Status400BadRequest => "bad_request",
-        StatusCodes.Status403Forbidden => "forbidden",
-        StatusCodes.Status404NotFound => "not_found",
-        StatusCodes.Status409Conflict => "conflict",
-        StatusCodes.Status413PayloadTooLarge => "too_large",
-        StatusCodes.Status422UnprocessableEntity => "unprocessable",
-        StatusCodes.Status503ServiceUnavailable => "unavailable",
-        _ => "internal",
-    };
-
-    public static void Write(Utf8JsonWriter json, AlarmPage page)
-    {
-        json.WriteStartObject();
-        json.WriteNumber("next", page.Next);
-        json.WriteNumber("oldest", page.Oldest);
-        json.WriteNumber("dropped", page.Dropped);
-        json.WriteStartArray("alarms");
-        foreach (var stored in page.Alarms)
-        {
-            json.WriteStartObject();
-            json.WriteNumber("ordinal", stored.Ordinal);
-            json.WritePropertyName("alarm");
-            AlarmJson.Write(json, stored.Read());
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        if (page.Gone is { } gone)
-        {
-            json.WriteStartArray("gone");
-            foreach (var ordinal in gone) json.WriteNumberValue(ordinal);
-            json.WriteEndArray();
-        }
-
-        json.WriteEndObject();
-    }
-
-    /// <summary>
-    /// Writes what people did with alarms. What an exception held back is beside it, because it often changes, and f + 1 replicas must send
-    /// the same exception.
-    /// </summary>
-    public static void Write(Utf8JsonWriter json, AlarmCasesPage page)
-    {
-        json.WriteStartObject();
-        json.WriteNumber("change", page.Change);
-        json.WriteStartArray("cases");
-        foreach (var one in page.Cases) json.WriteRawValue(one.Span, skipInputValidation: true);
-        json.WriteEndArray();
-        json.WriteStartArray("exceptions");
-        foreach (var one in page.Exceptions) json.WriteRawValue(one.Exception.ToJson(), skipInputValidation: true);
-        json.WriteEndArray();
-        json.WriteStartArray("held");
-        foreach (var one in page.Exceptions)
-        {
-            if (one.LastHeld is not { } last) continue;
-            json.WriteStartObject();
-            json.WriteNumber("number", one.Exception.Number);
-            json.WriteNumber("alarms", one.Held);
-            json.WriteString("last", last);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
-    }
-
-    /// <summary>Writes the commands to edges that changed.</summary>
-    public static void Write(Utf8JsonWriter json, CommandPage page)
-    {
-        json.WriteStartObject();
-        json.WriteNumber("change", page.Change);
-        json.WriteString("policy", page.Policy);
-        json.WriteStartArray("addresses");
-        foreach (var one in page.Addresses)
-        {
-            json.WriteStartObject();
-            json.WriteString("edge", one.Edge);
-            json.WriteString("address", one.Address.ToString());
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteStartArray("commands");
-        foreach (var one in page.Commands) json.WriteRawValue(one.Span, skipInputValidation: true);
-        json.WriteEndArray();
-        json.WriteEndObject();
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(bytes, Readable)) write(json);
+        return new(bytes.WrittenSpan.ToArray());
     }
 
     /// <summary>
@@ -173,22 +84,3 @@ internal static class ApiAnswers
             EventJson.Write(json, reader[index], new(batch.Stream.Edge, batch.Stream.Incarnation, batch.Seq, index));
     }
 }
-
-/// <summary>Gets the options for the status: snake_case names, without absent values.</summary>
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    UseStringEnumConverter = true)]
-[JsonSerializable(typeof(CoreStatus))]
-[JsonSerializable(typeof(CoreFeatures))]
-[JsonSerializable(typeof(StreamsAnswer))]
-[JsonSerializable(typeof(HistoryAnswer))]
-[JsonSerializable(typeof(Receipt))]
-[JsonSerializable(typeof(RestartPoint))]
-[JsonSerializable(typeof(DescriptionAnswer))]
-[JsonSerializable(typeof(OutputsAnswer))]
-[JsonSerializable(typeof(RulesAnswer))]
-[JsonSerializable(typeof(RuleHistoryAnswer))]
-[JsonSerializable(typeof(PeopleAnswer))]
-[JsonSerializable(typeof(FeedGap))]
-internal sealed partial class ApiJsonContext : JsonSerializerContext;

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Massif.Contracts;
 using Massif.Events;
 using Microsoft.AspNetCore.Http;
 
@@ -16,21 +17,13 @@ internal sealed class BatchExport(ICoreReadModel model, CoreApiLimits limits)
     private const int HeadBytes = 16;
 
     /// <summary>Answers one request.</summary>
-    public async Task AnswerAsync(HttpContext context)
+    public async Task AnswerAsync(ApiCall<BatchesRequest> call)
     {
-        var route = context.Request.RouteValues;
-        var after = context.Request.Query.TryGetValue("after", out var text) ? text.ToString() : "0";
-        if (!EventId.TryParse($"{route["edge"]}/{route["incarnation"]}/{after}/0", out var id))
-        {
-            await ApiAnswers.ErrorAsync(
-                context, StatusCodes.Status400BadRequest, "the path is /v1/batches/edge/incarnation, and after is a seq");
-            return;
-        }
-
+        var (context, (edge, incarnation, after)) = (call.Context, call.Request);
         var cancel = context.RequestAborted;
         context.Response.ContentType = "application/octet-stream";
         var head = new byte[HeadBytes];
-        for (var seq = id.Seq + 1; await model.FindBatchAsync(id.Edge, id.Incarnation, seq, cancel) is { } found; seq++)
+        for (var seq = after + 1; await model.FindBatchAsync(edge, incarnation, seq, cancel) is { } found; seq++)
         {
             BinaryPrimitives.WriteUInt64LittleEndian(head, seq);
             BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(8), found.Batch.Bytes.Length);

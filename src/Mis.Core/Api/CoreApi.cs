@@ -5,13 +5,13 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Archive;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
@@ -54,12 +54,8 @@ public sealed class CoreApi : IAsyncDisposable
     public IReadOnlyDictionary<string, long> Refused =>
         new Dictionary<string, long>(_refused) { ["made_room"] = _door.Evicted, ["silent"] = _door.Silent };
 
-    /// <summary>Gets the method and path of every route.</summary>
-    internal IEnumerable<string> Routes =>
-        from source in ((IEndpointRouteBuilder)_web!).DataSources
-        from route in source.Endpoints.OfType<RouteEndpoint>()
-        from method in route.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []
-        select $"{method} {route.RoutePattern.RawText}";
+    /// <summary>Gets the endpoints that it serves.</summary>
+    public IReadOnlyList<ApiEndpoint> Endpoints { get; private set; } = [];
 
     /// <summary>Starts the API.</summary>
     /// <param name="endpoint">The address to listen on.</param>
@@ -101,7 +97,9 @@ public sealed class CoreApi : IAsyncDisposable
             });
         });
         api._web = builder.Build();
-        new ApiRoutes(model, archive, limits, api.Refuse).Map(api._web);
+        var router = new ApiRouter(api._web, model, trust, limits, api.Refuse);
+        ApiRoutes.Map(api._web, router, archive);
+        api.Endpoints = router.Endpoints;
         try
         {
             await api._web.StartAsync(cancel);

@@ -18,11 +18,11 @@ internal interface IFeedSink
 }
 
 /// <summary>Writes the items of the feed as JSON. Equal items give equal bytes at all correct replicas.</summary>
-/// <param name="content">What the items are.</param>
-/// <param name="where">The condition for events; null for all.</param>
-internal sealed class FeedItems(OutputContent content, EventFilter? where)
+/// <param name="question">What the client wants and may read.</param>
+internal sealed class FeedItems(FeedQuestion question)
 {
     private readonly BatchUnpacker _unpacker = new();
+    private readonly EventFilter? _where = question.Scope.Narrow(question.Where);
 
     /// <summary>Writes the items of an entry that are behind a place.</summary>
     /// <param name="entry">The entry.</param>
@@ -38,11 +38,13 @@ internal sealed class FeedItems(OutputContent content, EventFilter? where)
         }
         else if (skipped == 0)
         {
-            var alarm = content == OutputContent.Alarms ? Alarm.Read(entry.Data.Span) : null;
-            if (alarm is null or { Revision: 1 }) // The feed tells each alarm once, and the list of alarms how it grows.
+            var alarm = question.Content == OutputContent.Alarms ? Alarm.Read(entry.Data.Span) : null;
+            var change = alarm is null ? PastDecision.FromJson(entry.Data.Span) : null;
+            // The feed has each alarm once; the list of alarms shows how it grows.
+            if (alarm is null ? question.Scope.Allows(change!) : alarm.Revision == 1 && question.Scope.Allows(alarm))
             {
                 if (sink.Begin(alarm is null ? "change" : "alarm", new(entry.Position, 1)) is not { } json) return false;
-                if (alarm is null) json.WriteRawValue(PastDecision.FromJson(entry.Data.Span).ToJson());
+                if (alarm is null) json.WriteRawValue(change!.ToJson());
                 else AlarmJson.Write(json, alarm);
                 sink.End();
             }
@@ -59,7 +61,7 @@ internal sealed class FeedItems(OutputContent content, EventFilter? where)
         var count = 0;
         foreach (var view in reader)
         {
-            if (count++ < skipped || where?.Holds(view) == false) continue;
+            if (count++ < skipped || _where?.Holds(view) == false) continue;
             if (sink.Begin("event", new(position, count)) is not { } json) return false;
             EventJson.Write(json, view, new(batch.Stream.Edge, batch.Stream.Incarnation, batch.Seq, count - 1));
             sink.End();

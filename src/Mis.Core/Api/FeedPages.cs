@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Events;
 using Microsoft.AspNetCore.Http;
 
@@ -11,21 +12,22 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
     private const int PartsMax = 64;
 
     /// <summary>Answers one request.</summary>
-    public async Task AnswerAsync(HttpContext context, CancellationToken cancel)
+    public async Task AnswerAsync(ApiCall<FeedRequest> call)
     {
-        if (FeedQuestion.Read(context.Request.Query, out var mistake) is { } question)
-            await desk.AnswerAsync(context, json => WriteAsync(json, question, cancel), cancel);
+        var (from, what, where, limit) = call.Request;
+        if (FeedQuestion.Read(new(from, what, where), call.Scope, out var error) is { } question)
+            await desk.AnswerAsync(call.Context, json => WriteAsync(json, question, limit, call.Cancel), call.Cancel);
         else
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, mistake);
+            await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status400BadRequest, error);
     }
 
-    private async ValueTask WriteAsync(Utf8JsonWriter json, FeedQuestion question, CancellationToken cancel)
+    private async ValueTask WriteAsync(Utf8JsonWriter json, FeedQuestion question, int limit, CancellationToken cancel)
     {
         var feed = model.OpenFeed(question.Content);
         var (place, mayLack) = await question.FindAsync(feed, cancel);
         var (from, parts) = (place, 1);
         var part = await feed.ReadAsync(place.Position, cancel);
-        for (; part.IsGap && question.Limit > 0; parts++)
+        for (; part.IsGap && limit > 0; parts++)
         {
             place = new(part.Next, 0);
             if (parts == PartsMax) break;
@@ -34,10 +36,10 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
 
         json.WriteStartObject();
         if (mayLack) Write(json, new(null, from.ToString(), null));
-        else if (place != from) Write(json, await FeedGap.MeasureAsync(feed, from, place, cancel));
+        else if (place != from) Write(json, await FeedGaps.MeasureAsync(feed, from, place, cancel));
         json.WriteStartArray("items");
-        var (page, items) = (new Page(json, question.Limit, () => desk.IsFull(json)), new FeedItems(question.Content, question.Where));
-        for (; !part.IsGap && part.Next > place.Position && parts <= PartsMax && question.Limit > 0; parts++)
+        var (page, items) = (new Page(json, limit, () => desk.IsFull(json)), new FeedItems(question));
+        for (; !part.IsGap && part.Next > place.Position && parts <= PartsMax && limit > 0; parts++)
         {
             if (part.Entries.Any(entry => !items.TryWrite(entry, ref place, page))) break;
             place = new(part.Next, 0);
@@ -54,7 +56,7 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
     private static void Write(Utf8JsonWriter json, FeedGap gap)
     {
         json.WritePropertyName("gap");
-        JsonSerializer.Serialize(json, gap, ApiJsonContext.Default.FeedGap);
+        JsonSerializer.Serialize(json, gap, ApiJson.Options);
     }
 
     /// <summary>The items of a page.</summary>

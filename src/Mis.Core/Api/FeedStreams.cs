@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Massif.Contracts;
 using Massif.Events;
 using Microsoft.AspNetCore.Http;
 
@@ -14,9 +15,10 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
     private readonly UseCount _open = new(limits.StreamsMax);
 
     /// <summary>Answers one request, until the client ends it.</summary>
-    public async Task AnswerAsync(HttpContext context)
+    public async Task AnswerAsync(ApiCall<FollowRequest> call)
     {
-        if (FeedQuestion.Read(context.Request.Query, out var mistake) is not { } question)
+        var context = call.Context;
+        if (FeedQuestion.Read(call.Request, call.Scope, out var mistake) is not { } question)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, mistake);
             return;
@@ -36,7 +38,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
     private async Task FollowAsync(HttpContext context, FeedQuestion question, CancellationToken cancel)
     {
         var feed = model.OpenFeed(question.Content);
-        var items = new FeedItems(question.Content, question.Where);
+        var items = new FeedItems(question);
         using var stream = new SseWriter(context.Response, limits.ReadTimeout);
         var (place, mayLack) = await question.FindAsync(feed, cancel);
         if (mayLack) stream.WriteGap(new(null, place.ToString(), null), place);
@@ -49,7 +51,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
             if (part.IsGap) gap ??= place;
             else if (gap is { } from)
             {
-                stream.WriteGap(await FeedGap.MeasureAsync(feed, from, place, cancel), place);
+                stream.WriteGap(await FeedGaps.MeasureAsync(feed, from, place, cancel), place);
                 await stream.FlushAsync();
                 gap = null;
             }
@@ -92,7 +94,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
         if (!client.Streams.TryTake(1))
         {
             refused("client_streams");
-            var reason = $"{limits.StreamsPerClientMax} live streams of {client.Name} are open already, the most for one client";
+            var reason = $"{client.Name} has reached the limit of {limits.StreamsPerClientMax} live streams per client";
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, reason);
             return false;
         }

@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Replicated;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Rules;
@@ -36,7 +37,7 @@ public interface ICoreReadModel
     Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel);
 
     /// <summary>Returns the status of the replica.</summary>
-    Task<CoreStatus> GetStatusAsync(CancellationToken cancel);
+    Task<ReplicaReport> GetStatusAsync(CancellationToken cancel);
 
     /// <summary>Returns the feature levels of this core and its peers, and recent digests of its state.</summary>
     Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel);
@@ -47,11 +48,9 @@ public interface ICoreReadModel
     /// <summary>Returns one alarm; null if this replica does not have it.</summary>
     Task<Alarm?> FindAlarmAsync(AlarmId id, CancellationToken cancel);
 
-    /// <summary>Returns what people did with alarms (<see cref="AlarmCases.After"/>).</summary>
-    Task<AlarmCasesPage> GetAlarmCasesAsync(long after, CancellationToken cancel);
-
-    /// <summary>Returns the commands to edges that changed (<see cref="CommandBook.After"/>).</summary>
-    Task<CommandPage> GetCommandsAsync(long after, CancellationToken cancel);
+    /// <summary>Runs a query on the replicated state in a turn of the host. The result must be immutable.</summary>
+    /// <exception cref="StateMissingException">The replica lacks the state with which the epoch began.</exception>
+    Task<T> QueryAsync<T>(Func<ReplicatedState, T> query, CancellationToken cancel);
 
     /// <summary>
     /// Returns a delivered batch by the parts of an event id. Null if it was never delivered here or retention has deleted it. It is
@@ -61,32 +60,6 @@ public interface ICoreReadModel
 
     /// <summary>Passes on the signed decision of an operator. Returns why it does not count; null if it waits to be ordered.</summary>
     Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel);
-
-    /// <summary>Returns the receipt for the digest of a decision; null if there is none.</summary>
-    Task<Receipt?> FindReceiptAsync(string digest, CancellationToken cancel);
-
-    /// <summary>Returns the decisions of operators that were ordered, oldest first.</summary>
-    Task<IReadOnlyList<PastDecision>> GetHistoryAsync(CancellationToken cancel);
-
-    /// <summary>Returns the definitions of all outputs.</summary>
-    Task<(string Text, long Version)> GetOutputsAsync(CancellationToken cancel);
-
-    /// <summary>Returns the rules as an operator decided them; empty while those of the nodes' own files hold.</summary>
-    Task<(string Text, long Version)> GetRulesAsync(CancellationToken cancel);
-
-    /// <summary>Returns the rules before the last decision, and when that was; empty for those of the nodes' own files.</summary>
-    Task<(string Text, long Version)> GetEarlierRulesAsync(CancellationToken cancel);
-
-    /// <summary>Returns the versions of the rules that are kept, oldest first, and when the last decision was.</summary>
-    Task<(IReadOnlyList<RuleVersion> Versions, long Version)> GetRuleHistoryAsync(CancellationToken cancel);
-
-    /// <summary>
-    /// Returns a version of the rules, and when the last decision was. Empty for those of the nodes' own files; null if it is not kept.
-    /// </summary>
-    Task<(string? Text, long Version)> FindRulesAsync(long number, CancellationToken cancel);
-
-    /// <summary>Returns the people of the domain and their roles.</summary>
-    Task<PeopleList> GetPeopleAsync(CancellationToken cancel);
 
     /// <summary>Returns with which state an operator could restart the domain here.</summary>
     Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel);

@@ -20,7 +20,6 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
 public sealed record FeedPart(ulong Next, bool IsGap, IReadOnlyList<FoundEntry> Entries);
 
 /// <summary>Reads the feed of a replica for one client, at the pace of this client.</summary>
-/// <remarks>Each question takes the replica a few milliseconds at most, so that its other work goes on.</remarks>
 public interface IFeedReader
 {
     /// <summary>Returns what is at a position and behind it.</summary>

@@ -4,14 +4,6 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Core.Api;
 
-/// <summary>The state with which an operator could restart the domain at this core.</summary>
-/// <param name="State">Its SHA-256 in hex; null while the core has none.</param>
-/// <param name="Height">The number of the last cut that the core knows.</param>
-/// <param name="Batches">How many batches of the one order the core has.</param>
-/// <param name="Waits">Whether decided cuts order more batches, which the core does not have.</param>
-/// <param name="VotesLost">Whether this core lost its votes.</param>
-public sealed record RestartPoint(string? State, ulong Height, ulong Batches, bool Waits, bool VotesLost);
-
 /// <summary>What an operator sends to restart the domain.</summary>
 /// <param name="Sender">Id of the operator whose certificate the client has; null for any other client.</param>
 /// <param name="Decision">The signed description of the next epoch.</param>

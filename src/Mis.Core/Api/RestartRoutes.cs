@@ -1,39 +1,34 @@
 using System.Buffers;
 using System.Text.Json;
-using Microsoft.AspNetCore.Builder;
+using Massif.Contracts;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.AspNetCore.Routing;
 
 namespace Massif.Mis.Core.Api;
 
-/// <summary>The part of the API for "massif domain recover", which restarts a domain whose cores cannot agree any more (T13).</summary>
+/// <summary>Serves <see cref="RestartApi"/>, which restarts a domain whose cores cannot reach consensus (T13).</summary>
 /// <remarks>
-/// GET /v1/restart-point tells with which state this core could begin again, and GET /v1/restart-state returns it. POST /v1/restart takes
-/// the signed description of the next epoch together with the state that it names. Only operators may use them: a core that got a signed
-/// restart must not be able to give it to others, nor to make them write their whole state after every cut.
+/// Only operators may use it: a core that got a signed restart must not be able to give it to others, nor to make them write their whole
+/// state after every cut.
 /// </remarks>
-internal sealed class RestartRoutes(ICoreReadModel model, CoreApiLimits limits, Action<string> refused)
+internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter responses, CoreApiLimits limits, Action<string> refused)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2); // For a state, on its way to or from an operator.
 
-    private readonly ResponseLimiter _desk = new(limits, refused);
     private int _states; // On their way now; one at a time, because each may be long.
 
-    public void Map(IEndpointRouteBuilder web)
+    public void Map(ApiRouter api)
     {
-        web.MapGet("/v1/restart-point", PointAsync);
-        web.MapGet("/v1/restart-state", context => AloneAsync(context, SendStateAsync));
-        web.MapPost("/v1/restart", context => AloneAsync(context, RestartAsync));
+        api.Map(RestartApi.Point, call => PointAsync(call.Context, call.Cancel));
+        api.Map(RestartApi.State, call => AloneAsync(call.Context, SendStateAsync));
+        api.Map(RestartApi.Restart, call => AloneAsync(call.Context, RestartAsync));
     }
 
-    private async Task PointAsync(HttpContext context)
+    private async Task PointAsync(HttpContext context, CancellationToken cancel)
     {
         if (await OperatorOfAsync(context) is null) return;
-        using var cancel = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
-        cancel.CancelAfter(limits.AnswerTimeout);
-        var point = await model.GetRestartPointAsync(cancel.Token);
-        await _desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, point, ApiJsonContext.Default.RestartPoint), cancel.Token);
+        var point = await model.GetRestartPointAsync(cancel);
+        await responses.AnswerAsync(context, json => JsonSerializer.Serialize(json, point, ApiJson.Options), cancel);
     }
 
     private async Task AloneAsync(HttpContext context, Func<HttpContext, string, CancellationToken, Task> answer)

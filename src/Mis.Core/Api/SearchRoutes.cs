@@ -4,7 +4,7 @@ using System.Globalization;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Search;
-using Microsoft.AspNetCore.Builder;
+using Massif.Contracts;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;
@@ -19,40 +19,23 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
 {
     private readonly SemaphoreSlim _searching = new(limits.SearchesAtOnce);
 
-    public void Map(WebApplication web)
+    public void Map(ApiRouter api)
     {
-        web.MapGet("/v1/archive", RangeAsync);
-        web.MapGet("/v1/search", SearchAsync);
+        api.Map(SearchApi.Archive, call => RangeAsync(call.Context));
+        api.Map(SearchApi.Search, SearchAsync);
     }
 
     private async Task RangeAsync(HttpContext context)
     {
-        if (await ArchiveAsync(context) is not { } archive) return;
-        var range = archive.Range;
-        await desk.AnswerAsync(
-            context,
-            json =>
-            {
-                json.WriteStartObject();
-                json.WriteNumber("first", range.First);
-                json.WriteNumber("last", range.Last);
-                json.WriteNumber("events", range.Events);
-                json.WriteNumber("bytes", range.Bytes);
-                if (range.Channels.Count > 0) WriteChannels(json, range.Channels);
-                json.WriteEndObject();
-            },
-            context.RequestAborted);
+        if (await ArchiveAsync(context) is not { Range: var range }) return;
+        var channels = range.Channels.Count > 0 ? range.Channels : null;
+        var response = new ArchiveResponse(range.First, range.Last, range.Events, range.Bytes, channels);
+        await desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), context.RequestAborted);
     }
 
-    private static void WriteChannels(Utf8JsonWriter json, IReadOnlyDictionary<string, ulong> channels)
+    private async Task SearchAsync(ApiCall<SearchParameters> call)
     {
-        json.WriteStartObject("channels");
-        foreach (var (name, first) in channels) json.WriteNumber(name, first);
-        json.WriteEndObject();
-    }
-
-    private async Task SearchAsync(HttpContext context)
-    {
+        var context = call.Context;
         if (ApiClients.Of(context).IsCore)
         {
             refused("search_by_core");
@@ -61,7 +44,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         }
 
         if (await ArchiveAsync(context) is not { } archive) return;
-        if (SearchQuery.Read(context.Request.Query, out var mistake) is not { } question)
+        if (SearchQuery.Read(call.Request, call.Scope, out var mistake) is not { } question)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, mistake);
             return;

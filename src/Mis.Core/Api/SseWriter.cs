@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Events;
 using Microsoft.AspNetCore.Http;
 
@@ -45,7 +46,7 @@ internal sealed class SseWriter(HttpResponse response, TimeSpan patience) : IFee
     /// <summary>Writes that something is not here any more.</summary>
     public void WriteGap(FeedGap gap, FeedPlace next)
     {
-        JsonSerializer.Serialize(Begin("gap", next), gap, ApiJsonContext.Default.FeedGap);
+        JsonSerializer.Serialize(Begin("gap", next), gap, ApiJson.Options);
         End();
     }
 

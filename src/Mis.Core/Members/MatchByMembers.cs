@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Reb.Protocol;
@@ -8,14 +9,6 @@ using Massif.Reb.Wire;
 using Massif.Replicated.Detection;
 
 namespace Massif.Mis.Core.Members;
-
-/// <summary>A member as its core sees it.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Address">Where it listens.</param>
-/// <param name="Trouble">Why it does not help at the moment; null if it does.</param>
-/// <param name="Load">Its load in percent.</param>
-/// <param name="Batches">Batches in which it found the matches, since this core knows it.</param>
-public sealed record MemberStatus(string Id, string Address, string? Trouble, int Load, long Batches);
 
 /// <summary>The rules that hold, with a number that is another one after each change.</summary>
 internal sealed record NumberedRules(ulong Number, RuleSet Rules, string Text, ImmutableArray<string> Channels);
@@ -57,7 +50,7 @@ internal sealed class MatchByMembers : IMatchAhead
     }
 
     /// <summary>Gets or sets the members as they are now.</summary>
-    public ImmutableArray<MemberStatus> Members { get; set; } = [];
+    public ImmutableArray<MemberReport> Members { get; set; } = [];
 
     /// <inheritdoc />
     public void Use(RuleSet rules, string text)

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
@@ -86,7 +87,7 @@ internal sealed class MatchLeader : IMemberRole
         _matches.Members =
         [
             .. _members.Select(member => member.Status(rules, now, _system.ShowsOtherKey(member.Address))),
-            .. _system.Strangers.Select(one => new MemberStatus(one.Name, one.Host, NoKey, 0, 0)),
+            .. _system.Strangers.Select(one => new MemberReport(one.Name, one.Host, NoKey, 0, 0)),
         ];
     }
 
@@ -126,7 +127,7 @@ internal sealed class MatchLeader : IMemberRole
 
         public bool Helps(ulong rules, TimeSpan now) => Rules == rules && !IsSilent(now);
 
-        public MemberStatus Status(ulong rules, TimeSpan now, bool showsOtherKey)
+        public MemberReport Status(ulong rules, TimeSpan now, bool showsOtherKey)
         {
             var trouble = IsSilent(now) ? showsOtherKey ? "shows another key than members.yaml has" : "does not answer"
                 : Rules == rules ? null

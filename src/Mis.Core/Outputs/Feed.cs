@@ -6,6 +6,8 @@ namespace Massif.Mis.Core.Outputs;
 /// <summary>The feed together with what is local to one replica: its log on disk, the positions of gateways, and waiting readers.</summary>
 public sealed class Feed : AgreedFeed
 {
+    private volatile FeedView _view;
+
     /// <summary>Opens the feed on the disk of a replica.</summary>
     /// <param name="disk">The disk.</param>
     /// <param name="limitBytes">Size limit of its log in bytes.</param>
@@ -15,6 +17,7 @@ public sealed class Feed : AgreedFeed
     {
         Log = new(disk, limitBytes, Gateways.ToBytes);
         Gateways.Restore(Log.Remembered.Span);
+        _view = new(Log.Index, Head, Events);
     }
 
     /// <summary>Gets the signal that readers wait on for more entries.</summary>
@@ -26,9 +29,22 @@ public sealed class Feed : AgreedFeed
     /// <summary>Gets the log.</summary>
     internal FeedLog Log { get; }
 
+    /// <summary>Gets the feed as of the last cut. Safe on any thread.</summary>
+    internal FeedView View => _view;
+
     /// <inheritdoc />
     protected override void Store(FeedRecord record) => Log.Append(record);
 
     /// <inheritdoc />
-    protected override void OnHeadMoved() => Growth.Set(Head);
+    protected override void OnHeadMoved()
+    {
+        _view = new(Log.Index, Head, Events);
+        Growth.Set(Head);
+    }
 }
+
+/// <summary>The feed at one moment.</summary>
+/// <param name="Index">Finds its records.</param>
+/// <param name="Head">The position of the last entry.</param>
+/// <param name="Events">The number of events up to there.</param>
+internal sealed record FeedView(FeedIndex Index, ulong Head, long Events);

@@ -101,7 +101,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     public void End() => _lag.Value = 0;
 
     /// <summary>Returns the status of the output.</summary>
-    public OutputStatus Status()
+    public OutputReport Status()
     {
         var (lag, since) = Waiting();
         return new(Definition.Name, Definition.Gateway, Position, lag, Report?.Records ?? 0, Report?.Refused ?? 0, Trouble())

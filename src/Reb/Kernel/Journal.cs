@@ -113,6 +113,9 @@ public sealed class Journal
     /// <summary>Reads the body of a durable record; null if retention has deleted it or the disk has damaged it.</summary>
     public byte[]? Read(RecordAddress address) => _log.Read(address, out _, out var body) == LogReadResult.Read ? body : null;
 
+    /// <summary>Gets the reader for other threads.</summary>
+    public SegmentReader Reader => _log.Reader;
+
     /// <summary>Visits all records. Only for the start.</summary>
     internal void Scan(RecordVisitor visit) => _log.Scan(visit);
 

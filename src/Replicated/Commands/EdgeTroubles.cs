@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Kernel;

@@ -15,16 +15,17 @@ public sealed record Permission(PersonRole Role, string Reason);
 /// <param name="users">The users for whom consoles sign.</param>
 public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
 {
-    /// <summary>Returns the role of the signer; null if it has none. A user who is limited to some channels is read-only.</summary>
+    /// <summary>Returns the role of the signer; null if it has none. A signer who is restricted to channels is read-only.</summary>
     public PersonRole? RoleOf(SignedText decision)
     {
         ArgumentNullException.ThrowIfNull(decision);
         if (decision.PersonName is { } name)
             return users.List.Find(name) is { } user ? user.Channels.Count == 0 ? user.Role : PersonRole.Viewer : null;
-        return domain.Operators.FirstOrDefault(known => known.Id == decision.Operator)?.Role switch
+        return domain.Operators.FirstOrDefault(known => known.Id == decision.Operator) switch
         {
-            OperatorRole.Admin => PersonRole.Administrator,
-            OperatorRole.Analyst => PersonRole.Analyst,
+            { Channels.Count: > 0 } => PersonRole.Viewer,
+            { Role: OperatorRole.Admin } => PersonRole.Administrator,
+            { Role: OperatorRole.Analyst } => PersonRole.Analyst,
             _ => null,
         };
     }

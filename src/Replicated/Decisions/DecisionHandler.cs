@@ -1,6 +1,7 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Reb.Kernel;
 
 namespace Massif.Replicated.Decisions;
 
@@ -50,6 +51,9 @@ public abstract class DecisionHandler(string kind, string application, PersonRol
 
     /// <summary>Gets the text and version of the state that a decision replaces as a whole; null if decisions add to the state.</summary>
     public virtual (string Text, long Version)? Current => null;
+
+    /// <summary>Gets an application that belongs to this kind alone, and that is registered with it; null if there is none.</summary>
+    public virtual IOrderedApplication? State => null;
 
     /// <summary>Parses the text. Returns null if it has errors.</summary>
     internal abstract ParsedDecision? Prepare(DecisionContext context, ConfigErrors errors);

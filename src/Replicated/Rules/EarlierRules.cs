@@ -12,24 +12,6 @@ using Massif.Reb.Wire;
 
 namespace Massif.Replicated.Rules;
 
-/// <summary>Rules that hold, or held before.</summary>
-/// <param name="Number">The number of the decision in the history; 0 for the rules of the nodes' own files.</param>
-/// <param name="Time">Agreed time of the decision; null for those of the nodes' own files.</param>
-/// <param name="Operator">Who signed it; null for those of the nodes' own files.</param>
-/// <param name="Rules">How many rules there are.</param>
-/// <param name="Changes">What changed, one line each.</param>
-public sealed record RuleVersion(
-    long Number,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? Time,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Operator,
-    int Rules,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] ImmutableArray<string> Changes)
-{
-    /// <summary>Gets the changes as codes; null for a version decided at feature level 1.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<Change>? Details { get; init; }
-}
-
 /// <summary>The current rules and earlier versions, to which an operator can roll back.</summary>
 public sealed class EarlierRules : IOrderedApplication
 {

@@ -10,10 +10,11 @@ internal sealed class KeyOwner(SigningKey? key) : Visitor
     public override string Signer => key?.Id ?? "";
 
     /// <inheritdoc />
-    public override IReadOnlyList<string>? Channels => null;
+    public override IReadOnlyList<string>? Channels =>
+        key?.Domain.Operators.FirstOrDefault(known => known.Id == key.Id)?.Channels is { Count: > 0 } channels ? channels : null;
 
     /// <inheritdoc />
-    public override bool MayDecide(string kind) => key?.Role switch
+    public override bool MayDecide(string kind) => Channels is null && key?.Role switch
     {
         OperatorRole.Admin => true,
         OperatorRole.Analyst => kind is DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands,
@@ -21,7 +22,7 @@ internal sealed class KeyOwner(SigningKey? key) : Visitor
     };
 
     /// <inheritdoc />
-    public override bool MayOrder(CommandDeed deed) => key?.Role switch
+    public override bool MayOrder(CommandDeed deed) => Channels is null && key?.Role switch
     {
         OperatorRole.Admin => true,
         OperatorRole.Analyst => deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query,

@@ -17,6 +17,9 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     private static readonly string[] WithValues =
         [DecisionKind.Alarms, DecisionKind.Commands, DecisionKind.Outputs];
 
+    // The cores enforce the limit as well. The console still filters, because cores of version 0.1.0 ignore the user's name.
+    private VotingClient Cores => visitor is { Name: { } name, Channels.Count: > 0 } ? client.For(name) : client;
+
     /// <summary>Gets the condition that limits the visitor; null if there is none.</summary>
     public string? Limit => visitor.Channels switch
     {
@@ -40,27 +43,27 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     public Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
     {
         var narrowed = request with { Where = Narrow(request.Where) };
-        return Task.Run(() => client.SearchAsync(narrowed, cancel), cancel);
+        return Task.Run(() => Cores.SearchAsync(narrowed, cancel), cancel);
     }
 
     /// <inheritdoc cref="VotingClient.KeptSinceAsync"/>
     public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchAnswer answer, CancellationToken cancel)
     {
-        var kept = await Task.Run(() => client.KeptSinceAsync(answer, cancel), cancel);
+        var kept = await Task.Run(() => Cores.KeptSinceAsync(answer, cancel), cancel);
         return [.. kept.Where(one => one.Channel is null || visitor.Channels is not { } channels || channels.Contains(one.Channel))];
     }
 
     /// <summary>Returns why a search may have missed recent events; null if it is up to date.</summary>
     public async Task<SearchLag?> GetLagAsync(SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel)
     {
-        var lag = await Task.Run(() => client.GetLagAsync(answer, until, cancel), cancel);
+        var lag = await Task.Run(() => Cores.GetLagAsync(answer, until, cancel), cancel);
         return lag is null || visitor.Channels is null ? lag : lag with { Events = null }; // The count includes all channels.
     }
 
     /// <summary>Returns one alarm with its events.</summary>
     public async Task<AlarmDetail> GetAlarmAsync(string id, CancellationToken cancel)
     {
-        var alarm = await Task.Run(() => client.GetAlarmAsync(id, cancel), cancel);
+        var alarm = await Task.Run(() => Cores.GetAlarmAsync(id, cancel), cancel);
         return visitor.Channels is not { } channels || alarm.Alarm is null || IsIn(alarm.Alarm, channels)
             ? alarm
             : new(null, [], [], "you may not see all its events");
@@ -72,7 +75,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     /// </summary>
     public async Task<IReadOnlyList<PastDecision>?> GetHistoryAsync(CancellationToken cancel)
     {
-        if (await client.GetDecisionsAsync(cancel) is not { } history) return null;
+        if (await Cores.GetHistoryAsync(cancel) is not { } history) return null;
         string[] hidden = visitor.Channels is null ? [] : WithValues;
         return [.. history.Where(one => !hidden.Contains(one.Kind))];
     }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Shared;
@@ -33,8 +34,7 @@ internal sealed class EventCounts(TimeProvider time) : IDisposable
     /// <summary>Reads an answer to <see cref="SearchKind.Times"/>, and adds the parts without events.</summary>
     public static IReadOnlyList<TimeCount> Fill(JsonElement answer, DateTimeOffset since, DateTimeOffset until, TimeSpan step)
     {
-        var counts = answer.GetProperty("times").EnumerateArray()
-            .ToDictionary(part => part.GetProperty("time").GetDateTimeOffset(), part => part.GetProperty("count").GetInt64());
+        var counts = ApiJson.TryRead<SearchResponse>(answer)!.Times!.ToDictionary(part => part.Time, part => part.Count);
         var all = new List<TimeCount>();
         var first = since.AddTicks(-((since - DateTimeOffset.UnixEpoch).Ticks % step.Ticks)); // As the replicas round.
         for (var start = first; start < until; start += step) all.Add(new(start, counts.GetValueOrDefault(start)));

@@ -1,4 +1,5 @@
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;

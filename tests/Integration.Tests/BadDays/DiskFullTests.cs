@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Security.Cryptography;
 using Massif.Client;
+using Massif.Contracts;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;
@@ -37,12 +38,12 @@ public sealed class CheckCommandTests : IAsyncLifetime
         Assert.Matches(@"(?m)^order +ok +all 4 cores that answered have ordered new events$", output);
     }
 
-    public static TheoryData<string, string, Func<CoreStatus, CoreStatus>> Faults => new()
+    public static TheoryData<string, string, Func<ReplicaReport, ReplicaReport>> Faults => new()
     {
         { "versions", "massif 0.1.0 at core1 core2 core4, massif 0.2.0 at core3", status => status with { Version = "0.2.0" } },
         { "versions", "epoch 1 at core1 core2 core4, epoch 2 at core3", status => status with { Epoch = 2 } },
         { "rules", "rules d1 at core1 core2 core4, rules d2 at core3", status => status with { RulesDigest = "d2" } },
-        { "votes", "core3 has lost its votes", status => status with { VoteLog = VoteLogState.Lost } },
+        { "votes", "core3 has lost its votes", status => status with { VoteLog = "lost" } },
         { "clocks", "the clock of core3 is 365.0 days ahead of", status => status with { Time = status.Time.AddDays(365) } },
         { "clocks", "the clock of core3 is 365.0 days behind", status => status with { Time = status.Time.AddDays(-365) } },
         { "disks", "core3 keeps no new data: no room", status => status with { DiskTrouble = "no room" } },
@@ -53,7 +54,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public async Task A_fault_of_one_replica_is_a_problem_with_its_name(string check, string detail, Func<CoreStatus, CoreStatus> change)
+    public async Task A_fault_of_one_replica_is_a_problem_with_its_name(string check, string detail, Func<ReplicaReport, ReplicaReport> change)
     {
         var healthy = It.Replicas[2].Lie;
         It.Replicas[2].Lie = status => change(healthy(status));
@@ -142,7 +143,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
     [InlineData(60, "warning", 0)]
     public async Task An_output_in_trouble_and_refused_records_are_named(int stands, string result, int expected)
     {
-        var output = new OutputStatus("archive", "gateway1", 7, 3, 12, 2, "no room") { StandsSeconds = stands, GatewayIsLinked = true };
+        var output = new OutputReport("archive", "gateway1", 7, 3, 12, 2, "no room") { StandsSeconds = stands, GatewayIsLinked = true };
         foreach (var replica in It.Replicas)
         {
             var healthy = replica.Lie;

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using Massif.Admin;
 using Massif.Cli;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Integration.Tests.Cli;
@@ -101,15 +102,15 @@ internal sealed class CheckedReplicas : IAsyncDisposable
         return new IPAddress(bytes).ToString();
     }
 
-    private static CoreStatus Healthy(CoreStatus status) => status with
+    private static ReplicaReport Healthy(ReplicaReport status) => status with
     {
-        VoteLog = VoteLogState.Ok,
+        VoteLog = "ok",
         Time = DateTimeOffset.UtcNow,
         DiskBytes = 1L << 40,
         DiskFreeBytes = 1L << 39,
         Peers =
         [
-            .. Enumerable.Range(1, 4).Select(i => new PeerStatus($"core{i}", "core", true)).Where(peer => peer.Id != status.NodeId),
+            .. Enumerable.Range(1, 4).Select(i => new PeerReport($"core{i}", "core", true)).Where(peer => peer.Id != status.NodeId),
             new("edge1", "edge", true),
         ],
     };

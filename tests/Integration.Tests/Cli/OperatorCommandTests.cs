@@ -3,6 +3,7 @@ using System.Text.Json;
 using Massif.Admin;
 using Massif.Cli;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
 using Massif.Provisioning;

@@ -1,4 +1,5 @@
 using Massif.Archive;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Edge;

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Massif.Cli;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Integration.Tests.Demo;

@@ -2,6 +2,7 @@ using System.Buffers;
 using Massif.Contracts;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
 using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests.Outputs;
@@ -35,31 +36,51 @@ public sealed class FeedReaderTests
     }
 
     [Fact]
-    public void What_a_replica_skipped_with_the_state_of_others_is_one_gap_of_known_size()
+    public async Task What_a_replica_skipped_with_the_state_of_others_is_one_gap_of_known_size()
     {
         var (ahead, feed) = (Open(new()), Open(_disk));
         Deliver(ahead, 1, 5_000);
         Deliver(feed, 1, 100);
         feed.Restore(Snapshot(ahead));
         var reader = ReaderOf(feed);
-        Assert.Equal((5_001UL, true), (reader.Read(101).Next, reader.Read(101).IsGap));
+        Assert.Equal((5_001UL, true), await EndOfAsync(reader, 101));
         Deliver(feed, 5_001, 5_010);
-        Assert.Equal((101UL, false), (reader.Read(90).Next, reader.Read(90).IsGap));
-        Assert.Equal((5_001UL, true), (reader.Read(101).Next, reader.Read(101).IsGap));
-        Assert.Equal(10, reader.Read(5_001).Entries.Count);
+        Assert.Equal((101UL, false), await EndOfAsync(reader, 90));
+        Assert.Equal((5_001UL, true), await EndOfAsync(reader, 101));
+        Assert.Equal(10, (await reader.ReadAsync(5_001, default)).Entries.Count);
         Assert.Equal(10_000, reader.CountEvents(5_001));
         Assert.Equal((5_001UL, true), reader.FindTime(300 * Second));
     }
 
     [Fact]
-    public void One_question_takes_the_host_a_limited_time()
+    public async Task One_part_has_a_limited_size()
     {
         var feed = Open(_disk);
         Deliver(feed, 1, 5_000);
-        var part = ReaderOf(feed).Read(1);
+        var part = await ReaderOf(feed).ReadAsync(1, default);
         Assert.Equal((65UL, 64), (part.Next, part.Entries.Count));
-        Assert.Equal(1_001UL, new FeedReader(feed, OutputContent.Alarms, _ => FakeReplica.Stream, (_, _) => null).Read(1).Next);
-        Assert.Equal((1_001UL, true), (ReaderOf(feed, isHere: false).Read(1).Next, ReaderOf(feed, isHere: false).Read(1).IsGap));
+        Assert.Equal(1_001UL, (await ReaderOf(feed, content: OutputContent.Alarms).ReadAsync(1, default)).Next);
+        Assert.Equal((1_001UL, true), await EndOfAsync(ReaderOf(feed, isHere: false), 1));
+    }
+
+    [Fact]
+    public async Task Old_entries_are_read_from_disk_with_one_request_to_the_host_per_part()
+    {
+        var feed = Open(_disk);
+        Deliver(feed, 1, 20_000); // More than the log keeps in memory.
+        _disk.Sync(1);
+        var requests = new List<int>();
+        var reader = new FeedReader(feed, OutputContent.Events, _ => FakeReplica.Stream, (batches, _) =>
+        {
+            requests.Add(batches.Count);
+            Deliver(feed, feed.Head + 1, feed.Head + 10); // The host goes on in the meantime.
+            return Task.FromResult(batches.Select(_ => (StoredBatch?)new(new(default, Batch))).ToArray());
+        });
+
+        var part = await reader.ReadAsync(100, default);
+
+        Assert.Equal(Enumerable.Range(100, 64).Select(seq => (ulong)seq), part.Entries.Select(entry => entry.Batch!.Seq));
+        Assert.Equal([64], requests);
     }
 
     [Fact]
@@ -90,8 +111,17 @@ public sealed class FeedReaderTests
         return state.WrittenSpan.ToArray();
     }
 
-    private static FeedReader ReaderOf(Feed feed, bool isHere = true) =>
-        new(feed, OutputContent.Events, _ => FakeReplica.Stream, (_, _) => isHere ? (ReadOnlyMemory<byte>?)Batch : null);
+    private static FeedReader ReaderOf(Feed feed, bool isHere = true, OutputContent content = OutputContent.Events) => new(
+        feed,
+        content,
+        _ => FakeReplica.Stream,
+        (batches, _) => Task.FromResult(batches.Select(_ => isHere ? new StoredBatch(new(default, Batch)) : null).ToArray()));
+
+    private static async Task<(ulong Next, bool IsGap)> EndOfAsync(FeedReader reader, ulong position)
+    {
+        var part = await reader.ReadAsync(position, default);
+        return (part.Next, part.IsGap);
+    }
 
     /// <summary>Delivers one batch a second, each with two events.</summary>
     private static void Deliver(Feed feed, ulong first, ulong last)

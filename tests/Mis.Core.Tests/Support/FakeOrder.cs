@@ -45,21 +45,25 @@ internal sealed class FakeOrder(DomainDescription domain)
 
     private static long Now => (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).Ticks * 100;
 
-    /// <summary>Returns what changed in the work on alarms, as a core does between two turns: never in the middle of a decision.</summary>
-    public AlarmCasesPage CasesAfter(long change)
+    /// <summary>Returns an order for a domain without operators, in which nothing can be decided.</summary>
+    public static FakeOrder Idle() => new(new(
+        "idle", 0, 0, 0, 1, false, [new(new(0), "core1", NodeRole.Core, [], null, default, NodePublicKeys.None)],
+        [new("events", StreamClass.Bulk, ChannelPaths.One)], new()));
+
+    /// <summary>Runs a query as a core does between two turns: never in the middle of a decision.</summary>
+    public T Query<T>(Func<ReplicatedState, T> query)
     {
-        lock (_gate) return Cases.After(change);
+        lock (_gate) return query(State);
     }
 
-    /// <summary>Returns what changed in the commands to edges.</summary>
-    public CommandPage CommandsAfter(long change)
-    {
-        lock (_gate) return State.Commands.After(change);
-    }
+    public AlarmCasesPage CasesAfter(long change) => Query(state => state.Cases.After(change));
 
-    public Receipt? FindReceipt(string digest)
+    public CommandPage CommandsAfter(long change) => Query(state => state.Commands.After(change));
+
+    /// <summary>Orders a decision without checking its signature.</summary>
+    public Rejection? Force(SignedText decision)
     {
-        lock (_gate) return State.Decisions.FindReceipt(digest);
+        lock (_gate) return _test.OrderAt(decision, Now);
     }
 
     /// <summary>Orders events of an edge: what it reports of commands.</summary>

@@ -10,6 +10,8 @@ using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
+using Massif.Replicated;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Rules;
@@ -35,6 +37,8 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
         CloseSeconds = 0,
     };
 
+    private static readonly PastDecision[] OneDecision = [new(1, default, default, "ann", "domain", 2, ["core4 replaced"])];
+
     private readonly CorrelationEngine _engine = new(RuleSet.Of(Rule))
     {
         Channels = ["events", "payments"],
@@ -43,7 +47,8 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     private readonly AlarmStore _store = new(alarmsKept, Math.Max(AlarmStore.BytesDefault, alarmsKept * 2_000L));
     private readonly Feed _feed = new(new MemoryDisk(), 64 * 1024 * 1024);
     private readonly ConcurrentDictionary<ulong, DeliveredBatch> _batches = new();
-    private readonly List<ChainPoint> _chain = [];
+    private readonly List<ChainReport> _chain = [];
+    private readonly Lazy<FakeOrder> _idle = new(FakeOrder.Idle);
     private Digest _tip;
     private int _alarmQuestions, _alarmsTold;
     private int _waiting;
@@ -55,7 +60,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     public Func<FeedPart, FeedPart> LieInFeed { get; set; } = part => part;
 
     /// <summary>Gets or sets a change of every status, to simulate a Byzantine replica.</summary>
-    public Func<CoreStatus, CoreStatus> Lie { get; set; } = status => status;
+    public Func<ReplicaReport, ReplicaReport> Lie { get; set; } = status => status;
 
     /// <summary>Gets or sets the response of /v1/features.</summary>
     public CoreFeatures Features { get; set; } = new(FeatureLevels.Newest, FeatureLevels.Newest, 1, [], []);
@@ -80,7 +85,8 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
 
     /// <summary>Creates a batch of failed logins, one per second from a given time on.</summary>
     public static byte[] Logins(
-        long second, int count, string address = "192.0.2.1", string message = "Failed password", bool isReplayed = false)
+        long second, int count, string address = "192.0.2.1", string message = "Failed password", bool isReplayed = false,
+        string? channel = null)
     {
         var builder = new BatchBuilder();
         var draft = new EventDraft();
@@ -94,6 +100,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
             draft.SetText(EventField.Message, Encoding.UTF8.GetBytes(message));
             Assert.True(IpAddress.TryParse(Encoding.UTF8.GetBytes(address), out var ip));
             draft.SetAddress(EventField.SourceAddress, ip);
+            if (channel is not null) draft.SetText(EventField.Channel, Encoding.UTF8.GetBytes(channel));
             Assert.True(builder.TryAdd(draft));
         }
 
@@ -106,7 +113,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     public Func<Alarm, bool> Takes { get; set; } = static _ => true;
 
     /// <summary>Gets what people did with alarms, if there is no order.</summary>
-    public AlarmCases Cases { get; set; } = new(new());
+    public AlarmCases Cases => _idle.Value.Cases;
 
     /// <summary>Gets or sets what judges and orders decisions; null to take all and order none.</summary>
     public FakeOrder? Order { get; set; }
@@ -120,35 +127,19 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
         return Task.FromResult(Order is { } order ? order.Decide(decision.Span) : Rejection.Invalid(refusal));
     }
 
-    public Task<Receipt?> FindReceiptAsync(string digest, CancellationToken cancel) =>
-        Task.FromResult(Order is { } order ? order.FindReceipt(digest) : new(digest, 1, null));
-
-    public Task<(string Text, long Version)> GetOutputsAsync(CancellationToken cancel) =>
-        Task.FromResult(Outputs ?? (Order?.Outputs ?? "outputs: []\n", 0));
-
-    public Task<(string Text, long Version)> GetRulesAsync(CancellationToken cancel) =>
-        Task.FromResult(Order is { Rules: { Version: > 0 } decided } ? decided : Rules);
-
-    public Task<(string Text, long Version)> GetEarlierRulesAsync(CancellationToken cancel) =>
-        Task.FromResult((Order?.EarlierRules.Text ?? "", Order?.Rules.Version ?? 0));
-
-    public Task<(IReadOnlyList<RuleVersion> Versions, long Version)> GetRuleHistoryAsync(CancellationToken cancel) =>
-        Task.FromResult((
-            Order?.EarlierRules.Versions ?? [new(0, null, null, 1, []), new(1, DateTimeOffset.UnixEpoch, "ann", 2, ["x"])], Rules.Version));
-
-    public Task<(string? Text, long Version)> FindRulesAsync(long number, CancellationToken cancel) =>
-        Task.FromResult((Order is { } order ? order.EarlierRules.Find(number) : number == 1 ? "rules: []" : null, Rules.Version));
-
-    public Task<PeopleList> GetPeopleAsync(CancellationToken cancel) => Task.FromResult(Order?.PeopleNow ?? PeopleList.Empty);
-
-    public Task<IReadOnlyList<PastDecision>> GetHistoryAsync(CancellationToken cancel) =>
-        Task.FromResult(History ?? Order?.History ?? [new(1, default, default, "ann", "domain", 2, ["core4 replaced"])]);
-
-    public Task<CommandPage> GetCommandsAsync(long after, CancellationToken cancel) =>
-        Task.FromResult(Order?.CommandsAfter(after) ?? new(0, [], ""));
-
-    public Task<AlarmCasesPage> GetAlarmCasesAsync(long after, CancellationToken cancel) =>
-        Task.FromResult(Order?.CasesAfter(after) ?? Cases.After(after));
+    /// <summary>Queries the order, and then replaces what this replica is set up to report differently.</summary>
+    public Task<T> QueryAsync<T>(Func<ReplicatedState, T> query, CancellationToken cancel)
+    {
+        var result = (Order ?? _idle.Value).Query(query);
+        object? own = result switch
+        {
+            OutputsResponse when Outputs is var (text, version) => new OutputsResponse(text, version),
+            RulesResponse { Version: 0 } => new RulesResponse(Rules.Text, Rules.Version),
+            IReadOnlyList<PastDecision> => History ?? (Order is null ? OneDecision : null),
+            _ => null,
+        };
+        return Task.FromResult((T?)own ?? result);
+    }
 
     public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) =>
         Task.FromResult(new RestartPoint(new('0', 64), 7, 9, false, false));
@@ -208,7 +199,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
 
     public Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel) => Task.FromResult((0u, 0UL));
 
-    public async Task<CoreStatus> GetStatusAsync(CancellationToken cancel)
+    public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
     {
         await Silence.WaitAsync(cancel);
         lock (_store) return Lie(Status());
@@ -245,14 +236,14 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
         return edge == Stream.Edge && incarnation == Stream.Incarnation ? _batches.GetValueOrDefault(seq) : null;
     }
 
-    private CoreStatus Status() => new()
+    private ReplicaReport Status() => new()
     {
         NodeId = id,
         Version = "0.1.0",
         ProcessId = 4711,
         StartCounter = 3,
         Epoch = 1,
-        VoteLog = VoteLogState.Lost,
+        VoteLog = "lost",
         RulesDigest = "d1",
         Alarms = _store.Alarms,
         AlarmsChanging = 0,
@@ -277,13 +268,18 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     private sealed class Reader(FakeReplica replica, OutputContent content) : IFeedReader
     {
         private readonly FeedReader _reader = new(
-            replica._feed, content, _ => Stream, (_, seq) => replica._batches.GetValueOrDefault(seq)?.Batch.Bytes);
+            replica._feed,
+            content,
+            _ => Stream,
+            (batches, _) => Task.FromResult(batches.Select(one => replica._batches.GetValueOrDefault(one.Seq))
+                .Select(found => found is null ? null : new StoredBatch(new(default, found.Batch.Bytes))).ToArray()));
 
+        // The locator completes at once, so nothing waits inside the lock.
         public Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel) =>
-            AskAsync(() => replica.LieInFeed(_reader.Read(position)), cancel);
+            AskAsync(() => replica.LieInFeed(_reader.ReadAsync(position, cancel).GetAwaiter().GetResult()), cancel);
 
         public Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel) =>
-            AskAsync(() => time is { } since ? _reader.FindTime(since) : (replica._feed.Head + 1, false), cancel);
+            AskAsync(() => _reader.FindTime(time), cancel);
 
         public Task<long?> CountEventsAsync(ulong position, CancellationToken cancel) =>
             AskAsync(() => _reader.CountEvents(position), cancel);

@@ -1,4 +1,5 @@
 using Massif.Client;
+using Massif.Contracts;
 
 namespace Massif.Admin;
 

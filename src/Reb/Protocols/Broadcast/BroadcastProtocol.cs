@@ -78,6 +78,9 @@ public sealed partial class BroadcastProtocol : IProtocol
     /// <summary>Reads a delivered batch; false if it was never here or retention has deleted it.</summary>
     public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) => _payloads.TryRead(incarnation, seq, out batch);
 
+    /// <summary>Returns where a delivered batch is; null if it was never here or retention has deleted it.</summary>
+    public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq) => _payloads.Locate(incarnation, seq);
+
     /// <summary>
     /// Reads a batch that this replica holds, delivered or not; false if it was never here or retention has deleted it.
     /// </summary>

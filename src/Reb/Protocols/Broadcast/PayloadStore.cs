@@ -169,6 +169,15 @@ internal sealed class PayloadStore(Journal journal, int interval, long memoryByt
             && TryRead(new InstanceId(0, incarnation.Stream, incarnation.Number, seq), digest, out batch);
     }
 
+    /// <summary>Returns where a delivered payload is, without reading it.</summary>
+    public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq)
+    {
+        if (DeliveredDigest(incarnation, seq) is not { } digest) return null;
+        var delivered = new InstanceId(0, incarnation.Stream, incarnation.Number, seq);
+        if (Find(delivered, digest) is { Bytes: > 0 } held) return new(new EncodedBatch(held.Header, held.Payload));
+        return TryGetAddress(delivered, digest, out var address) ? new(journal.Reader, address) : null;
+    }
+
     private Digest? DeliveredDigest(StreamIncarnation incarnation, ulong seq) =>
         First(incarnation, seq)?.IsDelivered != false && TryGetDigest(incarnation, seq, out var digest) ? digest : null;
 

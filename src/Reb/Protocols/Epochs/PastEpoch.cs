@@ -43,8 +43,7 @@ internal sealed class PastEpoch
     /// <summary>Gets the size of the journal in bytes.</summary>
     public long TotalBytes => _journal.TotalBytes;
 
-    public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) =>
-        _payloads.TryRead(incarnation, seq, out batch);
+    public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq) => _payloads.Locate(incarnation, seq);
 
     /// <summary>Returns the last state of the epoch; null if it is not here or damaged.</summary>
     public ReadOnlyMemory<byte>? ReadEnd() =>

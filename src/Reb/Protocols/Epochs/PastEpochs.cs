@@ -1,5 +1,6 @@
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Protocols.Epochs;
@@ -38,10 +39,17 @@ public sealed class PastEpochs : IProtocol
     /// </summary>
     public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch)
     {
+        var read = Locate(incarnation, seq)?.Read();
+        batch = read.GetValueOrDefault();
+        return read is not null;
+    }
+
+    /// <summary>Returns where a batch of an earlier epoch is, without reading it.</summary>
+    public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq)
+    {
         for (var i = 0; i < _epochs.Count; i++)
-            if (seq <= OrderedIn(i)?.GetValueOrDefault(incarnation) && _epochs[i].TryRead(incarnation, seq, out batch)) return true;
-        batch = default;
-        return false;
+            if (seq <= OrderedIn(i)?.GetValueOrDefault(incarnation) && _epochs[i].Locate(incarnation, seq) is { } found) return found;
+        return null;
     }
 
     /// <summary>

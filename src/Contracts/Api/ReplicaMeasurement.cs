@@ -1,4 +1,4 @@
-namespace Massif.Client;
+namespace Massif.Contracts;
 
 /// <summary>What a client measures itself while a replica answers, so that no replica can lie about it.</summary>
 /// <param name="ClockAheadSeconds">
@@ -9,7 +9,7 @@ namespace Massif.Client;
 public sealed record ReplicaMeasurement(double? ClockAheadSeconds, double ClockErrorSeconds, DateTimeOffset CertificateEnds)
 {
     /// <summary>Calculates the difference of the clocks. The replica read its clock at some moment between question and answer.</summary>
-    internal static ReplicaMeasurement Of(
+    public static ReplicaMeasurement Of(
         DateTimeOffset asked, DateTimeOffset theirs, DateTimeOffset answered, DateTimeOffset certificateEnds)
     {
         var error = (answered - asked) / 2;

@@ -1,0 +1,74 @@
+namespace Massif.Contracts;
+
+/// <summary>One operation of the core API. The server, the client and the OpenAPI document are all derived from it.</summary>
+/// <param name="Id">The operation ID in the OpenAPI document.</param>
+/// <param name="Path">The path template, such as <c>/v1/alarms/{id}</c>.</param>
+/// <param name="Summary">What it does, in a few words.</param>
+public abstract record ApiEndpoint(string Id, string Path, string Summary)
+{
+    /// <summary>The request header that names the console user on whose behalf a client reads.</summary>
+    public const string UserHeader = "Massif-User";
+
+    /// <summary>Gets further documentation; null for none.</summary>
+    public string? Description { get; init; }
+
+    /// <summary>Gets the description of the binary request body of a POST; null for a GET.</summary>
+    public string? Body { get; init; }
+
+    /// <summary>Gets the media type of a successful response; null if it has no content.</summary>
+    public string? MediaType { get; init; } = "application/json";
+
+    /// <summary>Gets its error statuses, apart from 403 and 503, which every operation can return.</summary>
+    public IReadOnlyList<int> Errors { get; init; } = [];
+
+    /// <summary>Gets whether a reader who is restricted to some channels may call it. Its handler must then filter the response.</summary>
+    public bool AllowsRestrictedReaders { get; init; }
+
+    /// <summary>Gets the HTTP method.</summary>
+    public string Method => Body is null ? "GET" : "POST";
+
+    /// <summary>Gets the record with its path and query parameters.</summary>
+    public abstract Type RequestType { get; }
+
+    /// <summary>Gets the record of its JSON response.</summary>
+    public abstract Type ResponseType { get; }
+}
+
+/// <inheritdoc cref="ApiEndpoint"/>
+public sealed record ApiEndpoint<TRequest, TResponse>(string Id, string Path, string Summary) : ApiEndpoint(Id, Path, Summary)
+    where TRequest : class
+    where TResponse : class
+{
+    /// <summary>
+    /// Gets the version of a response, if the data can change. Lagging cores and a faulty one can agree on an old response, so a client
+    /// takes the latest that f + 1 cores return.
+    /// </summary>
+    public Func<TResponse, long>? VersionOf { get; init; }
+
+    /// <inheritdoc />
+    public override Type RequestType => typeof(TRequest);
+
+    /// <inheritdoc />
+    public override Type ResponseType => typeof(TResponse);
+
+    /// <summary>Returns the path and query for a request. Parameters that are null are left out.</summary>
+    public string PathFor(TRequest request)
+    {
+        var (path, query) = (Path, new List<string>());
+        foreach (var parameter in ApiParameter.Of(RequestType))
+        {
+            if (parameter.Format(request) is not { } text) continue;
+            if (parameter.IsIn(Path)) path = path.Replace($"{{{parameter.Name}}}", Uri.EscapeDataString(text), StringComparison.Ordinal);
+            else query.Add($"{parameter.Name}={Uri.EscapeDataString(text)}");
+        }
+
+        return query.Count == 0 ? path : $"{path}?{string.Join('&', query)}";
+    }
+}
+
+/// <summary>The request of an operation without parameters, or the response of one without JSON.</summary>
+public sealed record Empty
+{
+    /// <summary>Gets the only value.</summary>
+    public static Empty Value { get; } = new();
+}

@@ -1,0 +1,98 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+
+namespace Massif.Contracts;
+
+/// <summary>The operations on the archive.</summary>
+public static class SearchApi
+{
+    /// <summary>Gets <c>GET /v1/archive</c>.</summary>
+    public static ApiEndpoint<Empty, ArchiveResponse> Archive { get; } =
+        new("readArchive", "/v1/archive", "Get the searchable range")
+        {
+            Description = "Returns 404 if the core keeps no archive.",
+            Errors = [404],
+            AllowsRestrictedReaders = true,
+        };
+
+    /// <summary>Gets <c>GET /v1/search</c>.</summary>
+    public static ApiEndpoint<SearchParameters, SearchResponse> Search { get; } =
+        new("search", "/v1/search", "Search the archive")
+        {
+            Description = "All cores that have the positions `first` to `last` return byte-identical responses; others return 409. A "
+                + "search times out after 30 s with 422, and 500 means that an archive file is corrupt. Each client can run one "
+                + "search at a time, and further searches wait. A core's certificate cannot search.",
+            Errors = [400, 404, 409, 422, 500],
+            AllowsRestrictedReaders = true,
+        };
+}
+
+/// <summary>A search.</summary>
+/// <param name="First">First feed position to search. Must not be less than <c>first</c> in <c>/v1/archive</c>.</param>
+/// <param name="Last">Last feed position to search. Must not be greater than <c>last</c> in <c>/v1/archive</c>.</param>
+/// <param name="Channels">First positions for individual channels, such as <c>debug:8000,payments:1</c>.</param>
+/// <param name="Where">An event filter in the rule language (docs/detect/rules.md).</param>
+/// <param name="Since">Only events at or after this RFC 3339 time. The time of an event is the one that rules use.</param>
+/// <param name="Until">Only events before this time.</param>
+/// <param name="Result">
+/// <c>events</c> returns the matching events; <c>count</c> their number; <c>values</c> the values of <c>field</c>, most frequent first;
+/// <c>times</c> the number of events per <c>step</c>; and <c>rows</c> the result of <c>sql</c>.
+/// </param>
+/// <param name="Field">ECS name of the field for <c>values</c>.</param>
+/// <param name="Step">Length of an interval for <c>times</c>, in seconds.</param>
+/// <param name="Sql">One SELECT on the table <c>events</c>. Each field is a column, with <c>_</c> in place of dots.</param>
+/// <param name="Order">Sort order of the events.</param>
+/// <param name="From">The <c>next</c> value of the previous page.</param>
+/// <param name="Limit">Maximum number of events, values or rows.</param>
+public sealed record SearchParameters(
+    [Range(1, int.MaxValue)] long First,
+    [Range(1, int.MaxValue)] long Last,
+    string? Channels = null,
+    [MaxLength(4_096)] string? Where = null,
+    string? Since = null,
+    string? Until = null,
+    [AllowedValues("events", "count", "values", "times", "rows")] string Result = "events",
+    string? Field = null,
+    long? Step = null,
+    [MaxLength(4_096)] string? Sql = null,
+    [AllowedValues("oldest", "newest")] string Order = "oldest",
+    string? From = null,
+    [Range(1, 10_000)] int Limit = 100);
+
+/// <summary>The range of feed positions in this core's archive.</summary>
+/// <param name="First">First position from which the archive is complete.</param>
+/// <param name="Last">Last position. Less than <c>first</c> if the archive is empty.</param>
+/// <param name="Events">Number of events.</param>
+/// <param name="Bytes">Size on disk.</param>
+/// <param name="Channels">The first position for each channel where it differs from <c>first</c>.</param>
+public sealed record ArchiveResponse(
+    ulong First, ulong Last, long Events = 0, long Bytes = 0, IReadOnlyDictionary<string, ulong>? Channels = null);
+
+/// <summary>The result of a search. Which fields it has depends on <c>result</c>.</summary>
+/// <param name="Events">The events.</param>
+/// <param name="Next">The cursor of the next page. Absent on the last one.</param>
+/// <param name="Count">Number of events.</param>
+/// <param name="Values">The values of the field.</param>
+/// <param name="Different">Number of distinct values.</param>
+/// <param name="Times">The intervals that have events.</param>
+/// <param name="Rows">The rows, each an object with one field per column.</param>
+/// <param name="More">Whether there are more rows.</param>
+public sealed record SearchResponse(
+    IReadOnlyList<RawJson<EventRecord>>? Events,
+    string? Next,
+    long? Count,
+    IReadOnlyList<ValueCount>? Values,
+    long? Different,
+    IReadOnlyList<IntervalCount>? Times,
+    IReadOnlyList<JsonElement>? Rows,
+    bool? More);
+
+/// <summary>How often a value occurs.</summary>
+/// <param name="Value">The value.</param>
+/// <param name="Count">Number of events.</param>
+public sealed record ValueCount(string Value, long Count);
+
+/// <summary>The number of events in an interval.</summary>
+/// <param name="Time">Start of the interval.</param>
+/// <param name="Count">Number of events.</param>
+public sealed record IntervalCount(DateTimeOffset Time, long Count);

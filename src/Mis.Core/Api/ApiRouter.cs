@@ -1,0 +1,109 @@
+using System.Text.Json;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace Massif.Mis.Core.Api;
+
+/// <summary>A request whose parameters are valid and whose client may make it.</summary>
+/// <param name="Context">The HTTP exchange.</param>
+/// <param name="Request">The parameters.</param>
+/// <param name="Scope">What the client may read.</param>
+/// <param name="Cancel">Cancelled when the client is gone or the response timeout has passed.</param>
+internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, ReadScope Scope, CancellationToken Cancel);
+
+/// <summary>Connects endpoints to their handlers. It binds parameters, enforces read limits and applies the timeout for all of them.</summary>
+/// <param name="web">The web server.</param>
+/// <param name="model">The source of the data.</param>
+/// <param name="trust">Knows the channels of operators.</param>
+/// <param name="limits">The limits.</param>
+/// <param name="refused">Counts a rejected request by its reason.</param>
+internal sealed class ApiRouter(
+    IEndpointRouteBuilder web, ICoreReadModel model, DomainTrust trust, CoreApiLimits limits, Action<string> refused)
+{
+    private readonly List<ApiEndpoint> _endpoints = [];
+
+    /// <summary>Gets the endpoints that have a handler.</summary>
+    public IReadOnlyList<ApiEndpoint> Endpoints => _endpoints;
+
+    /// <summary>Gets the source of the data.</summary>
+    public ICoreReadModel Model => model;
+
+    /// <summary>Gets the limits.</summary>
+    public CoreApiLimits Limits => limits;
+
+    /// <summary>Gets what every JSON response passes through.</summary>
+    public ResponseLimiter Responses { get; } = new(limits, refused);
+
+    /// <summary>Counts a rejected request.</summary>
+    public void CountRejection(string reason) => refused(reason);
+
+    /// <summary>Maps a query on the replicated state. It runs on the consensus thread, so it must only pick immutable data.</summary>
+    public void MapQuery<TRequest, TResponse>(
+        ApiEndpoint<TRequest, TResponse> endpoint, Func<ReplicatedState, TRequest, TResponse?> query)
+        where TRequest : class
+        where TResponse : class => MapJson(endpoint, call => model.QueryAsync(state => query(state, call.Request), call.Cancel));
+
+    /// <summary>Maps a handler that returns its response, or null for status 404.</summary>
+    public void MapJson<TRequest, TResponse>(ApiEndpoint<TRequest, TResponse> endpoint, Func<ApiCall<TRequest>, Task<TResponse?>> read)
+        where TRequest : class
+        where TResponse : class => Map(endpoint, async call =>
+        {
+            if (await read(call) is { } response)
+                await Responses.AnswerAsync(call.Context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), call.Cancel);
+            else
+                await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status404NotFound, "not found on this core");
+        });
+
+    /// <summary>Maps a handler that writes the response itself, because it is streamed or cut off at the size limit.</summary>
+    public void Map<TRequest, TResponse>(ApiEndpoint<TRequest, TResponse> endpoint, Func<ApiCall<TRequest>, Task> handle)
+        where TRequest : class
+        where TResponse : class
+    {
+        _endpoints.Add(endpoint);
+        web.MapMethods(endpoint.Path, [endpoint.Method], async context =>
+        {
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
+            timeout.CancelAfter(limits.AnswerTimeout);
+            if (await AuthorizeAsync(context, endpoint, timeout.Token) is not { } scope) return;
+            if (ApiParameter.Bind<TRequest>(name => TextOf(context.Request, name), out var error) is { } request)
+            {
+                await handle(new(context, request, scope, timeout.Token));
+                return;
+            }
+
+            // Where the only parameter is a number in the path, release 0.1.0 treats an invalid one as unknown.
+            var isLookup = endpoint.Errors is [StatusCodes.Status404NotFound];
+            await ApiAnswers.ErrorAsync(context, isLookup ? StatusCodes.Status404NotFound : StatusCodes.Status400BadRequest, error);
+        });
+    }
+
+    private static string? TextOf(HttpRequest request, string name) =>
+        request.RouteValues[name] as string ?? (request.Query.TryGetValue(name, out var text) ? text.ToString() : null);
+
+    /// <summary>Returns what the client may read; null after sending status 403.</summary>
+    private async Task<ReadScope?> AuthorizeAsync(HttpContext context, ApiEndpoint endpoint, CancellationToken cancel)
+    {
+        var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(trust.ChannelsOf(id)) : ReadScope.All;
+        if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
+        {
+            if (await model.QueryAsync(state => state.People.List.Find(name.ToString()), cancel) is not { } user)
+                return await ForbidAsync(context, $"the header {ApiEndpoint.UserHeader} names no user of this domain");
+            scope = scope.Within(user.Channels);
+        }
+
+        return scope.IsRestricted && !endpoint.AllowsRestrictedReaders
+            ? await ForbidAsync(context, "this requires access to all channels")
+            : scope;
+    }
+
+    private async Task<ReadScope?> ForbidAsync(HttpContext context, string reason)
+    {
+        refused("read_limit");
+        await ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, reason);
+        return null;
+    }
+}

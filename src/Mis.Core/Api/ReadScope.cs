@@ -1,0 +1,47 @@
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+
+namespace Massif.Mis.Core.Api;
+
+/// <summary>The channels whose data a request may read.</summary>
+internal sealed class ReadScope
+{
+    // Decisions of other kinds quote values from events.
+    private static readonly string[] KindsWithoutEventData = [DecisionKind.Domain, DecisionKind.Rules, DecisionKind.People];
+
+    private readonly IReadOnlyList<string>? _channels;
+    private readonly EventFilter? _filter;
+
+    private ReadScope(IReadOnlyList<string>? channels)
+    {
+        _channels = channels;
+        if (channels is null) return;
+        var names = string.Join(", ", channels.Select(name => $"\"{name}\""));
+        var condition = channels.Count == 0 ? "not exists massif.channel" : $"massif.channel in ({names})"; // Every event has one.
+        if (!EventFilter.TryParse(condition, out _filter, out var error)) throw new ArgumentException(error, nameof(channels));
+    }
+
+    /// <summary>Gets the scope without a restriction.</summary>
+    public static ReadScope All { get; } = new(null);
+
+    /// <summary>Gets whether some channels are excluded.</summary>
+    public bool IsRestricted => _channels is not null;
+
+    /// <summary>Returns the part of this scope that is within some channels. An empty list is no restriction.</summary>
+    public ReadScope Within(IReadOnlyList<string> channels) =>
+        channels.Count == 0 ? this : new([.. _channels?.Intersect(channels) ?? channels]);
+
+    /// <summary>Returns a filter for the readable events that match another filter; null for all events.</summary>
+    public EventFilter? Narrow(EventFilter? where) => where is null ? _filter : _filter?.And(where) ?? where;
+
+    /// <summary>Returns whether an event is readable.</summary>
+    public bool Allows(in EventView view) => _filter?.Holds(view) != false;
+
+    /// <summary>Returns whether all events of an alarm are readable.</summary>
+    public bool Allows(Alarm alarm) => _channels is null || alarm.Channels.All(_channels.Contains);
+
+    /// <summary>Returns whether a history entry is readable.</summary>
+    public bool Allows(PastDecision decision) => _channels is null || KindsWithoutEventData.Contains(decision.Kind);
+}

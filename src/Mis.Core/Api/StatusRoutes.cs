@@ -1,0 +1,14 @@
+using Massif.Contracts;
+
+namespace Massif.Mis.Core.Api;
+
+/// <summary>Serves <see cref="StatusApi"/>.</summary>
+internal static class StatusRoutes
+{
+    public static void Map(ApiRouter api)
+    {
+        api.MapJson(StatusApi.Status, async call => await api.Model.GetStatusAsync(call.Cancel));
+        api.MapJson(StatusApi.Features, async call => await api.Model.GetFeaturesAsync(call.Cancel));
+        api.MapJson(StatusApi.Streams, async call => new((await api.Model.GetStatusAsync(call.Cancel)).Streams));
+    }
+}

@@ -1,0 +1,168 @@
+using System.Net;
+using System.Text.Json;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Api;
+
+namespace Massif.Mis.Core.Tests;
+
+/// <summary>A core filters by channel itself: for a restricted operator, and for a user on whose behalf a client reads.</summary>
+public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<ReadLimitTests.Core>
+{
+    private const string Hidden = "198.51.100.9";
+    private const string Visible = "192.0.2.1";
+
+    [Theory]
+    [InlineData("/v1/feed?from=beginning")]
+    [InlineData("/v1/feed?from=beginning&where=exists%20source.ip%20or%20exists%20message")]
+    [InlineData("/v1/feed?from=beginning&what=alarms")]
+    [InlineData("/v1/alarms")]
+    [InlineData("/v1/search?first=1&last=3")]
+    [InlineData("/v1/search?first=1&last=3&result=values&field=source.ip")]
+    [InlineData("/v1/search?first=1&last=3&result=rows&sql=SELECT%20source_ip%20FROM%20events")]
+    public async Task A_list_has_only_the_readable_channels(string path)
+    {
+        Assert.Contains(Hidden, (await GetAsync(core.Admin, path)).Body, StringComparison.Ordinal);
+        foreach (var (_, body) in await GetRestrictedAsync(path))
+        {
+            Assert.Contains(Visible, body, StringComparison.Ordinal);
+            Assert.DoesNotContain(Hidden, body, StringComparison.Ordinal);
+        }
+    }
+
+    [Theory]
+    [InlineData("/v1/history")]
+    [InlineData("/v1/feed?from=beginning&what=changes")]
+    public async Task Decisions_that_quote_events_are_hidden(string path)
+    {
+        Assert.Contains(Hidden, (await GetAsync(core.Admin, path)).Body, StringComparison.Ordinal);
+        foreach (var (_, body) in await GetRestrictedAsync(path))
+        {
+            Assert.Contains("core4 replaced", body, StringComparison.Ordinal);
+            Assert.DoesNotContain(Hidden, body, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task An_event_or_alarm_of_another_channel_is_not_found()
+    {
+        using var list = JsonDocument.Parse((await GetAsync(core.Admin, "/v1/alarms")).Body);
+        var ids = list.RootElement.GetProperty("alarms").EnumerateArray()
+            .Select(one => one.GetProperty("alarm").GetProperty("id")).ToList();
+        foreach (var (index, expected) in new[] { (0, HttpStatusCode.NotFound), (1, HttpStatusCode.OK) })
+        {
+            var alarm = $"/v1/alarms/{ids[index]}";
+            foreach (var path in new[] { $"/v1/events/edge1/7/{index + 1}/0", alarm, $"{alarm}/events" })
+                Assert.All(await GetRestrictedAsync(path), response => Assert.Equal(expected, response.Status));
+        }
+    }
+
+    [Fact]
+    public async Task A_stream_skips_other_channels()
+    {
+        await using var stream = await SseLines.OpenAsync(core.Auditor, "/v1/stream/feed?from=beginning", default);
+        Assert.Contains(Visible, (await stream.NextAsync()).Data, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/v1/batches/edge1/7")]
+    [InlineData("/v1/alarm-cases")]
+    [InlineData("/v1/commands")]
+    [InlineData("/v1/outputs")]
+    [InlineData("/v1/restart-state")]
+    public async Task What_cannot_be_filtered_is_forbidden(string path)
+    {
+        Assert.Equal(HttpStatusCode.OK, (await GetAsync(core.Admin, path)).Status);
+        foreach (var (_, body) in await GetRestrictedAsync(path)) Assert.Contains("\"code\":\"forbidden\"", body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Naming_a_user_never_widens_the_scope()
+    {
+        Assert.Equal(HttpStatusCode.Forbidden, (await GetAsync(core.Admin, "/v1/alarms", "nobody")).Status);
+        Assert.Contains(Hidden, (await GetAsync(core.Admin, "/v1/alarms", "ann")).Body, StringComparison.Ordinal);
+        Assert.DoesNotContain(Hidden, (await GetAsync(core.Auditor, "/v1/alarms", "ann")).Body, StringComparison.Ordinal);
+        Assert.Contains("\"alarms\":[]", (await GetAsync(core.Auditor, "/v1/alarms", "eve")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_restricted_operator_is_read_only()
+    {
+        var comment = new SignedText(DecisionKind.Alarms, 1, "auditor", DateTimeOffset.UtcNow, Decisions.DecisionRig.Comment("x"), default);
+        Assert.Equal(RejectionCodes.Forbidden, core.Replica.Order!.Force(comment)?.Code);
+    }
+
+    private async Task<(HttpStatusCode Status, string Body)[]> GetRestrictedAsync(string path) =>
+        [await GetAsync(core.Auditor, path), await GetAsync(core.Admin, path, "paula")];
+
+    private static async Task<(HttpStatusCode Status, string Body)> GetAsync(HttpClient client, string path, string? user = null)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path);
+        if (user is not null) request.Headers.Add(ApiEndpoint.UserHeader, user);
+        using var response = await client.SendAsync(request);
+        return (response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    /// <summary>One attack in the channel events, and one in payments.</summary>
+    public sealed class Core : IAsyncLifetime, IDisposable
+    {
+        private readonly TestDomain _certificates = new();
+        private KeptArchive _archive = null!;
+        private CoreApi _api = null!;
+
+        internal FakeReplica Replica { get; } = new("core1");
+
+        internal HttpClient Admin { get; private set; } = null!;
+
+        internal HttpClient Auditor { get; private set; } = null!;
+
+        public async Task InitializeAsync()
+        {
+            var channels = _certificates.Domain.Channels;
+            var domain = new DomainDescription(
+                "test", 1, 0, 0, 1, false, _certificates.Domain.Nodes, [.. channels, channels[0] with { Name = "payments" }], new(),
+                FeatureLevels.Newest)
+            {
+                Operators =
+                [
+                    new("operator", OperatorRole.Admin, null!), new("auditor", OperatorRole.Analyst, null!) { Channels = ["payments"] },
+                ],
+            };
+            const string Users = """
+                people:
+                  - {name: ann, role: administrator}
+                  - {name: eve, role: viewer, channels: [events]}
+                  - {name: paula, role: viewer, channels: [payments]}
+
+                """;
+            Replica.Order = new(domain);
+            Assert.Null(Replica.Order.Force(new(DecisionKind.People, 1, "operator", DateTimeOffset.UtcNow, Users, default)));
+            Replica.Deliver(1, FakeReplica.Logins(0, 2, Hidden)).Deliver(2, FakeReplica.Logins(100, 2, Visible, channel: "payments"));
+            Replica.History =
+            [
+                new(1, default, default, "ann", DecisionKind.Domain, 1, ["core4 replaced"]),
+                new(2, default, default, "ann", DecisionKind.Commands, 1, [$"{Hidden} denied"]),
+            ];
+            foreach (var decision in Replica.History) Replica.Decide(decision);
+            _archive = await KeptArchive.OfAsync(Replica, last: 3);
+            _api = await CoreApi.StartAsync(
+                OwnAddress.AnyPort, _certificates.Identity("core1"), new(domain, _certificates.Authority), Replica, PatientLimits.Value,
+                archive: () => _archive.Archive);
+            Admin = TestHttp.Client(_api.Endpoint, _certificates.Operator());
+            Auditor = TestHttp.Client(_api.Endpoint, _certificates.Certificate("operator", "auditor"));
+        }
+
+        public async Task DisposeAsync()
+        {
+            await _api.DisposeAsync();
+            await _archive.DisposeAsync();
+        }
+
+        public void Dispose()
+        {
+            Admin.Dispose();
+            Auditor.Dispose();
+            _certificates.Dispose();
+        }
+    }
+}
