@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge;

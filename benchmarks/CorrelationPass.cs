@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Diagnostics;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Detection;

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using Massif.Domain;
-using Massif.Mis.Core;
 using Massif.Replicated.Detection;
 
 namespace Massif.Benchmarks;

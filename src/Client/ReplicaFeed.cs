@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Threading.Channels;
 using Massif.Contracts;
 using Massif.Events;

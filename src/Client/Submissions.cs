@@ -1,4 +1,3 @@
-using Massif.Configuration;
 using Massif.Domain;
 
 namespace Massif.Client;

@@ -7,7 +7,6 @@ using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
-using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;

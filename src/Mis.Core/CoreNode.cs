@@ -1,6 +1,5 @@
 using System.Reflection;
 using Massif.Cep;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Api;

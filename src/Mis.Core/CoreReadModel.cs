@@ -4,7 +4,6 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
@@ -12,9 +11,7 @@ using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.Commands;
 using Massif.Replicated.Detection;
-using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core;
 

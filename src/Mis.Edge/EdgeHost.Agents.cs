@@ -5,7 +5,6 @@ using Massif.Get.Framing;
 using Massif.Get.Framing.Relp;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
-using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 

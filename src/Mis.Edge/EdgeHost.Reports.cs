@@ -1,7 +1,6 @@
 using System.Globalization;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Sources;
 using Massif.Mis.Edge.Commands;

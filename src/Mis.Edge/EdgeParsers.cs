@@ -1,5 +1,4 @@
 using Massif.Configuration;
-using Massif.Contracts;
 using Massif.Hosting;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;

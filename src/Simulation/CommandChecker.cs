@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using Massif.Contracts;
-using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Commands;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

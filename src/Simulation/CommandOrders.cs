@@ -1,7 +1,6 @@
 using System.Globalization;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Commands;
 using Massif.Mis.Edge.Commands;
 using Massif.Replicated.Commands;
 

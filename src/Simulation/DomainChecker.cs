@@ -1,4 +1,3 @@
-using Massif.Mis.Core;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;

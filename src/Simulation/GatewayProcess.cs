@@ -1,4 +1,3 @@
-using Massif.Contracts;
 using Massif.Mis.Edge;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Kernel;

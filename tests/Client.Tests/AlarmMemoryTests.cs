@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Massif.Contracts;
 
 namespace Massif.Client.Tests;
 
@@ -57,13 +58,13 @@ public sealed class AlarmMemoryTests : IDisposable
         var memory = new AlarmMemory();
         memory.Begin(_options);
         using var page = JsonDocument.Parse(Page(1_001, 0, [.. Enumerable.Range(0, 1_001).Select(i => ($"x{i}", 1))]));
-        Assert.Null(memory.Take(0, page.RootElement, out _));
+        Assert.Null(memory.Take(0, ApiJson.TryRead<AlarmsResponse>(page.RootElement)!, out _));
         var trouble = default(string);
         for (var i = 1; i < 200 && trouble is null; i++)
         {
             var number = i;
             using var next = JsonDocument.Parse(Page(i, 0, [.. Enumerable.Range(0, 1_001).Select(j => ($"x{number}-{j}", 1))]));
-            trouble = memory.Take(0, next.RootElement, out _);
+            trouble = memory.Take(0, ApiJson.TryRead<AlarmsResponse>(next.RootElement)!, out _);
         }
 
         Assert.Equal("too many alarms in the response", trouble);
@@ -76,7 +77,7 @@ public sealed class AlarmMemoryTests : IDisposable
         {
             if (pages[i] is not { } text) continue;
             using var page = JsonDocument.Parse(text);
-            Assert.Null(memory.Take(i, page.RootElement, out _));
+            Assert.Null(memory.Take(i, ApiJson.TryRead<AlarmsResponse>(page.RootElement)!, out _));
         }
 
         return memory.End(_options, [.. pages.Select(page => page is null ? "silent" : null)]);
@@ -90,13 +91,14 @@ public sealed class AlarmMemoryTests : IDisposable
             CultureInfo.InvariantCulture,
             $$"""
             {"ordinal":{{next - alarms.Length + i + 1}},"alarm":{"id":"{{one.Id}}","revision":1,"rule":"r","title":"t",
+            "version":1,"class":"bulk","edges":[],"replayed":false,
             "severity":"low","edge":"edge1","channels":["events"],"key":{},"first":"","last":"","closes":"2026-01-01T00:00:00Z",
             "events":[],"events_omitted":0,"count":{{one.Count}} } }
             """));
         return string.Create(
             CultureInfo.InvariantCulture,
             $$"""
-            {"alarms":[{{string.Join(',', items)}}],"next":{{next}},"dropped":{{dropped}}
+            {"alarms":[{{string.Join(',', items)}}],"next":{{next}},"oldest":1,"dropped":{{dropped}}
              {{(gone is null ? "" : $",\"gone\":[{string.Join(',', gone)}]")}} }
             """);
     }

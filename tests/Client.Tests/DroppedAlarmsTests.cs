@@ -1,7 +1,7 @@
 using System.Buffers;
-using System.Globalization;
 using System.Text.Json;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Replicated.Alarms;
 
 namespace Massif.Client.Tests;
@@ -89,12 +89,11 @@ public sealed class DroppedAlarmsTests : IDisposable
         {
             for (var isLast = false; !isLast && _troubles[i] is null;)
             {
-                var parts = _memory.QueryFor(i).Split('&').Select(part => part.Split('=')[1]);
-                long[] query = [.. parts.Select(number => long.Parse(number, CultureInfo.InvariantCulture))];
-                var page = stores[i].After(query[0], 7, query.Length > 1 ? query[1] : null);
+                var request = _memory.RequestFor(i, 7);
+                var page = stores[i].After(request.After, (int)request.Limit, request.Dropped);
                 if (i == 3 && lies is not null) page = Lie(page, lies);
                 using var json = Write(page);
-                Assert.Null(_memory.Take(i, json.RootElement, out isLast));
+                Assert.Null(_memory.Take(i, ApiJson.TryRead<AlarmsResponse>(json.RootElement)!, out isLast));
             }
         }
 
@@ -120,6 +119,7 @@ public sealed class DroppedAlarmsTests : IDisposable
         {
             json.WriteStartObject();
             json.WriteNumber("next", page.Next);
+            json.WriteNumber("oldest", page.Oldest);
             json.WriteNumber("dropped", page.Dropped);
             json.WriteStartArray("alarms");
             foreach (var one in page.Alarms)

@@ -1,5 +1,4 @@
 using Massif.Archive;
-using Massif.Contracts;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Alarms;
 

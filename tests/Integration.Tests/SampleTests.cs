@@ -7,7 +7,6 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Mis.Core;
-using Massif.Replicated.Rules;
 
 namespace Massif.Integration.Tests;
 

@@ -2,7 +2,6 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
-using Massif.Contracts;
 using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core.Tests;

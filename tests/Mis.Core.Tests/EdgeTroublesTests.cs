@@ -1,5 +1,4 @@
 using System.Buffers;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;

@@ -3,7 +3,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Commands;
 

@@ -2,7 +2,6 @@ using System.Buffers;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Replicated;
-using Massif.Replicated.Decisions;
 using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Tests;

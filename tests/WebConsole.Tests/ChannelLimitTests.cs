@@ -6,7 +6,6 @@ using Massif.Archive.Tests;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Api;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Pages.Map;
 using Massif.WebConsole.Shared;

@@ -1,7 +1,6 @@
 using System.Text;
 using Massif.Archive.Tests;
 using Massif.Client.Tests;
-using Massif.Mis.Core.Api;
 using Massif.WebConsole.Access;
 using Microsoft.Playwright;
 

@@ -3,7 +3,6 @@ using System.Net;
 using System.Text;
 using Massif.Archive.Tests;
 using Massif.Client.Tests;
-using Massif.Mis.Core.Api;
 using Massif.WebConsole.Access;
 using Xunit.Abstractions;
 

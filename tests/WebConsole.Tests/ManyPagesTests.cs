@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using Massif.Client.Tests;
-using Massif.Mis.Core.Api;
 using Massif.WebConsole.Access;
 using Xunit.Abstractions;
 

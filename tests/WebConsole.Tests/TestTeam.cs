@@ -7,7 +7,6 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Api;
 using Massif.Reb.Protocol;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.SignIn;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Massif.Client;
-using Massif.Configuration;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 

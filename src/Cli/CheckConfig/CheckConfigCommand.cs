@@ -9,7 +9,6 @@ using Massif.Mis.Edge;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
-using Massif.Replicated.Rules;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.Cli;

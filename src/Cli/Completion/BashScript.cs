@@ -1,4 +1,3 @@
-using Massif.Reb.Protocol;
 using static Massif.Cli.CompletionTable;
 
 namespace Massif.Cli;

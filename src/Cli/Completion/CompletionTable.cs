@@ -1,5 +1,3 @@
-using Massif.Admin;
-
 namespace Massif.Cli;
 
 /// <summary>The command tree as lookup tables, which the script of every shell walks in the same way.</summary>

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;
 
 namespace Massif.Cli;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Globalization;
-using Massif.Admin;
 
 namespace Massif.Cli;
 

@@ -7,7 +7,6 @@ using Massif.Mis.Core;
 using Massif.Mis.Edge;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Overlay;
-using Massif.Replicated.Rules;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Mis.Core.Outputs;
 using Massif.Outputs;
 using Massif.Replicated.Feeds;
 

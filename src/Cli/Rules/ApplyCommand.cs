@@ -2,7 +2,6 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Mis.Core;
-using Massif.Replicated.Rules;
 
 namespace Massif.Cli;
 

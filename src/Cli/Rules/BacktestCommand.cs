@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Cep;
-using Massif.Contracts;
 using Massif.Mis.Edge.Parsers;
 
 namespace Massif.Cli;

@@ -6,7 +6,6 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;
 
 namespace Massif.Cli;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Massif.Client;
 using Massif.Contracts;
 
 namespace Massif.Cli;

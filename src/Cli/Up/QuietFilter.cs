@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Massif.Admin;
 using Massif.Contracts;
 
 namespace Massif.Cli;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Domain;
 
 namespace Massif.Client;
 

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Domain;
 
 namespace Massif.Client;
 

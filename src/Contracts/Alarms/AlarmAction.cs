@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Domain;
 
 namespace Massif.Contracts;
 

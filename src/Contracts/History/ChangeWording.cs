@@ -1,5 +1,3 @@
-using Massif.Configuration;
-
 namespace Massif.Contracts;
 
 /// <summary>Renders changes for people. No node stores or compares these lines, so they can be reworded freely.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Massif.Configuration;
 using Massif.Domain;
 
 namespace Massif.Contracts;

@@ -1,12 +1,9 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Events;
-using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Microsoft.AspNetCore.Http;
 

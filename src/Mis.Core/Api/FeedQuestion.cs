@@ -1,9 +1,6 @@
-using System.Globalization;
 using Massif.Cep;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
-using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;
 

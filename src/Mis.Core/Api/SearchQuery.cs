@@ -1,10 +1,8 @@
 using System.Globalization;
 using Massif.Archive.Search;
 using Massif.Cep;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
-using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;
 

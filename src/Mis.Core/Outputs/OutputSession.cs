@@ -1,6 +1,5 @@
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Api;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

@@ -1,6 +1,5 @@
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Reb.Protocol;
 

@@ -1,5 +1,4 @@
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Ossim;

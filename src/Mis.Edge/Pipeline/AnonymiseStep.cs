@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Pipeline;

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Pipeline;

@@ -1,5 +1,4 @@
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Pipeline;

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Cep.Probes;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Pipeline;
 

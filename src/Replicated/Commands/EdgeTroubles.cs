@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Kernel;

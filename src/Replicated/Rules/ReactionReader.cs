@@ -1,7 +1,6 @@
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 
 namespace Massif.Replicated.Rules;
 

@@ -1,6 +1,5 @@
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Domain;
 
 namespace Massif.Replicated.Rules;
 

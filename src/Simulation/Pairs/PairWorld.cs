@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge;

@@ -39,6 +39,12 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
             : throw new ArgumentException(mistake, nameof(where));
     }
 
+    /// <summary>Returns the agreed response of any endpoint, as far as the visitor may read it; null if there is none.</summary>
+    public async Task<TResponse?> QueryAsync<TRequest, TResponse>(
+        ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)
+        where TRequest : class
+        where TResponse : class => visitor.Channels is [] ? null : await Cores.QueryAsync(endpoint, request, cancel);
+
     /// <summary>Searches in the events that the replicas keep.</summary>
     public Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
     {

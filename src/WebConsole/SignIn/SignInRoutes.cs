@@ -1,6 +1,5 @@
 using System.Globalization;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

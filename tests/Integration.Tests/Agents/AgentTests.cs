@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Text;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Integration.Tests.BadDays;
 using Massif.Outputs.Tests.Destinations.Syslog;

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Admin;
-using Massif.Cli;
 using Massif.Domain;
 using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;

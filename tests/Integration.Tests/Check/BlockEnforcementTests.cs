@@ -4,7 +4,6 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Integration.Tests.Cli;
 using Massif.Reb.Protocol;
-using Massif.Reb.Wire;
 
 namespace Massif.Integration.Tests.Check;
 

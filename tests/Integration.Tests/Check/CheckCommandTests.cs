@@ -1,11 +1,8 @@
 using System.Text.Json;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Api;
 using Massif.Provisioning;
-using Massif.Replicated.Commands;
 
 namespace Massif.Integration.Tests.Check;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Massif.Admin;
-using Massif.Cli;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;

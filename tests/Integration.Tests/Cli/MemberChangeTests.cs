@@ -81,7 +81,7 @@ public sealed class MemberChangeTests : IDisposable
     {
         var parse = new RootCommand().Parse("");
         (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error) = (_output, _output);
-        return MemberChange.Add(OperatorAccess.OpenSession(parse, Home)!, parse, ["core1", .. ids], addresses);
+        return MemberChange.Add(OperatorAccess.OpenSession(parse, Home)!, ["core1", .. ids], addresses);
     }
 
     private List<string> List()

@@ -1,8 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Massif.Admin;
 using Massif.Cli;
-using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;

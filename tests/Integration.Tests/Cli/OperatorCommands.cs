@@ -1,5 +1,4 @@
 using Massif.Archive;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Edge;

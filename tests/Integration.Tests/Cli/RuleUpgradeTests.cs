@@ -2,7 +2,6 @@ using Massif.Admin;
 using Massif.Cep;
 using Massif.Cli;
 using Massif.Configuration;
-using Massif.Provisioning;
 using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 

@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Text.Json;
 using System.Xml.Linq;
 using Massif.Admin;
-using Massif.Cli;
 using Massif.Replicated.Rules;
 
 namespace Massif.Integration.Tests.Cli;

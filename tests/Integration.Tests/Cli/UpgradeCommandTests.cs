@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Domain;
-using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 

@@ -4,11 +4,9 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Commands;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
 using Massif.Replicated.Commands;
-using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Tests.Commands;
 

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests.Commands;

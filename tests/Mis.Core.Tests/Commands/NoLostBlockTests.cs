@@ -1,5 +1,4 @@
 using Massif.Contracts;
-using Massif.Mis.Core.Commands;
 using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests.Commands;

@@ -2,7 +2,6 @@ using System.Text;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
-using Massif.Reb.Wire;
 
 namespace Massif.Mis.Core.Tests.Decisions;
 

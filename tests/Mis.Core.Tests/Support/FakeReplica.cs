@@ -7,13 +7,11 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.Commands;
 using Massif.Replicated.Rules;
 using Massif.Storage.Tests;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Pipeline;

@@ -1,7 +1,6 @@
 using System.Text;
 using Massif.Cep.Probes;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Parsers;

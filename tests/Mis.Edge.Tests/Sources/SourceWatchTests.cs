@@ -2,7 +2,6 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Massif.Contracts;
 using Massif.RuleLanguages;
 using Spectre.Console;
 

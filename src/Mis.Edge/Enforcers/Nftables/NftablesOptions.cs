@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Domain;
 
 namespace Massif.Mis.Edge.Enforcers.Nftables;
 

@@ -1,7 +1,6 @@
 using System.IO.Enumeration;
 using System.Text;
 using Massif.Configuration;
-using Massif.Domain;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Get.Parsers;
 
 namespace Massif.Mis.Edge.Inputs.Files;

@@ -1,5 +1,4 @@
 using Massif.Configuration;
-using Massif.Domain;
 
 namespace Massif.Mis.Edge.Inputs.Journal;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Outputs.Destinations.Http;
 

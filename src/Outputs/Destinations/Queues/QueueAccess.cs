@@ -1,6 +1,5 @@
 using System.Net;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Outputs.Destinations.Queues;

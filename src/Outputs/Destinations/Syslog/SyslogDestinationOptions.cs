@@ -1,5 +1,4 @@
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Outputs.Formats;
 
 namespace Massif.Outputs.Destinations.Syslog;

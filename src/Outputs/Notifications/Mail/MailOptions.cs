@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Notifications.Mail;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Notifications.Matrix;

@@ -1,5 +1,4 @@
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Pipelines;

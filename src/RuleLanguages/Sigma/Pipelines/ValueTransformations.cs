@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.RuleLanguages.Sigma.Model;
 

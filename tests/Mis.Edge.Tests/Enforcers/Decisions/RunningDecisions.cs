@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Enforcers.Decisions;
 using Massif.Telemetry;

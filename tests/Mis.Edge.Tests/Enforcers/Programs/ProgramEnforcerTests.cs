@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Enforcers.Programs;
