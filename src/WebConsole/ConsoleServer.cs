@@ -171,12 +171,12 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddSingleton(provider => new Decisions(provider.GetRequiredService<VotingClient>(), options.Key));
         if (options.Team is { } team)
         {
-            if (options.Key is null) throw new ArgumentException("A console for a team needs a key.", nameof(options));
+            if (options.Key is null) throw new ArgumentException("A team console requires a key.", nameof(options));
             TeamServices.Add(services, team, options.Key, options.PollPause, options.Log);
             return;
         }
 
-        services.AddSingleton<IEntrance>(new LinkEntrance(options.SignIn ?? throw new ArgumentException("No way in.", nameof(options))));
+        services.AddSingleton<IEntrance>(new LinkEntrance(options.SignIn ?? throw new ArgumentException("Missing key.", nameof(options))));
         services.AddSingleton<Visitor>(new KeyOwner(options.Key));
     }
 

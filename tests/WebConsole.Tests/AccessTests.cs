@@ -55,7 +55,7 @@ public sealed class AccessTests : IAsyncLifetime, IDisposable
         using var answer = await GetAsync(path, ("Cookie", $"massif-console-{_console.Address.Port}=00"));
         Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
         var page = await answer.Content.ReadAsStringAsync();
-        Assert.Contains("Open the address that the console has printed", page, StringComparison.Ordinal);
+        Assert.Contains("Open the URL that the console printed", page, StringComparison.Ordinal);
     }
 
     [Fact]

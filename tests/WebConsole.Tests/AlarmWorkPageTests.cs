@@ -13,8 +13,8 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
         await ann.Page.GetByText("192.0.2.1").ClickAsync();
         await ann.Page.GetByLabel("Comment").FillAsync("asked the owner\nof the server");
         await Button(ann, "Acknowledge").ClickAsync();
-        await ann.Page.GetByText("ann has it").WaitForAsync();
-        await ann.Page.GetByText("Snooze, assign, make an exception").ClickAsync();
+        await ann.Page.GetByText("Assignee: ann").WaitForAsync();
+        await ann.Page.GetByText("Snooze, assign or create an exception").ClickAsync();
         await ann.CheckBothAsync("the work on an alarm");
         await Button(ann, "Close").ClickAsync();
         await Button(ann, "Reopen").WaitForAsync();
@@ -63,10 +63,10 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms");
         await ann.Page.GetByText("All 53").WaitForAsync(); // Alarms that the console gets later would not be selected.
         await ann.Page.GetByText("Select all").ClickAsync();
-        await Button(ann, "Also those on other pages").ClickAsync();
+        await Button(ann, "Include all pages").ClickAsync();
         await ann.Page.GetByText("53 selected").WaitForAsync();
-        await ann.Page.GetByLabel("About").FillAsync("192.0.2.1");
-        await ann.Page.GetByLabel("About").PressAsync("Enter");
+        await ann.Page.GetByLabel("Filter").FillAsync("192.0.2.1");
+        await ann.Page.GetByLabel("Filter").PressAsync("Enter");
         await ann.Page.GetByText("192.0.2.2").WaitForAsync(new() { State = WaitForSelectorState.Detached });
         await ann.Page.GetByText("192.0.2.1").WaitForAsync();
         Assert.Equal(0, await ann.Page.GetByText("selected").CountAsync());
@@ -77,10 +77,10 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
     {
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms");
         await ann.Page.GetByText("192.0.2.2").ClickAsync();
-        await ann.Page.GetByText("Snooze, assign, make an exception").ClickAsync();
-        await ann.Page.GetByLabel("No such alarms for").SelectOptionAsync("7 days");
+        await ann.Page.GetByText("Snooze, assign or create an exception").ClickAsync();
+        await ann.Page.GetByLabel("Suppress for").SelectOptionAsync("7 days");
         await ann.Page.GetByLabel("Reason").FillAsync("our own scanner");
-        await Button(ann, "Make an exception").ClickAsync();
+        await Button(ann, "Create exception").ClickAsync();
         await Button(ann, "Reopen").WaitForAsync();
         var exception = Assert.Single(Team.Order.Cases.After(0).Exceptions).Exception;
         Assert.Equal(7, Math.Round((exception.Until - exception.Since).TotalDays));
@@ -97,17 +97,17 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
     {
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms");
         await ann.Page.GetByText("192.0.2.2").ClickAsync();
-        await ann.Page.GetByText("Snooze, assign, make an exception").ClickAsync();
-        await ann.Page.GetByLabel("Holds for").SelectOptionAsync("its network");
+        await ann.Page.GetByText("Snooze, assign or create an exception").ClickAsync();
+        await ann.Page.GetByLabel("Applies to").SelectOptionAsync("its network");
         await ann.Page.GetByText("source.ip=192.0.2.0/24").WaitForAsync(); // What most people mean.
         await ann.Page.GetByLabel("Reason").FillAsync("our scanners");
         await ann.Page.GetByPlaceholder("192.0.2.0/24").FillAsync("10.1.0.0/16");
-        await Button(ann, "Make an exception").ClickAsync();
+        await Button(ann, "Create exception").ClickAsync();
         await ann.Page.GetByText("192.0.2.2 is not in 10.1.0.0/16.").WaitForAsync();
         await ann.CheckBothAsync("an exception for a network");
         await ann.Page.GetByPlaceholder("192.0.2.0/24").FillAsync("192.0.0.0/16");
         await ann.Page.GetByText("source.ip=192.0.0.0/16").WaitForAsync();
-        await Button(ann, "Make an exception").ClickAsync();
+        await Button(ann, "Create exception").ClickAsync();
         await Button(ann, "Reopen").WaitForAsync();
         Assert.Equal("192.0.0.0/16", Assert.Single(Team.Order.Cases.After(0).Exceptions).Exception.Key.Single().Value);
     }

@@ -10,7 +10,7 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
     public async Task A_lying_replica_is_named_with_the_evidence_and_changes_nothing_else()
     {
         await using var open = await console.OpenAsync("/");
-        await open.Page.GetByRole(AriaRole.Heading, new() { Name = "Everything is as promised" }).WaitForAsync();
+        await open.Page.GetByRole(AriaRole.Heading, new() { Name = "The domain is healthy" }).WaitForAsync();
         await open.Page.Locator(".alarms .title").First.WaitForAsync();
         var alarms = await open.Page.Locator(".alarms .title").AllInnerTextsAsync();
 
@@ -75,7 +75,7 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
         var first = await console.StartConsoleAsync(0);
         await using var open = await console.OpenAsync("/alarms", console: first);
         await first.DisposeAsync();
-        await open.Page.GetByRole(AriaRole.Heading, new() { Name = "The console does not answer" }).WaitForAsync();
+        await open.Page.GetByRole(AriaRole.Heading, new() { Name = "The console is not responding" }).WaitForAsync();
         await using var second = await console.StartConsoleAsync(first.Address.Port);
         await open.Page.GetByRole(AriaRole.Heading, new() { Name = "Please sign in again" }).WaitForAsync();
     }

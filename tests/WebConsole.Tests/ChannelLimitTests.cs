@@ -80,7 +80,7 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         var client = new VisitorClient(_client, new LimitedVisitor("payments"));
         Assert.NotNull((await client.GetAlarmAsync(payments.Id, default)).Alarm);
         var other = await client.GetAlarmAsync(all.Single(alarm => alarm != payments).Id, default);
-        Assert.Equal((null, 0, "you may not see all its events"), (other.Alarm, other.Events.Count, other.Trouble));
+        Assert.Equal((null, 0, "you do not have permission to view all of its events"), (other.Alarm, other.Events.Count, other.Trouble));
         Assert.True(VisitorClient.IsIn(payments, ["events", "payments"]));
     }
 

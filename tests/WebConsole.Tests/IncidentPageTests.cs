@@ -49,7 +49,7 @@ public sealed class IncidentPageTests()
         await ann.Page.GetByText("3 alarms").ClickAsync();
         await ann.Page.Locator(".timeline li").First.WaitForAsync();
         AddAlarm(60, "192.0.2.1");
-        await ann.Page.GetByText("1 alarm has joined since you looked").WaitForAsync();
+        await ann.Page.GetByText("1 new alarm in this incident").WaitForAsync();
         await ann.CheckBothAsync("an incident that goes on");
         await Button(ann, "Close all").ClickAsync();
         await Button(ann, "Reopen all").WaitForAsync();

@@ -72,7 +72,7 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
         new("open the live page", "nav.pages a[href='/live']", "//h1[.='Live']"),
         new("pause", ".live-line fluent-button:has-text('Pause')", "//fluent-button[contains(.,'Resume')]"),
         new("go on", ".live-line fluent-button:has-text('Resume')", "//fluent-button[contains(.,'Pause')]"),
-        new("filter the live page", "#condition", "//a[.='Search the past' and contains(@href,'failure')]")
+        new("filter the live page", "#condition", "//a[.='Search past events' and contains(@href,'failure')]")
         {
             Text = "event.outcome == failure",
         },

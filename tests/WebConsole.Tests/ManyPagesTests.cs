@@ -39,7 +39,7 @@ public sealed class ManyPagesTests(ITestOutputHelper output)
             using (var refused = await http.GetAsync(console.Address))
             {
                 Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
-                Assert.Contains("The console is full", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+                Assert.Contains("Too many open pages", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
             }
 
             Assert.Equal("ok\n", await http.GetStringAsync(new Uri(console.Address, "/healthz")));

@@ -9,7 +9,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     [ToolFact("chromium")]
     public async Task Overview_says_that_all_is_well_and_shows_events_and_alarms() => await EachScreenAsync("/", async page =>
     {
-        await page.GetByRole(AriaRole.Heading, new() { Name = "Everything is as promised" }).WaitForAsync();
+        await page.GetByRole(AriaRole.Heading, new() { Name = "The domain is healthy" }).WaitForAsync();
         await page.GetByText("Failed logins").First.WaitForAsync();
         await page.Locator(".bars").WaitForAsync();
     });
@@ -110,7 +110,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     public async Task Map_shows_every_node() => await EachScreenAsync("/map?node=core2", async page =>
     {
         await page.GetByRole(AriaRole.Link, new() { Name = "core4 agrees, core" }).WaitForAsync();
-        await page.GetByRole(AriaRole.Link, new() { Name = "edge1 linked, edge" }).WaitForAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "edge1 connected, edge" }).WaitForAsync();
         await page.GetByText("agrees with the others").WaitForAsync();
     });
 

@@ -24,7 +24,7 @@ public sealed class TeamAccessTests : IAsyncLifetime
         var greeting = await _team.Console.GreetAsync(default);
         var key = TestTeam.KeyOf(new(greeting!.Split('\n')[^1]));
         using var browser = _team.NewBrowser();
-        Assert.Contains("The first administrator", await browser.GetStringAsync($"/join?key={key}"), StringComparison.Ordinal);
+        Assert.Contains("Create the first administrator", await browser.GetStringAsync($"/join?key={key}"), StringComparison.Ordinal);
         await RefusedAsync(HttpStatusCode.BadRequest, browser, "/join/password", new { key, name = "alice", password = "too short" });
 
         await TakenAsync(browser, "/join/password", new { key, name = "alice", password = TestTeam.Password });
@@ -34,7 +34,7 @@ public sealed class TeamAccessTests : IAsyncLifetime
 
         using var second = _team.NewBrowser();
         await RefusedAsync(HttpStatusCode.Gone, second, "/join/password", new { key, name = "mallory", password = TestTeam.Password });
-        Assert.Contains("does not work any more", await second.GetStringAsync($"/join?key={key}"), StringComparison.Ordinal);
+        Assert.Contains("is no longer valid", await second.GetStringAsync($"/join?key={key}"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -38,16 +38,16 @@ public sealed class TeamPageTests : IAsyncLifetime
         await alice.Page.GetByLabel("Name").FillAsync("alice");
         await alice.Page.GetByLabel("New password").FillAsync(TestTeam.Password);
         await alice.Page.GetByText("Use this password").ClickAsync();
-        await alice.Page.GetByText("People", new() { Exact = true }).ClickAsync();
+        await alice.Page.GetByText("Users", new() { Exact = true }).ClickAsync();
         await alice.Page.GetByLabel("Name").FillAsync("bob");
         await alice.Page.GetByText("Add", new() { Exact = true }).ClickAsync();
-        var link = await alice.Page.GetByLabel("The link").InputValueAsync();
+        var link = await alice.Page.GetByLabel("Link URL").InputValueAsync();
         await alice.CheckBothAsync("people");
 
         await using var bob = await _browser.OpenAsync();
         await bob.AddPasskeyDeviceAsync();
         await bob.Page.GotoAsync(link);
-        await bob.Page.GetByText("Make a passkey").ClickAsync();
+        await bob.Page.GetByText("Create a passkey").ClickAsync();
         await bob.Page.GetByLabel("bob, your account").ClickAsync();
         await bob.Page.GetByText("You are a viewer of this domain").WaitForAsync();
         await bob.CheckBothAsync("the account");
@@ -63,7 +63,7 @@ public sealed class TeamPageTests : IAsyncLifetime
     {
         await using var alice = await OpenAsync("alice", PersonRole.Administrator, "/account");
         await alice.AddPasskeyDeviceAsync();
-        foreach (var (page, button) in new[] { ("/account", "Add a passkey"), ("/account", "Connect it"), ("/people", "New link") })
+        foreach (var (page, button) in new[] { ("/account", "Add a passkey"), ("/account", "Connect account"), ("/people", "New link") })
         {
             await alice.Page.GotoAsync(Address + page);
             _team!.Clock.By += TimeSpan.FromMinutes(10);
@@ -77,9 +77,9 @@ public sealed class TeamPageTests : IAsyncLifetime
         await alice.Page.GetByText("Add a passkey").ClickAsync();
         await alice.Page.GetByText("You can sign in with the new passkey").WaitForAsync();
         _team!.Clock.By += TimeSpan.FromMinutes(10);
-        await alice.Page.GetByLabel("Present password").FillAsync(TestTeam.Password);
+        await alice.Page.GetByLabel("Current password").FillAsync(TestTeam.Password);
         await alice.Page.GetByLabel("New password").FillAsync("another good password");
-        await alice.Page.GetByText("Change it").ClickAsync();
+        await alice.Page.GetByText("Change password").ClickAsync();
         await alice.Page.GetByText("Please sign in again").WaitForAsync();
         await SignInAsync(alice, "alice"); // With the password as it was.
         await alice.Page.WaitForURLAsync($"{Address}/account");
@@ -104,24 +104,24 @@ public sealed class TeamPageTests : IAsyncLifetime
     {
         await using var bob = await OpenAsync("bob", PersonRole.Viewer, "/account");
         await using var alice = await OpenAsync("alice", PersonRole.Administrator, "/people");
-        var sees = alice.Page.GetByLabel("Channels that bob sees");
+        var sees = alice.Page.GetByLabel("Channels visible to bob");
         await sees.FillAsync("payments, events");
         await sees.PressAsync("Tab");
         await Wait.UntilAsync(() => _team!.Order.People.Contains("channels: [payments, events]", StringComparison.Ordinal));
         await alice.CheckBothAsync("people with channels");
         await sees.FillAsync("Pay]ments");
         await sees.PressAsync("Tab");
-        await alice.Page.GetByText("is not the name of a channel").WaitForAsync();
+        await alice.Page.GetByText("is not a valid channel name").WaitForAsync();
 
         await bob.Page.GetByRole(AriaRole.Heading, new() { Name = "Sign in" }).WaitForAsync(); // The page still had what he saw before.
         await SignInAsync(bob, "bob");
-        await bob.Page.GetByText("You see the channels payments, events").WaitForAsync();
+        await bob.Page.GetByText("You are restricted to the channels payments, events").WaitForAsync();
         await bob.Page.GotoAsync($"{Address}/");
-        await bob.Page.GetByText("Replicas that agree").WaitForAsync();
+        await bob.Page.GetByText("Replicas in agreement").WaitForAsync();
         Assert.Equal(0, await bob.Page.GetByText("Events per second").CountAsync());
         await bob.Page.GotoAsync($"{Address}/map?node=core1");
-        await bob.Page.GetByText("Certificate until").WaitForAsync();
-        Assert.Equal(0, await bob.Page.GetByText("Events since its start").CountAsync());
+        await bob.Page.GetByText("Certificate expires").WaitForAsync();
+        Assert.Equal(0, await bob.Page.GetByText("Events since restart").CountAsync());
     }
 
     [ToolFact("chromium")]
@@ -149,7 +149,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         await olga.Page.GetByLabel("Resume archive").WaitForAsync();
         Assert.Equal("console1/olga", _team.Order.History[^1].Operator);
         await olga.CheckBothAsync("the map of an operator");
-        await olga.Page.GetByLabel("Send what archive refused again").ClickAsync();
+        await olga.Page.GetByLabel("Retry records rejected by archive").ClickAsync();
         await Wait.UntilAsync(() => _team.Order.Outputs.Contains("retries: 1", StringComparison.Ordinal));
 
         _team.Decide(DecisionKind.People, PeopleList.Parse("people", _team.Order.People, new())!.With(new("olga", PersonRole.Viewer)));
@@ -161,18 +161,18 @@ public sealed class TeamPageTests : IAsyncLifetime
     {
         await using var bob = await _browser!.OpenAsync();
         await bob.Page.GotoAsync((await _team!.AddAsync("bob", PersonRole.Viewer)).ToString());
-        await bob.Page.GetByText("Go on with Example ID").ClickAsync();
+        await bob.Page.GetByText("Continue with Example ID").ClickAsync();
         await bob.Page.GetByLabel("bob, your account").ClickAsync();
         await bob.Page.GetByText("Connected").WaitForAsync();
         await bob.Page.GetByText("Sign out", new() { Exact = true }).ClickAsync();
-        await bob.Page.GetByText("Go on with Example ID").ClickAsync();
+        await bob.Page.GetByText("Continue with Example ID").ClickAsync();
         await bob.Page.GetByLabel("bob, your account").WaitForAsync();
 
         _provider!.Subject = "a stranger there";
         await using var stranger = await _browser.OpenAsync();
         await stranger.Page.GotoAsync($"{Address}/sign-in");
-        await stranger.Page.GetByText("Go on with Example ID").ClickAsync();
-        await stranger.Page.GetByText("Nobody here is connected to this account at Example ID").WaitForAsync();
+        await stranger.Page.GetByText("Continue with Example ID").ClickAsync();
+        await stranger.Page.GetByText("No user is connected to this account at Example ID").WaitForAsync();
     }
 
     [ToolFact("chromium")]
@@ -190,7 +190,7 @@ public sealed class TeamPageTests : IAsyncLifetime
                 <a href="{Address}/x/%252e%252e/sign-in/openid?connect=true">Detour</a>
                 """,
         }));
-        foreach (var (way, end) in new[] { ("Form", "Another page sent this request"), ("Link", "Sign in"), ("Detour", "Overview") })
+        foreach (var (way, end) in new[] { ("Form", "Cross-origin request rejected"), ("Link", "Sign in"), ("Detour", "Overview") })
         {
             await alice.Page.GotoAsync("http://evil.example/");
             await alice.Page.GetByText(way).ClickAsync();
@@ -200,10 +200,10 @@ public sealed class TeamPageTests : IAsyncLifetime
 
         _provider.Subject = "alice there";
         await alice.Page.GotoAsync($"{Address}/account");
-        await alice.Page.GetByText("Connect it").ClickAsync();
+        await alice.Page.GetByText("Connect account").ClickAsync();
         await alice.Page.GetByText("Connected").WaitForAsync();
         await alice.Page.Locator("[data-sign-out]").ClickAsync();
-        await alice.Page.GetByText("Go on with Example ID").ClickAsync();
+        await alice.Page.GetByText("Continue with Example ID").ClickAsync();
         await alice.Page.GetByLabel("alice, your account").WaitForAsync();
     }
 

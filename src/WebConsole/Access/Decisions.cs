@@ -11,7 +11,7 @@ internal sealed class Decisions(VotingClient client, SigningKey? key)
 {
     private const int LooksMax = 20;
     private const string Forbidden = "Your role does not allow this.";
-    private const string Unknown = "f + 1 replicas do not agree on what there is now. Look at the map, and try again.";
+    private const string Unknown = "Fewer than f + 1 replicas agree on the current state. Check the Map page and try again.";
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Gets the domain; null if the console has no key, and so decides nothing.</summary>
@@ -44,7 +44,7 @@ internal sealed class Decisions(VotingClient client, SigningKey? key)
     public async Task<string?> MakeFirstAdministratorAsync(string name)
     {
         if (await client.GetPeopleAsync(default) is not { } present) return Unknown;
-        if (present.HasAdministrator) return "The domain has an administrator already, who can add you.";
+        if (present.HasAdministrator) return "The domain already has an administrator. Ask them to add you.";
         var next = present.With(new(name, PersonRole.Administrator));
         return await MakeAsync(DecisionKind.People, $"{key?.Id}/{name}", next, PeopleAsync);
     }
@@ -77,7 +77,7 @@ internal sealed class Decisions(VotingClient client, SigningKey? key)
         if (await OutputsAsync() is not { } text || OutputList.Parse("outputs", text, new()) is not { } present) return Unknown;
         return present.Outputs.Any(one => one.Name == output)
             ? await MakeAsync(DecisionKind.Outputs, who.Signer, change(present), OutputsAsync)
-            : $"There is no output {output} any more.";
+            : $"The output {output} no longer exists.";
     }
 
     private async Task<string?> MakeAsync(string kind, string signer, string next, Func<Task<string?>> present)

@@ -24,12 +24,12 @@ internal sealed class Gate(RequestDelegate next, IEntrance entrance)
         if (!IsOwnName(request, context.Connection))
         {
             return RefusalPage.SendAsync(
-                context, 421, "This is not the address of the console", "Open the address that the console has printed.");
+                context, 421, "Wrong address for this console", "Open the URL that the console printed at startup.");
         }
 
         if (request.Path == "/healthz") return next(context);
         return ComesFromElsewhere(request)
-            ? RefusalPage.SendAsync(context, 403, "Another page sent this request", "The console obeys only its own pages.")
+            ? RefusalPage.SendAsync(context, 403, "Cross-origin request rejected", "The console accepts requests only from its own pages.")
             : entrance.EnterAsync(context, next);
     }
 

@@ -27,7 +27,7 @@ internal sealed class LinkEntrance(SignInKey signIn) : IEntrance
         if (!signIn.IsCookieText(request.Cookies[cookie]))
         {
             return RefusalPage.SendAsync(
-                context, 401, "Please sign in", "Open the address that the console has printed: it ends with ?key= and a secret.");
+                context, 401, "Please sign in", "Open the URL that the console printed at startup. It ends with ?key= and a secret.");
         }
 
         ConnectionLimiter.Pass(context);

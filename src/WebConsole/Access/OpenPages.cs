@@ -33,7 +33,7 @@ internal sealed class OpenPages(int most) : CircuitHandler
         return RefusalPage.SendAsync(
             context,
             StatusCodes.Status503ServiceUnavailable,
-            "The console is full",
-            string.Create(CultureInfo.InvariantCulture, $"{most} pages are open in browsers, the most it allows. Close one."));
+            "Too many open pages",
+            string.Create(CultureInfo.InvariantCulture, $"The console allows at most {most} open pages. Close one and try again."));
     }
 }

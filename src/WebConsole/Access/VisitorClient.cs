@@ -72,7 +72,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
         var alarm = await Task.Run(() => Cores.GetAlarmAsync(id, cancel), cancel);
         return visitor.Channels is not { } channels || alarm.Alarm is null || IsIn(alarm.Alarm, channels)
             ? alarm
-            : new(null, [], [], "you may not see all its events");
+            : new(null, [], [], "you do not have permission to view all of its events");
     }
 
     /// <summary>

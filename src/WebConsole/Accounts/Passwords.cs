@@ -31,11 +31,11 @@ internal sealed class Passwords : IDisposable
     /// <summary>Returns why a text cannot be a new password; null if it can.</summary>
     public static string? MistakeIn(string password, string name) => password switch
     {
-        { Length: < LengthMin } => string.Create(CultureInfo.InvariantCulture, $"A password has at least {LengthMin} characters."),
-        { Length: > LengthMax } => string.Create(CultureInfo.InvariantCulture, $"A password has at most {LengthMax} characters."),
-        _ when password.Distinct().Count() < 5 => "This password is too easy to guess: it has hardly any different characters.",
+        { Length: < LengthMin } => string.Create(CultureInfo.InvariantCulture, $"The password must have at least {LengthMin} characters."),
+        { Length: > LengthMax } => string.Create(CultureInfo.InvariantCulture, $"The password must have at most {LengthMax} characters."),
+        _ when password.Distinct().Count() < 5 => "This password is too easy to guess: it has too few distinct characters.",
         _ when name.Length > 3 && password.Contains(name, StringComparison.OrdinalIgnoreCase) =>
-            "This password is too easy to guess: it contains the name.",
+            "This password is too easy to guess: it contains the user name.",
         _ => null,
     };
 

@@ -106,7 +106,7 @@ internal sealed class PeopleWatch : BackgroundService
         }
         catch (IOException trouble)
         {
-            _log?.Invoke($"{_file} cannot be written, so a restart without replicas would know old roles: {trouble.Message}");
+            _log?.Invoke($"Cannot write {_file}; a restart while the replicas are unreachable would use stale roles: {trouble.Message}");
         }
     }
 

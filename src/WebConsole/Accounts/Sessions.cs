@@ -132,7 +132,7 @@ internal sealed class Sessions : IDisposable
             }
             catch (IOException trouble)
             {
-                _log?.Invoke($"A session has ended, but would come back after a restart, because of {_file}: {trouble.Message}");
+                _log?.Invoke($"Cannot update {_file}; an ended session would be valid again after a restart: {trouble.Message}");
             }
         }
 

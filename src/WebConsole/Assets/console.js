@@ -13,7 +13,7 @@ lost.addEventListener("components-reconnect-state-changed", async event => {
   if (answer?.status === 401 && signIn) {
     location.assign(`${signIn}?next=${encodeURIComponent(location.pathname + location.search)}`);
   } else if (answer?.status === 401) {
-    lostText.textContent = "It was started again, so this page is signed out. Open the new address that it has printed.";
+    lostText.textContent = "The console was restarted, so you are signed out. Open the new URL that it printed.";
     document.getElementById("lost-title").textContent = "Please sign in again";
   }
 });
@@ -172,7 +172,7 @@ function showSaved(place) {
   for (const search of readSaved()) {
     const [item, link, remove] = ["span", "a", "button"].map(tag => document.createElement(tag));
     Object.assign(link, { textContent: search.name, href: search.address });
-    Object.assign(remove, { textContent: "×", type: "button", ariaLabel: `Forget ${search.name}` });
+    Object.assign(remove, { textContent: "×", type: "button", ariaLabel: `Remove ${search.name}` });
     remove.addEventListener("click", () => { save(readSaved().filter(one => one.address !== search.address)); });
     item.append(link, remove);
     place.append(item);

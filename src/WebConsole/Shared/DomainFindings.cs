@@ -12,13 +12,13 @@ internal static class DomainFindings
     {
         var found = new List<Finding>();
         if (!status.Agreed && status.Trouble is { } trouble)
-            found.Add(new("bad", "New events are not agreed on", trouble, "Repair the replicas that are named below.", "/map"));
+            found.Add(new("bad", "No consensus on new events", trouble, "Repair the replicas listed below.", "/map"));
         else if (status.Trouble is { } stuck)
-            found.Add(new("bad", "An output stands still", stuck, "See the outputs on the map.", "/map"));
+            found.Add(new("bad", "An output is stalled", stuck, "Check the outputs on the Map page.", "/map"));
         var tolerated = status.Agreed ? "The others outvote it; nothing else is affected." : "Too many replicas are faulty.";
         foreach (var replica in status.Replicas) found.AddRange(Of(replica, alarms, tolerated, now));
         found.AddRange(
-            status.Warnings.Select(warning => new Finding("warn", warning, "f + 1 replicas say so.", "Repair it soon.", "/map")));
+            status.Warnings.Select(warning => new Finding("warn", warning, "Reported by f + 1 replicas.", "Fix this soon.", "/map")));
         found.AddRange(Unlinked(status));
         return [.. found.OrderBy(one => one.Kind == "bad" ? 0 : 1)];
     }
@@ -28,9 +28,9 @@ internal static class DomainFindings
     [
         new(
             "bad",
-            "The replicas do not answer",
+            "Replicas are not responding",
             string.Join("; ", status.Replicas.Where(one => one.Note is not null).Select(one => $"{one.Id}: {one.Note}")),
-            "Look whether they run. On their machines: systemctl status massif-core; here: massif check.",
+            "Check that they are running: systemctl status massif-core on their machines, or massif check on this one.",
             "/map"),
     ];
 
@@ -42,32 +42,32 @@ internal static class DomainFindings
         if (replica.Note == "has other rules")
         {
             yield return new(
-                "warn", $"{id} has other rules", "So it raises other alarms.", "Apply the rules: massif rules apply FILE", page);
+                "warn", $"{id} has different rules", "It raises different alarms.", "Apply the rules: massif rules apply FILE", page);
         }
         else if (replica.State == ReplicaState.Differs || aboutAlarms is not null)
         {
             yield return new(
                 "bad", $"{id} contradicts the others", $"It {replica.Note ?? aboutAlarms!.Note}. {tolerated}",
-                $"Treat its machine as taken over, and replace it: massif domain replace {id}", page);
+                $"Treat its machine as compromised and replace it: massif domain replace {id}", page);
         }
         else if (replica.State == ReplicaState.Silent)
-            yield return new("bad", $"{id} does not answer", $"{Sentence(replica.Note)} {tolerated}", "Start it, or read its log.", page);
+            yield return new("bad", $"{id} is unresponsive", $"{Sentence(replica.Note)} {tolerated}", "Start it or check its log.", page);
         else if (replica.State == ReplicaState.Behind)
-            yield return new("warn", $"{id} is behind", $"It is {replica.Note}.", "It catches up by itself.", page);
+            yield return new("warn", $"{id} is behind", $"It is {replica.Note}.", "It will catch up automatically.", page);
 
         if (replica.Report is not { } report) yield break;
         if (report.DiskTrouble is { } disk)
-            yield return new("bad", $"The disk of {id} takes no data", disk, "Make room, or replace the disk.", page);
+            yield return new("bad", $"{id} cannot write to its disk", disk, "Free up space or replace the disk.", page);
         if (report.ArchiveTrouble is { } search)
         {
             yield return new(
-                "warn", $"{id} keeps no new events for search", Sentence(search), "Make room for its archive, or replace the disk.", page);
+                "warn", $"{id} is not archiving new events", Sentence(search), "Free up space for its archive or replace the disk.", page);
         }
 
         if (report.VoteLog == "lost")
         {
             yield return new(
-                "warn", $"{id} has lost its votes", "It delivers and answers, but does not vote any more.",
+                "warn", $"{id} has lost its vote log", "It still delivers events and serves requests, but no longer votes.",
                 $"Give it a new identity: massif domain replace {id}", page);
         }
 
@@ -76,8 +76,8 @@ internal static class DomainFindings
         if (days < OperatorCertificate.WarningDays)
         {
             yield return new(
-                "warn", string.Create(CultureInfo.InvariantCulture, $"The certificate of {id} ends in {days} days"),
-                $"{id} should have renewed it.", $"Read the log of {id}.", page);
+                "warn", string.Create(CultureInfo.InvariantCulture, $"The certificate of {id} expires in {days} days"),
+                $"{id} should have renewed it.", $"Check the log of {id}.", page);
         }
     }
 
@@ -92,7 +92,7 @@ internal static class DomainFindings
         select new Finding(
             "warn",
             $"{same.Key.Id} has no link to {same.Count()} replicas",
-            same.Key.Role == "edge" ? "It keeps its events until it is linked again." : "It carries nothing at the moment.",
-            "Look whether it runs, and whether a firewall closes the port in domain.yaml.",
+            same.Key.Role == "edge" ? "It spools its events until it reconnects." : "It is not carrying any traffic.",
+            "Check that it is running and that no firewall blocks the port in domain.yaml.",
             $"/map?node={Uri.EscapeDataString(same.Key.Id)}");
 }

@@ -29,7 +29,7 @@ internal static partial class LocalPath
             <!doctype html>
             <html lang="en">
             <head><title>Massif</title><meta http-equiv="refresh" content="0;url={next}"></head>
-            <body><a href="{next}">Go on</a></body>
+            <body><a href="{next}">Continue</a></body>
             </html>
             """);
     }

@@ -9,7 +9,7 @@ namespace Massif.WebConsole.SignIn;
 internal sealed class Newcomers(
     OneTimeLinks links, AccountStore accounts, Sessions sessions, PeopleWatch people, Decisions decisions)
 {
-    private const string Over = "This link was used already, or its time is over. Ask an administrator for a new one.";
+    private const string Over = "This link has already been used or has expired. Ask an administrator for a new one.";
 
     /// <summary>Makes a new account for the person of a link. Returns the person, or why there is no account.</summary>
     /// <param name="secret">The secret of the link.</param>
@@ -21,7 +21,7 @@ internal sealed class Newcomers(
         using var link = links.Take(secret);
         if (link is null) return (null, Over);
         var person = link.Person ?? name ?? "";
-        if (!Person.IsName(person)) return (null, $"A name has {Person.NameForm}.");
+        if (!Person.IsName(person)) return (null, $"A user name must have {Person.NameForm}.");
         if (link.Person is null && await decisions.MakeFirstAdministratorAsync(person) is { } trouble) return (null, trouble);
         await people.AskAsync(default);
         if (people.Find(person) is null) return (null, Over);

@@ -87,7 +87,7 @@ internal static partial class OpenIdSignIn
     {
         if (!await antiforgery.IsRequestValidAsync(context) || cookie.Read(context) is not { } session)
         {
-            await RefusalPage.SendAsync(context, 400, "This did not come from your account page", "Open your account page, and try again.");
+            await RefusalPage.SendAsync(context, 400, "Request rejected", "It did not come from your account page. Try again from there.");
             return;
         }
 
@@ -169,6 +169,6 @@ internal static partial class OpenIdSignIn
 
     private static string SubjectOf(ClaimsPrincipal person) => $"{person.FindFirst(Issuer)!.Value} {person.FindFirst("sub")!.Value}";
 
-    [LoggerMessage(LogLevel.Warning, "The OpenID provider did not confirm a person: {Reason}")]
+    [LoggerMessage(LogLevel.Warning, "The OpenID provider did not authenticate a user: {Reason}")]
     private static partial void LogFailure(ILogger logger, string? reason);
 }

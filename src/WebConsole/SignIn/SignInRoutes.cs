@@ -17,7 +17,7 @@ internal static class SignInRoutes
     public const string Passkeys = "/passkeys";
     public const string SignOut = "/sign-out";
 
-    private const string NotAllowed = "You may not use this console any more.";
+    private const string NotAllowed = "You no longer have access to this console.";
 
     /// <summary>Adds them.</summary>
     public static void Map(IEndpointRouteBuilder web)
@@ -49,18 +49,18 @@ internal static class SignInRoutes
         SessionCookie cookie)
     {
         using var turn = await passwords.EnterAsync(context.RequestAborted);
-        if (!turn.IsAcquired) return Refuse(503, "Too many people sign in at this moment. Try again.");
+        if (!turn.IsAcquired) return Refuse(503, "Too many sign-ins are in progress. Try again.");
         var name = NameOf(form.Name);
         var address = context.Connection.RemoteIpAddress!;
         if (wrong.Begin(name, address) is { } until)
         {
             return Refuse(429, string.Create(
                 CultureInfo.InvariantCulture,
-                $"There were too many wrong passwords. Passwords count again at {until:HH:mm} UTC; a passkey works now."));
+                $"Too many failed attempts. Password sign-in is locked until {until:HH:mm} UTC. Passkeys still work."));
         }
 
         if (!Massif.WebConsole.Accounts.Passwords.Is(form.Password, accounts.Find(name)?.Password))
-            return Refuse(401, "The name or the password is wrong.");
+            return Refuse(401, "Incorrect user name or password.");
         wrong.WasRight(name, address);
         return Begin(context, cookie, people, name);
     }
@@ -69,18 +69,18 @@ internal static class SignInRoutes
         PasskeyAnswer answer, HttpContext context, PasskeySignIn passkeys, PeopleWatch people, SessionCookie cookie) =>
         await passkeys.CheckAsync(context, answer) is { } account
             ? Begin(context, cookie, people, account.Name)
-            : Refuse(401, "This console does not know the passkey.");
+            : Refuse(401, "This passkey is not registered with this console.");
 
     private static async Task<IResult> JoinAsync(
         JoinForm form, HttpContext context, Passwords passwords, Newcomers newcomers, OneTimeLinks links, SessionCookie cookie)
     {
-        if (links.Find(form.Key) is null) return Refuse(410, "This link was used already, or its time is over.");
+        if (links.Find(form.Key) is null) return Refuse(410, "This link has already been used or has expired.");
         var password = form.Password ?? "";
         if (Massif.WebConsole.Accounts.Passwords.MistakeIn(password, NameOf(form.Name)) is { } mistake) return Refuse(400, mistake);
         string hash;
         using (var turn = await passwords.EnterAsync(context.RequestAborted))
         {
-            if (!turn.IsAcquired) return Refuse(503, "Too many people sign in at this moment. Try again.");
+            if (!turn.IsAcquired) return Refuse(503, "Too many sign-ins are in progress. Try again.");
             hash = Massif.WebConsole.Accounts.Passwords.Hash(password);
         }
 
@@ -102,21 +102,21 @@ internal static class SignInRoutes
             // Only the question has to come in time: it ends with the passkey on the device, and the answer belongs to it.
             return sessions.IsFresh(session)
                 ? Results.Ok(await passkeys.AskForNewAsync(context, account.Name, account.Id))
-                : Refuse(403, "Please sign in again before: a browser that was left open adds no passkey.");
+                : Refuse(403, "Please sign in again. Adding a passkey requires a recent sign-in.");
         }
 
-        if (links.Find(form.Key) is not { } link) return Refuse(410, "This link was used already, or its time is over.");
+        if (links.Find(form.Key) is not { } link) return Refuse(410, "This link has already been used or has expired.");
         var name = link.Person ?? NameOf(form.Name);
         return Person.IsName(name)
             ? Results.Ok(await passkeys.AskForNewAsync(context, name, id: null))
-            : Refuse(400, $"A name has {Person.NameForm}.");
+            : Refuse(400, $"A user name must have {Person.NameForm}.");
     }
 
     private static async Task<IResult> AddPasskeyAsync(
         NewPasskeyForm form, HttpContext context, PasskeySignIn passkeys, Newcomers newcomers, AccountStore accounts, SessionCookie cookie)
     {
         if (await passkeys.CheckNewAsync(context, new(form.Credential, form.State)) is not var (key, accountId))
-            return Refuse(400, "The answer of the device is not valid.");
+            return Refuse(400, "The device returned an invalid response.");
         if (form.Key is null)
         {
             // The question was for the person who asked it; meanwhile another one may have signed in.

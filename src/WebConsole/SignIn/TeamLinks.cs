@@ -8,7 +8,7 @@ public static class TeamLinks
 {
     /// <summary>What an operator should know of a link.</summary>
     public static string Conditions { get; } = string.Create(
-        CultureInfo.InvariantCulture, $"It works once and for {OneTimeLinks.Kept.TotalDays:0} days:");
+        CultureInfo.InvariantCulture, $"It works once and expires in {OneTimeLinks.Kept.TotalDays:0} days:");
 
     /// <summary>Makes a link for a person. Returns it, or why there is none.</summary>
     /// <param name="directory">The directory of a console that was started at least once.</param>
@@ -17,7 +17,7 @@ public static class TeamLinks
     {
         var address = AddressFileIn(directory);
         if (!File.Exists(address) || PeopleWatch.ReadKept(directory) is not { } people)
-            return (null, $"No console for a team has run in {directory} yet.");
+            return (null, $"No team console has run in {directory} yet.");
         if (people.Find(person) is null)
             return (null, $"The domain has no user {person}. See: massif user ls");
         return (Of(new(File.ReadAllText(address)), new OneTimeLinks(directory, TimeProvider.System).Make(person)), null);

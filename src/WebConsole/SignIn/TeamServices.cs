@@ -85,6 +85,6 @@ internal static class TeamServices
 
         return administrators.Any(person => team.Accounts.Find(person.Name) is { CanSignIn: true })
             ? null
-            : $"No administrator can sign in here yet. For a link: massif console link {administrators[0].Name} -c FILE";
+            : $"No administrator can sign in here yet. To create a link: massif console link {administrators[0].Name} -c FILE";
     }
 }

@@ -69,8 +69,8 @@ public sealed record TeamSettings(
 
     private static OpenIdProvider? OpenIdIn(YamlMap map, string home)
     {
-        var issuer = map.Value("issuer", Issuer, "an address with https, or with http on this machine");
-        var (client, name) = (map.Text("client"), map.Text("name", "your organisation"));
+        var issuer = map.Value("issuer", Issuer, "an https URL, or an http URL on this machine");
+        var (client, name) = (map.Text("client"), map.Text("name", "your organization"));
         var secret = map.Has("secret_file") ? Path.GetFullPath(map.Text("secret_file"), home) : null;
         map.Know(known => known.Text("secret_file"));
         map.End();

@@ -3,8 +3,8 @@
 export async function send(path, body) {
   const answer = await fetch(path, {
     method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body),
-  }).catch(() => { throw new Error("The console does not answer."); });
-  if (!answer.ok) throw new Error(await answer.text() || "The console has refused this.");
+  }).catch(() => { throw new Error("The console is not responding."); });
+  if (!answer.ok) throw new Error(await answer.text() || "The console rejected the request.");
   return answer.status === 204 ? null : answer.json();
 }
 
@@ -14,11 +14,11 @@ async function ask(question) {
   try {
     return (await question()).toJSON();
   } catch (error) {
-    if (error.name === "InvalidStateError") throw new Error("This device has a passkey for this account already.");
-    if (error.name === "SecurityError") throw new Error("Passkeys need an address with a host name, not one with numbers.");
+    if (error.name === "InvalidStateError") throw new Error("This device already has a passkey for this account.");
+    if (error.name === "SecurityError") throw new Error("Passkeys require a URL with a host name, not an IP address.");
     throw new Error(location.protocol === "https:" || location.hostname === "localhost"
-      ? "The browser gave no passkey. It also does so if it does not trust the certificate of this page."
-      : "Passkeys need HTTPS.");
+      ? "The browser did not return a passkey. This also happens if it does not trust this site's certificate."
+      : "Passkeys require HTTPS.");
   }
 }
 

@@ -64,7 +64,7 @@ internal sealed class DomainMap
             ReplicaState.Agrees => "agrees",
             ReplicaState.Behind => "behind",
             ReplicaState.Differs => "contradicts others",
-            _ => "silent",
+            _ => "unresponsive",
         });
 
     /// <summary>Returns the nodes that f + 1 replicas know, so that a liar cannot invent one.</summary>
@@ -78,7 +78,7 @@ internal sealed class DomainMap
         let up = same.Count(isUp => isUp)
         select new MapNode(
             same.Key.Id, same.Key.Role, up == same.Count() ? "good" : up > 0 ? "warn" : "bad",
-            up == same.Count() ? "linked" : $"linked to {up} of {same.Count()}");
+            up == same.Count() ? "connected" : $"connected to {up} of {same.Count()}");
 
     private IEnumerable<MapNode> Arrange(IReadOnlyList<MapNode> column)
     {
