@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Massif.Configuration;
 
-/// <summary>The names of enum members in YAML. An enum that is signed or replicated declares them, so a rename cannot change them.</summary>
+/// <summary>The names of enum members in YAML. A signed or replicated enum declares them, so a rename cannot change them.</summary>
 internal static class WireNames<TEnum>
     where TEnum : struct, Enum
 {

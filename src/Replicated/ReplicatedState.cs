@@ -16,7 +16,7 @@ using Massif.Telemetry;
 
 namespace Massif.Replicated;
 
-/// <summary>The ordered applications of a replica. Their state is a function of the total order, and equal on all correct replicas.</summary>
+/// <summary>The ordered applications of a replica. Their state is a function of the total order, so it is equal on all.</summary>
 public sealed class ReplicatedState
 {
     private readonly DomainDescription _domain;

@@ -30,9 +30,10 @@ internal static class DomainUpgradeCommand
         {
             domain, yes, force,
         };
-        command.SetAction(async (parse, cancel) => await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
-            ? await RunAsync(session, parse, parse.GetValue(yes), parse.GetValue(force), cancel)
-            : ExitCodes.Usage);
+        command.SetAction(async (parse, cancel) =>
+            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
+                ? await RunAsync(session, parse, parse.GetValue(yes), parse.GetValue(force), cancel)
+                : ExitCodes.Usage);
         return command.WithExamples(
             "massif domain upgrade --domain /root/massif",
             "massif domain upgrade --yes --force  # an edge is switched off and will be upgraded later");

@@ -49,7 +49,8 @@ internal sealed class PortOptions
             {
                 if (result.GetResult(_options[kind]) is not null
                     && result.GetResult(role)?.Tokens is [var word] && !roles.Contains(word.Value))
-                    result.AddError($"{PortPlan.OptionOf(kind)} does not apply to {word.Value}; it applies to: {string.Join(", ", roles)}.");
+                    result.AddError(
+                        $"{PortPlan.OptionOf(kind)} does not apply to {word.Value}; it applies to: {string.Join(", ", roles)}.");
             });
         }
     }

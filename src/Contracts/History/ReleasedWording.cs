@@ -92,7 +92,8 @@ public static class ReleasedWording
         "alarm.closed" => $"alarm {c["alarm"]} closed{(c["until"] is null ? "" : $" until {Until(c)} whatever comes")}{Reason(c)}",
         "alarm.assigned" => $"alarm {c["alarm"]} assigned to {c["to"] ?? "nobody"}{Reason(c)}",
         "alarm.snoozed" => $"alarm {c["alarm"]} snoozed until {Until(c)}{Reason(c)}",
-        "exception.added" => $"exception until {Until(c)} for {c["rule"]} {c["key"]}{(c["exact"] is null ? ", any others" : "")}{Reason(c)}",
+        "exception.added" =>
+            $"exception until {Until(c)} for {c["rule"]} {c["key"]}{(c["exact"] is null ? ", any others" : "")}{Reason(c)}",
         "exception.ended" => $"exception {c["exception"]} ended{Reason(c)}",
         _ => null,
     };

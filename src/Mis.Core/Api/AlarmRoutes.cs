@@ -37,7 +37,8 @@ internal static class AlarmRoutes
         await api.Responses.AnswerAsync(
             call.Context,
             json => ApiAnswers.WriteEventsAsync(
-                json, alarm, id => api.Model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, call.Cancel), () => api.Responses.IsFull(json)),
+                json, alarm, id => api.Model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, call.Cancel),
+                () => api.Responses.IsFull(json)),
             call.Cancel);
     }
 

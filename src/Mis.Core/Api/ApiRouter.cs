@@ -15,7 +15,7 @@ namespace Massif.Mis.Core.Api;
 /// <param name="Cancel">Cancelled when the client is gone or the response timeout has passed.</param>
 internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, ReadScope Scope, CancellationToken Cancel);
 
-/// <summary>Connects endpoints to their handlers. It binds parameters, enforces read limits and applies the timeout for all of them.</summary>
+/// <summary>Connects endpoints to their handlers. It binds parameters, enforces read limits and applies the timeout.</summary>
 /// <param name="web">The web server.</param>
 /// <param name="model">The source of the data.</param>
 /// <param name="trust">Knows the channels of operators.</param>

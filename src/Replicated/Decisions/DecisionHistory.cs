@@ -60,7 +60,8 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     internal PastDecision Record(SignedText decision, long time, IReadOnlyList<Change> changes)
     {
         var epoch = decision.Epoch + (decision.Kind == DecisionKind.Domain ? 1u : 0u);
-        return Add(new(0, TimeOf(time), decision.Time, decision.Operator, decision.Kind, epoch, default) { Proof = decision.Proof }, changes);
+        var entry = new PastDecision(0, TimeOf(time), decision.Time, decision.Operator, decision.Kind, epoch, default);
+        return Add(entry with { Proof = decision.Proof }, changes);
     }
 
     /// <summary>Records a command that a rule or an edge caused (docs/internals/protocols/commands.md).</summary>

@@ -51,7 +51,8 @@ public sealed class CheckCommandTests : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public async Task A_fault_of_one_replica_is_a_problem_with_its_name(string check, string detail, Func<ReplicaReport, ReplicaReport> change)
+    public async Task A_fault_of_one_replica_is_a_problem_with_its_name(
+        string check, string detail, Func<ReplicaReport, ReplicaReport> change)
     {
         var healthy = It.Replicas[2].Lie;
         It.Replicas[2].Lie = status => change(healthy(status));
