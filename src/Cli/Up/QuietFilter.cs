@@ -76,7 +76,7 @@ internal sealed partial class QuietFilter
     }
 
     // The lines with which a node reports that a fault has ended.
-    [GeneratedRegex(@"\bagain\b|^clock: sync|^connected to ")]
+    [GeneratedRegex(@"\bagain\b|^clock: sync|^connected to |^the spool has had free space|^enforcer \S+ has recovered")]
     private static partial Regex Recovery();
 
     // The format of NodeLog, for the levels below error.

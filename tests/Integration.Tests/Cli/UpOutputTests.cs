@@ -47,6 +47,18 @@ public sealed class UpOutputTests : IDisposable
         Assert.Equal([first, error, "core2 | Unhandled exception.", held, Others, later, recovery, down, synchronized, writable], Lines());
     }
 
+    [Theory]
+    [InlineData("the spool has had free space for a minute: senders are no longer blocked event=room")]
+    [InlineData("enforcer nftables has recovered")]
+    public void A_recovery_of_an_edge_is_shown_after_a_warning(string text)
+    {
+        var log = new UpLog(_output, ["edge1"]);
+        log.EndStartup();
+        var warning = Log(log, "edge1", "warn ", "senders are blocked event=full");
+        var recovery = Log(log, "edge1", "info ", text);
+        Assert.Equal([warning, recovery], Lines());
+    }
+
     [Fact]
     public async Task The_summary_stays_short_in_a_large_domain()
     {
