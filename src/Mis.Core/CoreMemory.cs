@@ -39,7 +39,7 @@ internal static class CoreMemory
         bound.Add("chained digests of incarnations, for the status", replica.Broadcast.IncarnationsMax,
             ChainPointBytes * IncarnationProgress.RecentMax);
         bound.Add("latest alarms and decisions of the feed", 1, FeedLog.RecentBytesMax);
-        bound.Add("what people did with alarms, with a copy of it", 2, AlarmCases.BytesMax * 2L); // As JSON and as objects.
+        bound.Add("alarm triage state, with a copy of it", 2, AlarmCases.BytesMax * 2L); // As JSON and as objects.
         bound.Add("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner, ReceiptLog.MaxBytes);
         bound.Add("earlier rules, with a copy of them", 2, EarlierRules.LengthMax * 2L);
         bound.Add("stored alarms, with their copies in snapshots and checkpoints", 3, AlarmStore.BytesDefault + AlarmBytes);
@@ -50,9 +50,9 @@ internal static class CoreMemory
         long batch = domain.Protocol.BatchBytesMax;
         bound.Add("API connections without a certificate", limits.NewcomersMax, NodeLimits.NewcomerBytes);
         bound.Add("API connections of clients", limits.ConnectionsMax, NodeLimits.WebConnectionBytes + ResponseLimiter.SmallBytes);
-        bound.Add("API answers being created", limits.AnswersAtOnce,
+        bound.Add("API responses being created", limits.AnswersAtOnce,
             (2 * (limits.AnswerBytesMax + (JsonOfBatch * batch))) + (ApiAnswers.BatchesHeld * batch));
-        bound.Add("API answers that wait to be read", limits.AnswersWaitingBytesMax);
+        bound.Add("unread API responses", limits.AnswersWaitingBytesMax);
         bound.Add("searches", limits.SearchesAtOnce, EventArchive.SearchBytesMax);
         bound.Add("new blocks of the archive", 1, EventArchive.WriteBytesMax);
         bound.Add("live streams", limits.StreamsMax, FeedReader.PartBytesMax + batch + (2 * JsonOfBatch * batch));

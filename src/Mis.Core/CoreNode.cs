@@ -177,7 +177,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "the votes of this replica are lost, damaged or old. It does not vote in this epoch, but still delivers batches and "
-            + "answers queries. massif status says what to do")]
+            + "serves queries. massif status shows what to do")]
     private static partial void LogVotesLost(ILogger logger);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
@@ -186,6 +186,6 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     [LoggerMessage(Level = LogLevel.Error, Message = "disk: {Trouble}")]
     private static partial void LogDiskFull(ILogger logger, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "disk: there is room again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "disk: space is available again")]
     private static partial void LogRoom(ILogger logger);
 }

@@ -30,8 +30,8 @@ public sealed class ResponseLimiterTests
         var (one, two, three) = (Client("one"), Client("two"), Client("three"));
         var disk = new TaskCompletionSource();
         var slow = Task.WhenAll(MakeSlowly(one), MakeSlowly(two));
-        Assert.Equal("answers to one are made 1 at a time, and others took too long", await ErrorAsync(one));
-        Assert.Equal("answers are made 2 at a time, and others took too long", await ErrorAsync(three));
+        Assert.Equal("timed out: one is at its limit of 1 concurrent requests", await ErrorAsync(one));
+        Assert.Equal("timed out: the core is at its limit of 2 concurrent requests", await ErrorAsync(three));
         Assert.Equal(["client_answers", "answers_at_once"], _refused);
         disk.SetResult();
         await slow;
@@ -51,7 +51,7 @@ public sealed class ResponseLimiterTests
         var options = new PipeOptions(pauseWriterThreshold: 1, resumeWriterThreshold: 0);
         Pipe[] unread = [new(options), new(options)];
         var waiting = unread.Select(pipe => AnswerAsync(one, pipe.Writer.AsStream(), Large)).ToArray();
-        Assert.Equal("too many answers to one wait to be read", await ErrorAsync(one, Large, inTime: true));
+        Assert.Equal("too many unread responses for one", await ErrorAsync(one, Large, inTime: true));
         Assert.Equal("", await ErrorAsync(one, inTime: true)); // A small one.
         Assert.Equal("", await ErrorAsync(two, Large, inTime: true));
         Assert.Equal(["client_answers_waiting"], _refused);

@@ -30,12 +30,12 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
     {
         // First among those of its own client: however many one asks for, they keep only one another waiting.
         var client = ApiClients.Of(context);
-        var own = $"answers to {client.Name} are made {limits.AnswersPerClientAtOnce} at a time, and others took too long";
+        var own = $"timed out: {client.Name} is at its limit of {limits.AnswersPerClientAtOnce} concurrent requests";
         if (!await IsTurnAsync(context, client.Making, "client_answers", own, cancel)) return;
         var body = new ArrayBufferWriter<byte>();
         try
         {
-            var all = $"answers are made {limits.AnswersAtOnce} at a time, and others took too long";
+            var all = $"timed out: the core is at its limit of {limits.AnswersAtOnce} concurrent requests";
             if (!await IsTurnAsync(context, _making, "answers_at_once", all, cancel)) return;
             try
             {
@@ -89,14 +89,14 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
         var counted = body.Length > SmallBytes ? body.Length : 0;
         if (!client.WaitingBytes.TryTake(counted))
         {
-            await RefuseAsync(context, "client_answers_waiting", $"too many answers to {client.Name} wait to be read");
+            await RefuseAsync(context, "client_answers_waiting", $"too many unread responses for {client.Name}");
             return;
         }
 
         try
         {
             if (_waitingBytes.TryTake(counted)) await WriteAsync(context, body, counted);
-            else await RefuseAsync(context, "answers_waiting", "too many answers wait to be read");
+            else await RefuseAsync(context, "answers_waiting", "too many unread responses");
         }
         finally
         {

@@ -36,7 +36,7 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
         if (await OperatorOfAsync(context) is not { } who) return;
         if (Interlocked.Exchange(ref _states, 1) == 1)
         {
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, "another state is on its way; try again");
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, "a state transfer is in progress; try again");
             return;
         }
 
@@ -89,13 +89,13 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
         }
         catch (BadHttpRequestException)
         {
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status413PayloadTooLarge, "a restart has at most 512 MiB");
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status413PayloadTooLarge, "a restart must not exceed 512 MiB");
             return;
         }
 
         if (RestartRequest.TryRead(body.WrittenMemory, who) is not { } request)
         {
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, "this is no restart; massif domain recover sends one");
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, "not a restart request; use massif domain recover");
             return;
         }
 

@@ -39,7 +39,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         if (ApiClients.Of(context).IsCore)
         {
             refused("search_by_core");
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, "only operators search");
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, "only operators may search");
             return;
         }
 

@@ -46,9 +46,9 @@ internal sealed partial class CoreWatch(MemberOptions options, MemberSystem syst
     {
         var (id, core) = (options.Id, options.Core);
         var news = isRefused
-            ? $"{core.Id} refuses {id}: its {MemberList.FileName} does not have the key of {id}. If {id} was removed, stop it. Otherwise "
+            ? $"{core.Id} rejects {id}: its {MemberList.FileName} does not have the key of {id}. If {id} was removed, stop it. Otherwise "
                 + $"one of the two machines has old files"
-            : $"{core.Id} does not answer at {core.Address}; {id} helps as soon as it does";
+            : $"{core.Id} does not respond at {core.Address}; {id} starts working as soon as it does";
         if (_told != news) LogSilent(logger, news);
         _told = news;
     }
@@ -56,6 +56,6 @@ internal sealed partial class CoreWatch(MemberOptions options, MemberSystem syst
     [LoggerMessage(Level = LogLevel.Warning, EventName = "core_silent", Message = "{News}")]
     private static partial void LogSilent(ILogger logger, string news);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Core} asks this member again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Core} is using this member again")]
     private static partial void LogAsks(ILogger logger, string core);
 }

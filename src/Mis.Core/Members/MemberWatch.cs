@@ -56,7 +56,7 @@ internal sealed partial class MemberWatch(string file, NodeIdentity identity, Ma
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Count} members may help with correlation")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Count} members are configured for correlation")]
     private static partial void LogMembers(ILogger logger, int count);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Mistake}; the members are not used")]

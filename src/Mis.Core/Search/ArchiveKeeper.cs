@@ -153,7 +153,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private static T Wait<T>(Task<T> task) => task.GetAwaiter().GetResult();
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Trouble}; new events cannot be searched here until this ends")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Trouble}; new events cannot be searched here until this is resolved")]
     private static partial void LogTrouble(ILogger logger, string trouble);
 
     [LoggerMessage(

@@ -48,7 +48,7 @@ public sealed class CoreMemberTests : IAsyncLifetime
 
         using var removed = new TestProcess(It.At("removed.log"), ["member", "-c", Path.Combine(It.At("m1"), "member.yaml")]);
         await MemberAsync(seen => seen is { Id: "m1", Trouble: "is refused: members.yaml does not have its key" }, removed);
-        await Wait.UntilAsync(() => removed.LastWords().Contains("core1 refuses m1", StringComparison.Ordinal));
+        await Wait.UntilAsync(() => removed.LastWords().Contains("core1 rejects m1", StringComparison.Ordinal));
     }
 
     private async Task AttackAsync()

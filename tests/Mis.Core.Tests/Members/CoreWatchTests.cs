@@ -37,17 +37,17 @@ public sealed class CoreWatchTests : IDisposable
     public async Task A_removed_member_and_its_core_both_say_that_it_is_refused()
     {
         await using var member = StartMember();
-        await SaysAsync(_ofMember, $"core1 does not answer at {_core.Address}; m1 helps as soon as it does");
+        await SaysAsync(_ofMember, $"core1 does not respond at {_core.Address}; m1 starts working as soon as it does");
 
         await using (var core = StartCore())
         {
-            await SaysAsync(_ofMember, "core1 refuses m1: its members.yaml does not have the key of m1.");
+            await SaysAsync(_ofMember, "core1 rejects m1: its members.yaml does not have the key of m1.");
             await SaysAsync(_ofCore, "rejected m1 at 127.0.0.1: its key is not in members.yaml.");
             Assert.Contains(("m1", "127.0.0.1"), core.Strangers);
         }
 
         await using var again = StartCore(_member);
-        await SaysAsync(_ofMember, "core1 asks this member again");
+        await SaysAsync(_ofMember, "core1 is using this member again");
         Assert.Empty(again.Strangers);
         Assert.Single(_ofCore.Lines);
     }
