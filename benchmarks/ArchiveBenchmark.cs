@@ -39,7 +39,7 @@ internal static class ArchiveBenchmark
     private static IReadOnlyList<BenchRow> Run(BenchRun run, EventArchive archive, CancellationToken cancel)
     {
         var events = run.Slices * EventsPerSecondOfRun;
-        run.Request.Progress(Text($"archive: {events / 1_000_000} million events, stored, packed and searched"));
+        run.Request.Progress(Text($"archive: {events / 1_000_000} million events, stored, compressed and searched"));
         var batches = MakeBatches(run.Request.ArchiveLines ?? SyslogLines.All).ToList();
         var rare = MakeBatches(["Dec 24 04:00:00 web-1 kernel: mimikatz.exe: not an executable"]).First();
         var before = Environment.CpuUsage.TotalTime;

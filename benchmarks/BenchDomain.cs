@@ -173,7 +173,7 @@ internal sealed class BenchDomain : IDisposable
             }
             catch (HttpRequestException silent) when (_processes[id].ProcessId is null || watch.Elapsed > AnswerTime)
             {
-                throw new BenchException($"{id} does not answer: {silent.Message} {_processes[id].LastWords()}");
+                throw new BenchException($"{id} does not respond: {silent.Message} {_processes[id].LastWords()}");
             }
             catch (HttpRequestException)
             {
@@ -208,7 +208,7 @@ internal sealed class BenchDomain : IDisposable
 
     private static T Read<T>(INodeProcess node, Func<Process, T> of)
     {
-        if (node.ProcessId is not { } id) throw new BenchException($"a node ended by itself: {node.LastWords()}");
+        if (node.ProcessId is not { } id) throw new BenchException($"a node exited unexpectedly: {node.LastWords()}");
         using var process = Process.GetProcessById(id);
         return of(process);
     }

@@ -11,7 +11,7 @@ internal static class BroadcastBenchmark
     /// <summary>Measures. The events of a batch count when it is delivered and durable at every replica.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, int replicas, CancellationToken cancel)
     {
-        run.Request.Progress($"broadcast-{replicas}: packed batches of sshd lines, one source, {replicas} replicas");
+        run.Request.Progress($"broadcast-{replicas}: compressed batches of sshd lines, one source, {replicas} replicas");
         using var domain = BenchDomain.Create(run.Request, replicas, relays: 0, ChannelPaths.One);
         await domain.StartAsync(domain.Replicas, untilReady: true, cancel);
         var (source, host) = await SourceNode.StartAsync(domain.NodeFile(domain.Edge.Id), SyslogLines.Batches);

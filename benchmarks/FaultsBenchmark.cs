@@ -78,7 +78,7 @@ internal sealed class FaultsBenchmark
             ];
         }
 
-        throw new BenchException("every replica that was frozen led at that moment");
+        throw new BenchException("every frozen replica was the leader at that moment");
     }
 
     /// <summary>Kills replicas until one of them led.</summary>
@@ -93,7 +93,7 @@ internal sealed class FaultsBenchmark
                 return BenchRow.OfTime("faults: the leader killed, longest time without order", pause.TotalMilliseconds);
         }
 
-        throw new BenchException("no replica that was killed led at that moment");
+        throw new BenchException("no killed replica was the leader at that moment");
     }
 
     /// <summary>Kills the replica that sends the events to the gateway.</summary>

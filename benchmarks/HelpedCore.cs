@@ -130,7 +130,7 @@ internal sealed class HelpedCore : IAsyncDisposable
     }
 
     private static int ProcessOf(INodeProcess member) =>
-        member.ProcessId ?? throw new BenchException($"a member ended by itself: {member.LastWords()}");
+        member.ProcessId ?? throw new BenchException($"a member exited unexpectedly: {member.LastWords()}");
 }
 
 /// <summary>The processors of this machine.</summary>
@@ -158,7 +158,7 @@ internal static class Processors
         }
         catch (System.ComponentModel.Win32Exception missing)
         {
-            throw new BenchException($"taskset is needed to give each process a processor of its own: {missing.Message}");
+            throw new BenchException($"taskset is needed to give each process a dedicated processor: {missing.Message}");
         }
     }
 }

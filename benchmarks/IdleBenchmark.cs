@@ -39,7 +39,7 @@ internal static class IdleBenchmark
     {
         const string Field = "voluntary_ctxt_switches:";
         var process = domain.ProcessOf(id);
-        var tasks = $"/proc/{process.ProcessId ?? throw new BenchException($"{id} ended by itself: {process.LastWords()}")}/task";
+        var tasks = $"/proc/{process.ProcessId ?? throw new BenchException($"{id} exited unexpectedly: {process.LastWords()}")}/task";
         if (!Directory.Exists(tasks)) throw new BenchException("this system does not report how often a process wakes up");
         var threads = new Dictionary<string, long>();
         foreach (var thread in Directory.EnumerateDirectories(tasks))

@@ -35,7 +35,7 @@ internal sealed class OutputFile : IDisposable
 
             """;
         if (!OperatorKeys.TryReadSignatureKey(await File.ReadAllTextAsync(domain.OperatorFile("key.pem"), cancel), out var key))
-            throw new BenchException("the operator of the benchmark has no key for signatures");
+            throw new BenchException("the operator of the benchmark has no signing key");
         using var owned = key;
         var decision = SignedText.Sign(
             domain.Domain, DecisionKind.Outputs, domain.Domain.Operators[0].Id, key, TimeProvider.System.GetUtcNow(), text);

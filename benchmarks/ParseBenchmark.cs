@@ -8,7 +8,7 @@ internal static class ParseBenchmark
     /// <summary>Measures. The value of this row is events per second of CPU time.</summary>
     public static Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
-        run.Request.Progress("parse: framing, translation, encoding and packing on one core");
+        run.Request.Progress("parse: framing, translation, encoding and compression on one core");
         var work = new ParseWork(EventTranslator.Standard, SyslogLines.Blocks);
         var end = Environment.TickCount64 + (long)run.WarmUp.TotalMilliseconds;
         while (Environment.TickCount64 < end) work.Pass();

@@ -75,7 +75,7 @@ internal sealed class Rsyslog : IDisposable
     /// <exception cref="BenchException">It has ended.</exception>
     public Usage Used()
     {
-        if (_process.HasExited) throw new BenchException($"{Program} ended by itself: {LastWords()}");
+        if (_process.HasExited) throw new BenchException($"{Program} exited unexpectedly: {LastWords()}");
         _process.Refresh();
         return new(new Dictionary<string, TimeSpan> { [Name] = _process.TotalProcessorTime });
     }
