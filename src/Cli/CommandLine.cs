@@ -112,7 +112,7 @@ internal static class CommandLine
         var isRefusal = failure is IOException or UnauthorizedAccessException;
         try
         {
-            error.WriteLine(isRefusal ? $"{command}: {failure.Message}" : $"{command} failed: an error in the program:\n{failure}");
+            error.WriteLine(isRefusal ? $"{command}: {failure.Message}" : $"{command} failed with an internal error:\n{failure}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

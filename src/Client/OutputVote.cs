@@ -39,7 +39,7 @@ internal static class OutputVote
         return string.Create(
             CultureInfo.InvariantCulture,
             $"output {first.Name} has written nothing since {first.StandsSince:yyyy-MM-dd HH:mm:ss} UTC: " +
-            $"{first.Trouble ?? $"{first.Gateway} does not say why"}. {first.Help}.{others}");
+            $"{first.Trouble ?? $"{first.Gateway} reports no reason"}. {first.Help}.{others}");
     }
 
     private static OutputReport Count(OutputReport[] reports, int oneCorrect)

@@ -39,7 +39,7 @@ internal static class StatusVote
             Warnings =
             [
                 .. SaidByOneCorrect(judged, options.OneCorrect, report => report.Warnings),
-                .. edges.Select(one => $"{one.Edge} does not block what it should: {one.Reason}"),
+                .. edges.Select(one => $"{one.Edge} cannot enforce blocks: {one.Reason}"),
             ],
             EdgeTroubles = edges,
             FeatureLevel = features?.ActiveLevel,

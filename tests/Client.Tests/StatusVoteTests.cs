@@ -68,7 +68,7 @@ public sealed class StatusVoteTests
         (ReplicaReport?, ReplicaState, string?) said = (told, ReplicaState.Agrees, null);
         Assert.Empty(StatusVote.Count(Options, [Answer("a"), said, Answer("a"), Answer("a")]).Warnings);
         var two = StatusVote.Count(Options, [Answer("a"), said, said, Answer("a")]);
-        Assert.Equal(["edge1 does not block what it should: nft is missing"], two.Warnings);
+        Assert.Equal(["edge1 cannot enforce blocks: nft is missing"], two.Warnings);
         Assert.True(two.Agreed);
     }
 

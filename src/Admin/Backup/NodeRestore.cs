@@ -40,8 +40,8 @@ internal static class NodeRestore
                 $"it has format {manifest.Format}, and this program reads {BackupManifest.FormatVersion}; use massif {manifest.Program}");
         }
 
-        if (!found.SequenceEqual(manifest.Files)) throw new BadBackupException("its files are not those of its manifest");
-        if (!found.Exists(file => file.Name == manifest.NodeFile)) throw new BadBackupException("it has no settings of a node");
+        if (!found.SequenceEqual(manifest.Files)) throw new BadBackupException("its files do not match its manifest");
+        if (!found.Exists(file => file.Name == manifest.NodeFile)) throw new BadBackupException("it contains no node configuration");
         CheckTree(found);
         return manifest;
     }
@@ -79,11 +79,11 @@ internal static class NodeRestore
         }
         catch (EndOfStreamException)
         {
-            throw new BadBackupException("it ends too early");
+            throw new BadBackupException("it is truncated");
         }
         catch (InvalidDataException) // From gzip: another kind of file, or a wrong check value.
         {
-            throw new BadBackupException("it is damaged, or is no backup at all");
+            throw new BadBackupException("it is damaged, or is not a backup");
         }
     }
 

@@ -4,8 +4,8 @@ namespace Massif.Admin;
 internal static class RestoredNode
 {
     private const string ReadAgain =
-        "Inputs that read files, the journal or containers go on where they were about a second before the backup. What they had read " +
-        "after that comes again, also if it was delivered.";
+        "Inputs that read files, the journal or containers resume from about a second before the backup. What they had read " +
+        "after that is read again, even if it was already delivered.";
 
     private const string OwnFiles =
         "Other files that its node.yaml names, such as parsers, tokens and certificates of inputs, are not in the backup.";
@@ -16,7 +16,7 @@ internal static class RestoredNode
         ("core", _) =>
         [
             "A backup has no journal, so a restored core has lost its votes. It catches up from the other cores, but does not vote until " +
-            $"the next epoch, which begins with: massif domain replace {backup.Node}, or massif domain rotate",
+            $"the next epoch, which you start with: massif domain replace {backup.Node}, or massif domain rotate",
         ],
         ("edge", true) =>
         [
@@ -34,9 +34,9 @@ internal static class RestoredNode
         ],
         ("gateway", _) =>
         [
-            "A restored gateway asks the cores how far it was, and goes on there. A destination that cannot recognise repetitions may get " +
+            "A restored gateway resumes from the position stored by the cores. A destination that cannot detect duplicates may get " +
             "the last records twice.",
-            "Records that a destination refused are not in the backup, and neither are files with passwords that the outputs name.",
+            "Records that a destination rejected are not in the backup, and neither are the password files that the outputs use.",
         ],
         _ => ["A relay stores no events, so a restored one does everything that it did before."],
     };

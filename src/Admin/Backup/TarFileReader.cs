@@ -61,7 +61,7 @@ internal sealed class TarFileReader(Stream source, int fileBytesMax)
         var rest = new byte[PaddingBytesMax];
         var length = source.ReadAtLeast(rest, rest.Length, throwOnEndOfStream: false);
         if (length == rest.Length || rest.AsSpan(0, length).ContainsAnyExcept((byte)0))
-            throw new BadBackupException("it goes on after its end");
+            throw new BadBackupException("it has trailing data");
     }
 
     private static string NameIn(byte[] header)

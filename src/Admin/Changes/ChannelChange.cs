@@ -16,7 +16,7 @@ internal static class ChannelChange
     {
         if (names.FirstOrDefault(name => session.Domain.Channels.Any(one => one.Name == name)) is { } known)
         {
-            session.Say($"The domain has the channel {known} already.");
+            session.Say($"The domain already has the channel {known}.");
             return ExitCodes.Usage;
         }
 
@@ -25,7 +25,7 @@ internal static class ChannelChange
         var added = names.Distinct().Select(name => new DomainChannel(name, streamClass, paths));
         var next = DomainEdit.Next(session.Domain, [.. session.Domain.Channels, .. added]);
         return await new DomainChange(session, yes).RunAsync(
-            next, [], $"Put events into it with a step of an edge's pipeline: channel: {names[0]}", cancel);
+            next, [], $"Route events to it with a step in an edge's pipeline: channel: {names[0]}", cancel);
     }
 
     /// <summary>Removes a channel. Its events keep its name.</summary>

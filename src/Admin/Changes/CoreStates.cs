@@ -67,12 +67,12 @@ internal sealed class CoreStates
     {
         foreach (var answer in _answers)
         {
-            if (answer.IsExcluded) yield return $"{answer.Core} gets new keys: you say that it is compromised.";
-            else if (answer.Point is null) yield return $"{answer.Core} gets new keys: you say that it is lost.";
+            if (answer.IsExcluded) yield return $"{answer.Core} gets new keys: you declared it compromised.";
+            else if (answer.Point is null) yield return $"{answer.Core} gets new keys: you declared it lost.";
             else if (answer.IsEmpty) yield return $"{answer.Core} has an empty disk: it gets the state of the others.";
             else if (answer.Point.VotesLost)
-                yield return $"{answer.Core} had an empty disk or an old copy, and has loaded from the others what they could give.";
-            else if (Of(answer.Core) is null) yield return $"{answer.Core}: its state changes, or is not what it says.";
+                yield return $"{answer.Core} had an empty disk or an old copy, and has fetched what was available from the others.";
+            else if (Of(answer.Core) is null) yield return $"{answer.Core}: its state is changing, or does not match what it reports.";
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class CoreStates
     {
         if (_states.Count == 0)
         {
-            yield return "No core has a state to begin with.";
+            yield return "No core has a state to restart from.";
             yield break;
         }
 
@@ -89,9 +89,9 @@ internal sealed class CoreStates
             + "Otherwise choose:";
         foreach (var state in _states)
         {
-            yield return $"--state {state.Cores[0]}: begin with what {Names(state)} {(state.Cores.Count == 1 ? "has" : "have")}.";
+            yield return $"--state {state.Cores[0]}: restart from what {Names(state)} {(state.Cores.Count == 1 ? "has" : "have")}.";
             var (unproven, left) = (Unproven(state), LeftOut(state));
-            if (unproven.Count > 0) yield return $"    Fewer than f + 1 cores confirm {Text(unproven)}. The history will say so.";
+            if (unproven.Count > 0) yield return $"    Fewer than f + 1 cores confirm {Text(unproven)}. The history will record this.";
             if (left.Count > 0)
                 yield return $"    It lacks {Text(left)}. Edges that still have them send them again, and report the others as lost.";
             if (unproven.Count + left.Count == 0) yield return "    It has everything, but fewer than f + 1 cores confirm it.";

@@ -56,18 +56,18 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     /// <summary>An earlier command ended before the cores had agreed. They may still have its change, so it comes first.</summary>
     private async Task<int> FinishAsync(SignedText pending, DomainDescription wanted, CancellationToken cancel)
     {
-        session.Say("An earlier change was not finished, and is sent again:");
+        session.Say("Resubmitting an earlier change that was not finished:");
         var earlier = DomainDescription.Parse(pending.Text).Domain!;
         var isSame = DomainDifference.Between(session.Domain, earlier).SequenceEqual(DomainDifference.Between(session.Domain, wanted));
         Explain(earlier);
         if (!await SendAsync(pending, cancel)) return ExitCodes.Failed;
         if (isSame)
         {
-            session.Say("This is the change that you asked for. It is done.");
+            session.Say("This is the change that you requested. It is complete.");
             return ExitCodes.Ok;
         }
 
-        session.Say("It is done now. Give your new command again.");
+        session.Say("It is now complete. Run your new command again.");
         return ExitCodes.Failed;
     }
 
@@ -76,7 +76,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         var output = session.Output;
         output.WriteLine(string.Create(
             CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
-        foreach (var line in DomainDifference.Between(session.Domain, next).DefaultIfEmpty("the same members, new keys for their MACs"))
+        foreach (var line in DomainDifference.Between(session.Domain, next).DefaultIfEmpty("the same members, new MAC keys"))
             output.WriteLine($"  {line}");
     }
 
@@ -98,7 +98,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
                 if (refusals.Count > session.Domain.Quorums.Faults && !isTaken && !await session.CatchUpAsync(cancel))
                 {
                     foreach (var answer in refusals) session.Say($"{answer.Replica}: {answer.Trouble}");
-                    session.Say("The cores did not take the change. Nothing was changed.");
+                    session.Say("The cores did not accept the change. Nothing was changed.");
                     session.Directory.PutAside();
                     return false;
                 }
@@ -107,7 +107,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
             if (session.Domain.Epoch > epoch || await session.CatchUpAsync(cancel)) return IsOurs(decision);
             if (DateTime.UtcNow - began > Longest)
             {
-                session.Say("The cores have not agreed on it within a minute. See: massif status. Give the same command again to go on.");
+                session.Say("The cores have not agreed on it within a minute. See: massif status. Run the same command again to continue.");
                 return false;
             }
 
@@ -124,7 +124,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     private bool IsOurs(SignedText decision)
     {
         if (File.ReadAllText(session.DescriptionFile).EndsWith(decision.ToString(), StringComparison.Ordinal)) return true;
-        session.Say("Another operator changed the domain at the same time, and came first. Nothing of this change was done; try again.");
+        session.Say("Another operator changed the domain at the same time. Your change was not applied; try again.");
         return false;
     }
 }

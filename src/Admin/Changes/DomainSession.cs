@@ -56,12 +56,12 @@ internal sealed class DomainSession
     {
         if (FindKey() is not { } key)
         {
-            Say($"{KeyFile} has no Ed25519 key, so you can read with it, but change nothing.");
+            Say($"{KeyFile} has no Ed25519 key, so it gives read-only access.");
             return null;
         }
 
         if (Domain.Operators.FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } one) return (one.Id, key);
-        Say($"The domain knows no operator with the key in {KeyFile}.");
+        Say($"The domain has no operator with the key in {KeyFile}.");
         key.Dispose();
         return null;
     }

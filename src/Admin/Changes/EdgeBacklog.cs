@@ -36,7 +36,7 @@ internal static class EdgeBacklog
                 }
 
                 session.Say(
-                    $"{edge} has no link to the cores, so they do not know what is left in its spool. Start it, and give the command " +
+                    $"{edge} has no link to the cores, so they do not know what is left in its spool. Start it, and run the command " +
                     "again. If the machine is gone, add --force.");
                 return false;
             }
@@ -65,7 +65,7 @@ internal static class EdgeBacklog
             {
                 session.Say(string.Create(
                     CultureInfo.InvariantCulture,
-                    $"Nothing was changed: {waiting:N0} batches are left, and none arrives. See: massif status"));
+                    $"Nothing was changed: {waiting:N0} batches are left, and none are arriving. See: massif status"));
                 return false;
             }
 

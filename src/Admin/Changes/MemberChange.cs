@@ -20,7 +20,7 @@ internal static class MemberChange
         DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null)
     {
         if (ids.Length < 2 || session.Domain.Find(ids[0]) is not { Role: NodeRole.Core } core)
-            return Refuse(session, "Name the core and then its new members: massif domain add member core1 m1 --address 10.0.0.9");
+            return Refuse(session, "Specify the core and then its new members: massif domain add member core1 m1 --address 10.0.0.9");
         var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
         if (Read(session, core, ports) is not { } list) return ExitCodes.Usage;
         if (ports.Requested(PortKind.Core) is { } wanted && wanted != list.Listen.Port)
@@ -28,12 +28,12 @@ internal static class MemberChange
         var made = new List<(MemberOptions Options, string Certificate, string Key)>();
         foreach (var id in ids.Skip(1))
         {
-            if (!MemberAddress.IsId(id)) return Refuse(session, $"{id} cannot be an id: lower-case letters, digits and hyphens.");
-            if (list.Members.Any(member => member.Id == id) || IsTaken(session, id)) return Refuse(session, $"{id} exists already.");
-            if (list.Members.Count == MemberList.Most) return Refuse(session, $"{core.Id} can have {MemberList.Most} members.");
-            if (Directory.Exists(HomeOf(session, id))) return Refuse(session, $"{HomeOf(session, id)} exists already.");
+            if (!MemberAddress.IsId(id)) return Refuse(session, $"{id} is not a valid ID: use lowercase letters, digits and hyphens.");
+            if (list.Members.Any(member => member.Id == id) || IsTaken(session, id)) return Refuse(session, $"{id} already exists.");
+            if (list.Members.Count == MemberList.Most) return Refuse(session, $"{core.Id} can have at most {MemberList.Most} members.");
+            if (Directory.Exists(HomeOf(session, id))) return Refuse(session, $"{HomeOf(session, id)} already exists.");
             if (Membership.AddressOf(id, ids[1..], addresses) is not { } place)
-                return Refuse(session, $"Where is {id}? --address {id}=HOST");
+                return Refuse(session, $"{id} has no address: add --address {id}=HOST");
             if (AddressOf(place, id, ports) is not { IsAny: false } address)
                 return Refuse(session, $"--address {place}: not a host or HOST:PORT that {core.Id} can reach.");
             if (ports.Error is { } conflict) return Refuse(session, conflict);
@@ -72,8 +72,8 @@ internal static class MemberChange
         Write(session, core, list with { Members = [.. list.Members.Where(member => member.Id != id)] });
         if (Directory.Exists(HomeOf(session, id))) Directory.Delete(HomeOf(session, id), recursive: true);
         session.Output.WriteLine(
-            $"{core.Id} does not use {id} any more. If {core.Id} runs elsewhere, copy {FileOf(session, core.Id)} beside its node.yaml. " +
-            $"Now stop {id} for good.");
+            $"{core.Id} no longer uses {id}. If {core.Id} runs elsewhere, copy {FileOf(session, core.Id)} beside its node.yaml. " +
+            $"Now stop {id} permanently.");
         return ExitCodes.Ok;
     }
 
@@ -88,7 +88,7 @@ internal static class MemberChange
         var file = FileOf(session, core.Id);
         if (!Directory.Exists(Path.GetDirectoryName(file)))
         {
-            session.Say($"{Path.GetDirectoryName(file)} is missing: this command works in the directory that massif init made.");
+            session.Say($"{Path.GetDirectoryName(file)} is missing: this command works in the directory that massif init created.");
             return null;
         }
 

@@ -22,7 +22,7 @@ internal static class Membership
             foreach (var id in ids)
             {
                 if (session.Domain.Find(id) is { Role: not NodeRole.Retired })
-                    return Refuse(session, $"{id} belongs to the domain already.");
+                    return Refuse(session, $"{id} already belongs to the domain.");
                 if (AddressOf(id, ids, addresses) is not { } host)
                     return Refuse(session, $"{id} has no address: add --address {id}=HOST");
                 if (!HostPort.TryParse(new HostPort(host, 1).ToString(), out var parsed) || parsed.IsAny || parsed.Host != host)
@@ -36,7 +36,7 @@ internal static class Membership
 
             var cores = nodes.Count(node => node.Role == NodeRole.Core);
             if (cores is 2 or 3)
-                return Refuse(session, $"{cores} cores cannot agree if one of them fails. Add as many at once as make 4.");
+                return Refuse(session, $"{cores} cores cannot reach consensus if one fails. Add enough at once to reach 4.");
             var start = string.Join(", ", ids.Select(id => Start(session, role, id)));
             if (session.Domain.Replicas.Count == 1 && cores > 1)
                 session.Say("From then on, events wait in the edges until two of the new cores run.");
@@ -71,10 +71,10 @@ internal static class Membership
 
         if (node.Role == NodeRole.Edge && session.Domain.Edges.Count == 1) return Refuse(session, $"{id} is the only edge.");
         if (node.Role == NodeRole.Edge)
-            session.Say($"First point the senders of {id} elsewhere. What it takes while the epoch ends stays in its spool.");
+            session.Say($"First point the senders of {id} elsewhere. What it receives while the epoch ends stays in its spool.");
         if (node.Role == NodeRole.Edge && !force && !await EdgeBacklog.EndAsync(session, id, cancel)) return ExitCodes.Failed;
         var next = DomainEdit.Next(session.Domain, DomainEdit.Remove(session.Domain, id));
-        return await new DomainChange(session, yes).RunAsync(next, [], $"Now stop {id} for good.", cancel);
+        return await new DomainChange(session, yes).RunAsync(next, [], $"Now stop {id} permanently.", cancel);
     }
 
     /// <summary>Replaces a node by a new one at the same addresses.</summary>
@@ -84,12 +84,12 @@ internal static class Membership
         if (Find(session, id) is not { } old) return ExitCodes.Usage;
         if (old.Role == NodeRole.Core && !force && !await WaitingOutputs.AreKeptWithoutAsync(session, id, cancel)) return ExitCodes.Failed;
         if (session.Directory.NodeText(id) is not { } text)
-            return Refuse(session, $"nodes/{id}/node.yaml is missing: replace works in the directory that massif init made.");
+            return Refuse(session, $"nodes/{id}/node.yaml is missing: replace works in the directory that massif init created.");
         var isPair = PartnerChange.Exists(session, id);
         if (isPair)
         {
             session.Say(
-                $"{id} has two machines. With new keys for {id} both are refused, with the events that the cores do not have yet. If only " +
+                $"{id} has two machines. With new keys for {id} both are rejected, along with their undelivered events. If only " +
                 $"one machine is gone, do not replace {id}: copy nodes/{id} or partners/{id} to a new machine.");
         }
 

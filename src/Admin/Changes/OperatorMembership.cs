@@ -23,7 +23,7 @@ internal static class OperatorMembership
             foreach (var id in ids.Distinct())
             {
                 if (session.Domain.Find(id) is { Role: not NodeRole.Retired } || Has(session.Domain, id))
-                    return Refuse(session, $"{id} belongs to the domain already.");
+                    return Refuse(session, $"{id} already belongs to the domain.");
                 if (session.Directory.HadOperator(id, role))
                 {
                     return Refuse(
@@ -38,9 +38,9 @@ internal static class OperatorMembership
             var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators, .. made.Select(one => one.Operator)]);
             var homes = string.Join(", ", made.Select(one => Path.Combine(session.Home, one.Folder, one.Id)));
             var use = role == OperatorRole.Console
-                ? "See docs/detect/console.md for the start."
+                ? "To start it, see docs/detect/console.md."
                 : "Copy it to its owner, who uses it with --domain. Then delete key.pem here: whoever has it can sign as its owner.";
-            return await new DomainChange(session, yes).RunAsync(next, made, $"Made {homes}. {use}", cancel);
+            return await new DomainChange(session, yes).RunAsync(next, made, $"Created {homes}. {use}", cancel);
         }
         finally
         {
@@ -56,7 +56,7 @@ internal static class OperatorMembership
         if (own is not null && gone.Key.Equals(own.PublicKey))
             return Task.FromResult(Refuse(session, $"You are {id}. Another operator with the role admin can remove you."));
         var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators.Where(one => one != gone)]);
-        var note = gone.Role == OperatorRole.Console ? $"Now stop {id} for good." : $"The cores refuse {id} from now on.";
+        var note = gone.Role == OperatorRole.Console ? $"Now stop {id} permanently." : $"The cores reject {id} from now on.";
         return new DomainChange(session, yes).RunAsync(next, [], note, cancel);
     }
 

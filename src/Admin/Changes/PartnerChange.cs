@@ -21,18 +21,18 @@ internal static class PartnerChange
         DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null)
     {
         if (ids is not [var id])
-            return Refuse(session, "Name one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
+            return Refuse(session, "Specify one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
         if (session.Domain.Find(id) is not { Role: NodeRole.Edge }) return Refuse(session, $"{id} is not an edge of this domain.");
         var (first, second) = (Path.Combine(session.Home, "nodes", id), Path.Combine(session.Home, "partners", id));
         if (!File.Exists(Path.Combine(first, "node.yaml")))
-            return Refuse(session, $"{first} is missing: this command works in the directory that massif init made.");
+            return Refuse(session, $"{first} is missing: this command works in the directory that massif init created.");
         if (Directory.Exists(second))
-            return Refuse(session, $"{second} exists already. If its machine was lost, copy it to the new one.");
+            return Refuse(session, $"{second} already exists. If its machine was lost, copy it to the new one.");
         // The ports of an earlier pair of this edge are free again.
         var used = UsedPort.In(session.Home, session.Domain).Where(port => port.Kind != PortKind.Pair || port.Owner != id);
         var ports = new PortPlan(used, requested);
         if (Find(addresses, "1", ports) is not { } one || Find(addresses, "2", ports) is not { } two || one == two)
-            return Refuse(session, "Where are the two machines? --address 1=HOST --address 2=HOST");
+            return Refuse(session, "Specify both machines: --address 1=HOST --address 2=HOST");
         ports.Reserve(PortKind.Pair, one, id);
         ports.Reserve(PortKind.Pair, two, id);
         if (ports.Error is { } conflict) return Refuse(session, conflict);

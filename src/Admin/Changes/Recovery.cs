@@ -73,7 +73,7 @@ internal static class Recovery
                 {
                     return Refuse(
                         session,
-                        $"nodes/{core}/node.yaml is missing: recover works in the directory that massif init made.",
+                        $"nodes/{core}/node.yaml is missing: recover works in the directory that massif init created.",
                         ExitCodes.Usage);
                 }
 
@@ -114,7 +114,7 @@ internal static class Recovery
         }
 
         if (answers.FirstOrDefault(answer => options.Lost.Contains(answer.Core) && answer.Point is not null) is { } alive)
-            return ($"{alive.Core} answers, so it is not lost. If it is compromised: --without {alive.Core}", ExitCodes.Usage);
+            return ($"{alive.Core} is responding, so it is not lost. If it is compromised: --without {alive.Core}", ExitCodes.Usage);
         var silent = answers.Where(answer => answer.Point is null && !answer.IsExcluded && !options.Lost.Contains(answer.Core)).ToList();
         if (silent.Count == 0) return null;
         foreach (var (core, _, trouble, _) in silent) session.Say($"{core}: {trouble}");

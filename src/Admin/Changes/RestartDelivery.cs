@@ -65,8 +65,8 @@ internal sealed class RestartDelivery
             await delivery.FindTakenAsync(decision, lost, cancel);
             if (delivery._taken.Count == 0) continue;
             session.Say(
-                $"{string.Join(" and ", delivery._taken)} began an earlier restart, and it goes on with the others. What they have " +
-                "beyond its state is left out.");
+                $"{string.Join(" and ", delivery._taken)} began an earlier restart, which now continues with the others. What they have " +
+                "beyond its state is discarded.");
             return await delivery.DeliverAsync(decision, cancel);
         }
 
@@ -80,7 +80,7 @@ internal sealed class RestartDelivery
         for (var left = Asked; left > 0 && silent.Count > 0; left--)
         {
             if (left == Asked - 1)
-                _session.Say($"An earlier restart was prepared. Waiting for {string.Join(" and ", silent)} to say if it began.");
+                _session.Say($"An earlier restart was prepared. Waiting for {string.Join(" and ", silent)} to report whether it began.");
             if (left < Asked) await Task.Delay(Pause, cancel);
             foreach (var core in silent.ToArray())
             {
@@ -122,8 +122,8 @@ internal sealed class RestartDelivery
         if (_taken.Count == 0) _session.Directory.PutAside();
         var reasons = string.Join("; ", _troubles.Values.Select(answer => $"{answer.Replica}: {answer.Trouble}"));
         _session.Say(_taken.Count == 0
-            ? $"No core took the restart, and nothing was changed ({reasons})."
-            : $"Only {string.Join(" and ", _taken)} took the restart ({reasons}). Give the same command again to go on.");
+            ? $"No core accepted the restart, and nothing was changed ({reasons})."
+            : $"Only {string.Join(" and ", _taken)} accepted the restart ({reasons}). Run the same command again to continue.");
         return false;
     }
 

@@ -32,7 +32,7 @@ internal sealed record CheckReport(string Domain, IReadOnlyList<CheckLine> Check
     [JsonIgnore]
     public string Summary => (Problems, Warnings, NotDone) switch
     {
-        (0, 0, 0) => "Everything is as promised.",
+        (0, 0, 0) => "All checks passed.",
         (_, _, 0) => $"{Of(Problems, "problem")}, {Of(Warnings, "warning")}.",
         _ => $"{Of(Problems, "problem")}, {Of(Warnings, "warning")}, {NotDone} not done.",
     };
@@ -55,7 +55,7 @@ internal sealed record CheckReport(string Domain, IReadOnlyList<CheckLine> Check
                 lines.Add(new(check.Name, finding.Outcome, finding.Detail, finding.Next));
         }
 
-        if (skipped.Count > 0) lines.Add(new("others", Outcome.NotDone, $"no replica answers: {string.Join(", ", skipped)}", null));
+        if (skipped.Count > 0) lines.Add(new("others", Outcome.NotDone, $"no replica responds: {string.Join(", ", skipped)}", null));
         return new(domain.Description.Name, lines);
     }
 

@@ -11,7 +11,7 @@ namespace Massif.Cli;
 /// <summary><c>massif alarm</c>: alarms that f+1 replicas report identically.</summary>
 internal static class AlarmCommand
 {
-    private const string WorkUnknown = "f + 1 replicas do not say what people did with the alarms. See: massif status";
+    private const string WorkUnknown = "Fewer than f + 1 replicas agree on the triage state. See: massif status";
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
@@ -148,11 +148,11 @@ internal static class AlarmCommand
         {
             await error.WriteLineAsync(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{list.Dropped:N0} older revisions of alarms are no longer kept. What goes first: massif alarm ls --help"));
+                $"{list.Dropped:N0} older alarm revisions were evicted. For the eviction order, see: massif alarm ls --help"));
         }
 
         if (list.Answered) return ExitCodes.Ok;
-        await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas answered, so no alarm can be confirmed.");
+        await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas responded, so no alarm can be confirmed.");
         return ExitCodes.Failed;
     }
 
@@ -210,7 +210,7 @@ internal static class AlarmCommand
         if (work.Cases.GetValueOrDefault(id) is { } one)
         {
             if (one.Assignee is { } who) output.WriteLine($"who       {who}");
-            output.WriteLine(one.NotesOmitted > 0 ? $"notes, without {one.NotesOmitted} older ones:" : "notes:");
+            output.WriteLine(one.NotesOmitted > 0 ? $"notes ({one.NotesOmitted} older ones omitted):" : "notes:");
             foreach (var note in one.Notes)
             {
                 var time = note.Time.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);

@@ -40,7 +40,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
     {
         var limit = string.Create(CultureInfo.InvariantCulture, $"{most.TotalDays}d");
         var allowed = least == default
-            ? $"a length such as 30m, 12h or 7d, at most {limit}"
+            ? $"a duration such as 30m, 12h or 7d, at most {limit}"
             : string.Create(CultureInfo.InvariantCulture, $"{least.TotalSeconds}s to {limit}");
         return new("--for")
         {
@@ -114,7 +114,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
             var name = parse.GetValue(to)!;
             if (name == Nobody) return new(AlarmDeed.Assign);
             if (Person.IsName(name)) return new(AlarmDeed.Assign) { To = name };
-            session.Say($"\"{name}\" is not a name. Allowed: {Person.NameForm}.");
+            session.Say($"\"{name}\" is not a valid user name. Allowed: {Person.NameForm}.");
             return null;
         }).WithExamples($"massif {choice.Name} assign 1db601c0 --to alice", $"massif {choice.Name} assign 1db601c0 --to {Nobody}");
     }

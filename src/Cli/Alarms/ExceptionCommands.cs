@@ -79,7 +79,7 @@ internal static class ExceptionCommands
 
         if (alarm.Key.Count == 0)
         {
-            say("This alarm has no key, so an exception would switch off its rule. Change the rule: massif rules apply FILE");
+            say("This alarm has no key, so an exception would disable its rule. Change the rule: massif rules apply FILE");
             return null;
         }
 
@@ -96,7 +96,7 @@ internal static class ExceptionCommands
         if (fields.Length == 0 && key.Intersect(inNetwork).ToList() is { Count: > 0 } rest)
         {
             var text = AlarmAction.KeyText(rest, isExact: true);
-            say($"It holds only for {text}. For any: --key {string.Join(' ', key.Except(rest).Select(one => one.Field))}");
+            say($"It applies only to {text}. To match any value: --key {string.Join(' ', key.Except(rest).Select(one => one.Field))}");
         }
 
         return inNetwork;
@@ -120,7 +120,7 @@ internal static class ExceptionCommands
             var work = await client.GetAlarmWorkAsync(null, cancel);
             if (!work.Answered)
             {
-                await parse.InvocationConfiguration.Error.WriteLineAsync("Fewer than f + 1 replicas answered. See: massif status");
+                await parse.InvocationConfiguration.Error.WriteLineAsync("Fewer than f + 1 replicas responded. See: massif status");
                 return ExitCodes.Failed;
             }
 

@@ -34,7 +34,7 @@ internal static class ConformanceCommand
     {
         var missing = files.Where(file => !File.Exists(file)).ToList();
         foreach (var file in missing)
-            error.WriteLine(Directory.Exists(file) ? $"{file} is a directory; name the files in it." : $"{file} does not exist.");
+            error.WriteLine(Directory.Exists(file) ? $"{file} is a directory; specify the files in it." : $"{file} does not exist.");
         if (missing.Count > 0) return ExitCodes.Usage;
 
         try

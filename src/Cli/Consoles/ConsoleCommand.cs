@@ -28,7 +28,7 @@ internal static class ConsoleCommand
         {
             if (result.GetResult(team) is null) return;
             if (result.GetResult(listen) is { Implicit: false } || result.GetResult(domain) is { Implicit: false })
-                result.AddError("With -c the file says where the console listens, and its directory has the domain: leave out the rest.");
+                result.AddError("With -c, the address comes from the file and the domain from its directory: omit the other options.");
         });
         command.SetAction((parse, cancel) =>
         {
@@ -88,8 +88,8 @@ internal static class ConsoleCommand
             else if (!IPAddress.IsLoopback(address.Address))
             {
                 result.AddError(
-                    $"--listen is {text}; the console can only listen on this machine itself, for example on {AddressDefault}. " +
-                    "One for a team has accounts, and any address: see -c.");
+                    $"--listen is {text}; the console can only listen on loopback, for example on {AddressDefault}. " +
+                    "A team console has accounts and can listen on any address: see -c.");
             }
         });
         return listen;

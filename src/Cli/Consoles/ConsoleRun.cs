@@ -56,7 +56,7 @@ internal sealed class ConsoleRun
         using var key = session.FindKey();
         if (KeyOf(session, key) is not { Role: OperatorRole.Console })
         {
-            session.Say("The key in this directory is not that of a console of the domain. Add one: massif domain add console console1");
+            session.Say("The key in this directory belongs to no console of the domain. Add one: massif domain add console console1");
             return ExitCodes.Usage;
         }
 
@@ -94,7 +94,7 @@ internal sealed class ConsoleRun
                 port = console.Address.Port;
                 if (!await console.EpochEndsAsync(cancel))
                 {
-                    await Error.WriteLineAsync("The console has stopped because of this error, which should not happen. Please report it.");
+                    await Error.WriteLineAsync("The console stopped because of an unexpected error. Please report it.");
                     return ExitCodes.Failed;
                 }
 
@@ -125,7 +125,7 @@ internal sealed class ConsoleRun
         if (team?.Certificate is { IsOwn: true } own)
         {
             await output.WriteLineAsync(
-                $"Browsers will warn of its certificate, which the console has signed itself. SHA-256: {own.Fingerprint}");
+                $"Browsers will warn about the console's self-signed certificate. SHA-256: {own.Fingerprint}");
         }
 
         if (await console.GreetAsync(cancel) is { } todo) await output.WriteLineAsync(todo);

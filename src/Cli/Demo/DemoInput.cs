@@ -13,7 +13,7 @@ internal sealed record DemoInput(IReadOnlyList<string> Files, long Lines)
     /// <summary>Returns the mistakes in the given names; empty if there are none.</summary>
     public static IReadOnlyList<string> MistakesIn(DemoRequest request)
     {
-        if (request.UsesSamples) return Samples.Find().Count > 0 ? [] : ["The samples are missing. Name a log file with --input FILE."];
+        if (request.UsesSamples) return Samples.Find().Count > 0 ? [] : ["The samples are missing. Specify a log file with --input FILE."];
         return [.. request.Inputs.Select(MistakeIn).OfType<string>()];
     }
 
@@ -41,8 +41,8 @@ internal sealed record DemoInput(IReadOnlyList<string> Files, long Lines)
     private static string? MistakeIn(string file)
     {
         if (file == StandardInput || File.Exists(file)) return null;
-        if (Directory.Exists(file)) return $"--input: {file} is a directory; name the files in it.";
-        return file.StartsWith('-') ? $"--input: {file} is no file and no option of massif demo." : $"--input: {file} does not exist.";
+        if (Directory.Exists(file)) return $"--input: {file} is a directory; specify the files in it.";
+        return file.StartsWith('-') ? $"--input: {file} is not a file or an option of massif demo." : $"--input: {file} does not exist.";
     }
 
     private static string PathOf(string file) => file == StandardInput ? StandardInputFile : file;

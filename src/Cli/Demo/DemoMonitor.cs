@@ -127,15 +127,15 @@ internal sealed class DemoMonitor(
         {
             case FaultKind.Kill when fault.Detected is null:
                 return reading.Replicas.TryGetValue(fault.Node, out var dead) && !dead.Answers
-                    ? $"{fault.Node} is silent; the other {reading.Replicas.Values.Count(replica => replica.Answers)} go on without it"
+                    ? $"{fault.Node} is down; the other {reading.Replicas.Values.Count(replica => replica.Answers)} continue without it"
                     : null;
             case FaultKind.Misbehave:
                 var path = reading.Paths.FirstOrDefault(path => path.Name.EndsWith(fault.Node, StringComparison.Ordinal));
                 return path is { Corrupt: > 0 } or { Replayed: > 0 }
                     ? string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{path.Corrupt:N0} corrupt and {path.Replayed:N0} replayed copies refused " +
-                        $"and blamed on the path {path.Name}")
+                        $"{path.Corrupt:N0} corrupt and {path.Replayed:N0} replayed copies rejected, " +
+                        $"traced to the path {path.Name}")
                     : null;
             case FaultKind.Restart when fault.Detected is null:
                 return reading.Replicas.TryGetValue(fault.Node, out var back) && back.Position is { } position

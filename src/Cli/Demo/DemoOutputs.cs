@@ -49,7 +49,7 @@ internal sealed class DemoOutputs(string directory)
     public async Task DefineAsync(VotingClient client, DomainDescription domain, string keyFile, CancellationToken cancel)
     {
         if (!OperatorKeys.TryReadSignatureKey(await File.ReadAllTextAsync(keyFile, cancel), out var key))
-            throw new DemoFailedException($"{keyFile} has no key for signatures.");
+            throw new DemoFailedException($"{keyFile} contains no signing key.");
         using var owned = key;
         var id = domain.Operators.First(known => known.Key.Equals(key.PublicKey)).Id;
         var decision = SignedText.Sign(domain, DecisionKind.Outputs, id, key, TimeProvider.System.GetUtcNow(), TextFor(domain));
@@ -57,7 +57,7 @@ internal sealed class DemoOutputs(string directory)
         {
             var answers = await client.DecideAsync(decision.ToBytes(), cancel);
             if (answers.FirstOrDefault(answer => answer.Refused) is { } refusal)
-                throw new DemoFailedException($"{refusal.Replica} refuses the outputs: {refusal.Trouble}");
+                throw new DemoFailedException($"{refusal.Replica} rejected the outputs: {refusal.Trouble}");
             for (var sent = DateTime.UtcNow; DateTime.UtcNow - sent < Again; await Task.Delay(50, cancel))
                 if (await client.GetOutputsAsync(cancel) == decision.Text) return;
         }

@@ -92,7 +92,7 @@ internal sealed record DemoResult
             if (audit.Delivered > sent) broken.Add($"{replica} delivered {audit.Delivered - sent} events more than were sent");
             if (audit.Repeated > 0) broken.Add($"{replica} delivered {audit.Repeated} events again or out of order");
             if (audit.Delivered == sent && !audit.Digests().SequenceEqual(sentDigests))
-                broken.Add($"{replica} delivered other lines, or in another order, than were sent");
+                broken.Add($"{replica} delivered lines that differ in content or order from those sent");
         }
 
         if (!agree) broken.Add("the replicas do not agree");

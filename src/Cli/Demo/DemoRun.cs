@@ -60,7 +60,7 @@ internal sealed class DemoRun : IDisposable
         try
         {
             using var view = MakeView(request);
-            view.Say($"making a domain of 4 replicas, 2 relays, a gateway and {request.Edges} edge{(request.Edges == 1 ? "" : "s")}");
+            view.Say($"creating a domain of 4 replicas, 2 relays, a gateway and {request.Edges} edge{(request.Edges == 1 ? "" : "s")}");
             var (domain, errors) = DemoDomain.Create(directory, request);
             if (domain is null) return Refuse(errors.Select(error => error.ToString()));
             var (input, mistake) = await DemoInput.OpenAsync(request, directory, cancel);
@@ -72,7 +72,7 @@ internal sealed class DemoRun : IDisposable
             }
 
             using var observer = new DomainObserver(domain);
-            view.Say($"firewalls ask {observer.Decisions.Address} what to block, with X-Api-Key: {observer.Decisions.Key}");
+            view.Say($"firewalls poll {observer.Decisions.Address} for the block list, with X-Api-Key: {observer.Decisions.Key}");
             await using var console = await OpenConsoleAsync(observer.Client, view, cancel);
             DemoResult? result;
             using (var run = new DemoRun(request, input, domain, observer, view)) result = await run.RunAsync(cancel);
@@ -155,7 +155,7 @@ internal sealed class DemoRun : IDisposable
                 else if (node.Ended is { } how || began.Elapsed > StartTime)
                 {
                     throw new DemoFailedException(
-                        $"{node.Id} did not start ({node.Ended ?? "no answer"}). " +
+                        $"{node.Id} did not start ({node.Ended ?? "no response"}). " +
                         $"Its last output:{Environment.NewLine}{node.LastWords()}");
                 }
                 else continue;
@@ -182,7 +182,7 @@ internal sealed class DemoRun : IDisposable
         }
 
         foreach (var listener in _domain.Listeners.All) _view.Say($"{edge.Id} listens for {listener.Protocol} on {listener.Address}");
-        if (_domain.Listeners.CertificateFile is { } certificate) _view.Say($"senders with TLS have to trust {certificate}");
+        if (_domain.Listeners.CertificateFile is { } certificate) _view.Say($"TLS senders must trust {certificate}");
     }
 
     private async Task FeedAsync(CancellationToken cancel)
@@ -211,7 +211,7 @@ internal sealed class DemoRun : IDisposable
             case FaultKind.Kill:
                 string? forwarder = null;
                 if (!await UntilAsync(async () => (forwarder = await _observer.ForwarderAsync(cancel)) is not null, cancel))
-                    _troubles.Add("the gateway does not say which core forwards to it");
+                    _troubles.Add("the gateway does not report which core forwards to it");
                 _script.Choose(forwarder ?? fault.Node);
                 _processes[fault.Node].Kill();
                 fault.Begin(_feeder.Sent);
@@ -328,7 +328,7 @@ internal sealed class DemoRun : IDisposable
     /// <summary>After the samples, keeps the domain running for the user until Ctrl-C or until the time limit.</summary>
     private async Task StayAsync(DemoResult result, CancellationToken cancel)
     {
-        _monitor.Phase = result.Broken.Count == 0 ? "every promise was kept; you can try it now" : "A PROMISE WAS BROKEN";
+        _monitor.Phase = result.Broken.Count == 0 ? "all guarantees held; you can try it now" : "GUARANTEE VIOLATED";
         _view.Say(DemoVerdict.Counted(result));
         foreach (var broken in result.Broken) _view.Say(broken);
         try
@@ -380,7 +380,7 @@ internal sealed class DemoRun : IDisposable
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            Refuse([$"Cannot create a directory in {Path.GetTempPath()}: {e.Message} Set TMPDIR to use another place."]);
+            Refuse([$"Cannot create a directory in {Path.GetTempPath()}: {e.Message} Set TMPDIR to use another location."]);
             return null;
         }
     }
@@ -405,7 +405,7 @@ internal sealed class DemoRun : IDisposable
         if (request.Json) Console.Out.WriteLine(result.ToJson());
         foreach (var line in DemoVerdict.Lines(result)) people.WriteLine(line);
         if (result.ExitCode == ExitCodes.Ok && !request.Keep && request.Out is null)
-            people.WriteLine("All files of this demonstration are removed. To keep them: --keep, or --out DIR for those of the gateway.");
+            people.WriteLine("All demo files are removed. To keep them, use --keep, or --out DIR for the gateway's output.");
         return result.ExitCode;
     }
 

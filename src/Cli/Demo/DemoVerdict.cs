@@ -27,9 +27,9 @@ internal static class DemoVerdict
 
         yield return result.Broken.Count switch
         {
-            0 => "Every promise was kept.",
-            1 => "A promise was broken:",
-            _ => "Promises were broken:",
+            0 => "All guarantees held.",
+            1 => "A guarantee was violated:",
+            _ => "Guarantees were violated:",
         };
         foreach (var broken in result.Broken) yield return $"  {broken}";
     }

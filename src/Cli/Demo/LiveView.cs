@@ -101,7 +101,7 @@ internal sealed class LiveView : IDemoView
 
     private Markup Invitation(DemoSnapshot snapshot)
     {
-        var (label, end) = IsSmall ? ("Try:", "Ctrl-C ends.") : ("Try it:", "Ctrl-C ends everything.");
+        var (label, end) = IsSmall ? ("Try:", "Ctrl-C exits.") : ("Try it:", "Ctrl-C stops everything.");
         return new($"[grey]{label}[/] {Markup.Escape(snapshot.TryIt)}   [grey]{end}[/]");
     }
 

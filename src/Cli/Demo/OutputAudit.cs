@@ -121,7 +121,7 @@ internal sealed class OutputAudit(string events, string alarms)
             }
             catch (Exception wrong) when (wrong is JsonException or InvalidOperationException)
             {
-                throw new DemoFailedException($"{path} has a line that is no JSON object: {wrong.Message}");
+                throw new DemoFailedException($"{path} has a line that is not a JSON object: {wrong.Message}");
             }
 
             throw new DemoFailedException($"{path} has a line without event.id");

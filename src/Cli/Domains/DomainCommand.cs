@@ -137,7 +137,7 @@ internal static class DomainCommand
             if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) != "analyst")
                 result.AddError("--channel applies only to an operator with --role analyst.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
-            result.AddError("An operator needs --role admin or --role analyst, and nothing else has a --role.");
+            result.AddError("An operator needs --role admin or --role analyst; --role applies only to operators.");
         });
         command.SetAction(async (parse, cancel) =>
         {
@@ -296,8 +296,8 @@ internal static class DomainCommand
         if (wanted.Epoch == session.Domain.Epoch) return DomainEdit.Next(session.Domain, wanted);
         session.Say(string.Create(
             CultureInfo.InvariantCulture,
-            $"{file} was made from epoch {wanted.Epoch}, and the domain is in epoch {session.Domain.Epoch}. " +
-            $"Begin with: massif domain show --yaml"));
+            $"{file} is based on epoch {wanted.Epoch}, but the domain is in epoch {session.Domain.Epoch}. " +
+            $"Start from: massif domain show --yaml"));
         return null;
     }
 

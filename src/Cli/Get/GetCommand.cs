@@ -43,7 +43,7 @@ internal static class GetCommand
                 if (set.Only(name) is not { } only)
                 {
                     parse.InvocationConfiguration.Error.WriteLine(
-                        $"There is no parser \"{name}\". There are: {string.Join(", ", set.Names.Order(StringComparer.Ordinal))}");
+                        $"There is no parser \"{name}\". Available: {string.Join(", ", set.Names.Order(StringComparer.Ordinal))}");
                     return ExitCodes.Usage;
                 }
 

@@ -61,7 +61,7 @@ internal static class LineTest
                 .Append(Output.Printable(EventText.Decode(value[..length])));
         }
 
-        if (found == 0) text.Append("nothing recognised: ").Append(Output.Printable(EventText.Decode(view.Text(EventField.Message))));
+        if (found == 0) text.Append("nothing recognized: ").Append(Output.Printable(EventText.Decode(view.Text(EventField.Message))));
         return text.ToString();
     }
 

@@ -69,7 +69,7 @@ internal static class ParserTable
         }
 
         if (page.Refused.Count == 0) return ExitCodes.Ok;
-        parse.InvocationConfiguration.Error.WriteLine("The edge does not use all files of its directory, because of mistakes:");
+        parse.InvocationConfiguration.Error.WriteLine("The edge skipped some parser files because of errors:");
         foreach (var reason in page.Refused) parse.InvocationConfiguration.Error.WriteLine(Output.Printable(reason));
         return ExitCodes.Failed;
     }
@@ -95,7 +95,7 @@ internal static class ParserTable
         var none = plugins.Count(one => one.Plugin!.UsedSections == 0);
         output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{whole} plug-ins are used whole ({limited} of them have sections only for certain lines), " +
+            $"{whole} plugins are used in full ({limited} of them have sections only for certain lines), " +
             $"{plugins.Count - whole - none} in part, {none} not at all. " +
             $"Of {plugins.Sum(one => one.Plugin!.Sections)} sections, {plugins.Sum(one => one.Plugin!.UsedSections)} are used."));
     }

@@ -26,7 +26,7 @@ internal sealed class RunningEdge
     /// <summary>Checks that one of the options is there.</summary>
     public void Check(CommandResult result)
     {
-        if (result.GetValue(File) is null == result.GetValue(Address) is null) result.AddError("Name the edge with -c or --address.");
+        if (result.GetValue(File) is null == result.GetValue(Address) is null) result.AddError("Specify the edge with -c or --address.");
     }
 
     /// <summary>Returns whether one of the options is there.</summary>
@@ -45,7 +45,7 @@ internal sealed class RunningEdge
         catch (Exception e) when (e is HttpRequestException or JsonException
             || (e is OperationCanceledException && !cancel.IsCancellationRequested))
         {
-            var reason = e is OperationCanceledException ? $"no answer within {Timeout.TotalSeconds:0} s" : e.Message;
+            var reason = e is OperationCanceledException ? $"no response within {Timeout.TotalSeconds:0} s" : e.Message;
             await parse.InvocationConfiguration.Error.WriteLineAsync($"There is no running edge at {edge}: {Output.Printable(reason)}");
             return (ExitCodes.Failed, null);
         }

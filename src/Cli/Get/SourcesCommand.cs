@@ -65,7 +65,7 @@ internal static class SourcesCommand
         }
 
         if (page.Sources.Count > 0) table.Print(parse);
-        else parse.InvocationConfiguration.Output.WriteLine("Nobody has sent anything yet.");
+        else parse.InvocationConfiguration.Output.WriteLine("No source has sent events yet.");
         PrintFailures(parse, page);
     }
 
@@ -73,7 +73,7 @@ internal static class SourcesCommand
     {
         foreach (var (parser, lines, isLeftOut) in page.FailedParsers)
         {
-            var leftOut = isLeftOut ? " and is left out for up to a minute for a sender with too many" : "";
+            var leftOut = isLeftOut ? " and is skipped for up to a minute for a sender with too many failures" : "";
             parse.InvocationConfiguration.Error.WriteLine(string.Create(
                 CultureInfo.InvariantCulture, $"The parser {Output.Printable(parser)} failed at {lines} lines{leftOut}."));
         }

@@ -123,11 +123,11 @@ internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Ass
         var error = parse.InvocationConfiguration.Error;
         if (!list.Answered)
         {
-            await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas answered, so no alarm can be confirmed.");
+            await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas responded, so no alarm can be confirmed.");
             return (ExitCodes.Failed, null);
         }
 
-        if (!work.Answered) await error.WriteLineAsync("f + 1 replicas do not say what people did with the alarms. See: massif status");
+        if (!work.Answered) await error.WriteLineAsync("Fewer than f + 1 replicas agree on the triage state. See: massif status");
         var now = TimeProvider.System.GetUtcNow();
         var incidents = IncidentInfo.Join(list.Alarms, rules, assets).Select(one => IncidentInfo.Of(one, work, now));
         return (ExitCodes.Ok, new([.. incidents], assets, work, rules));

@@ -41,7 +41,7 @@ internal sealed class IncidentIds : IWorkChoice
             isWhole = false;
             say(alike.Count == 0
                 ? $"{text}: no such incident. See: massif incident ls --all"
-                : $"{text}: several incidents have an alarm that begins with it: {string.Join(", ", alike.Take(5).Select(one => one.Id))}");
+                : $"{text}: several incidents have an alarm with this prefix: {string.Join(", ", alike.Take(5).Select(one => one.Id))}");
         }
 
         return isWhole ? found : null;
@@ -56,7 +56,7 @@ internal sealed class IncidentIds : IWorkChoice
         var work = await asked;
         if (!list.Answered || !work.Answered)
         {
-            say("Fewer than f + 1 replicas answered, so no incident can be found. See: massif status");
+            say("Fewer than f + 1 replicas responded, so no incident can be found. See: massif status");
             return null;
         }
 
@@ -70,7 +70,7 @@ internal sealed class IncidentIds : IWorkChoice
         var end = (before - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
         var later = found.SelectMany(one => one.Alarms).Where(alarm => alarm.Last >= end).Select(alarm => alarm.Id).ToHashSet();
         if (alarms.RemoveAll(later.Contains) is > 0 and var left)
-            say($"Left out, because of events since {Rfc3339.ToString(end)[..19]}Z: {left} {(left == 1 ? "alarm" : "alarms")}");
+            say($"Skipped because of events since {Rfc3339.ToString(end)[..19]}Z: {left} {(left == 1 ? "alarm" : "alarms")}");
         return alarms.Count > 0 ? alarms : null;
     }
 

@@ -107,7 +107,7 @@ internal static partial class NodeCommands
         if (errors.Count > 0 && NodeConfig.WasReplaced(file, EdgeOptions.Read))
         {
             await parse.InvocationConfiguration.Error.WriteLineAsync(
-                $"{file}: this node was removed from the domain or replaced. It starts when its directory has the files of the new one.");
+                $"{file}: this node was removed from the domain or replaced. To start it, put the new node's files in its directory.");
             return ExitCodes.Removed;
         }
 
@@ -253,17 +253,17 @@ internal static partial class NodeCommands
 
     [LoggerMessage(
         Level = LogLevel.Critical,
-        Message = "an internal invariant is broken. The node ends, because the group tolerates a silent node but not a wrong answer")]
+        Message = "an internal invariant was violated. The node is exiting, because stopping is safer than returning wrong results")]
     private static partial void LogBroken(ILogger logger, Exception failure);
 
     [LoggerMessage(
         Level = LogLevel.Critical,
-        Message = "the disk did not return the data that it had confirmed: {Trouble}. The node ends, because it cannot rely on this " +
+        Message = "the disk did not return the data that it had confirmed: {Trouble}. Exiting, because the node cannot rely on this " +
             "disk. Check the disk (dmesg, smartctl). Then start the node again, or move its data directory away and start with an " +
             "empty one")]
     private static partial void LogDiskFailed(ILogger logger, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "the node ends: {Trouble}")]
+    [LoggerMessage(Level = LogLevel.Critical, Message = "the node is exiting: {Trouble}")]
     private static partial void LogFailed(ILogger logger, string trouble);
 
     /// <summary>A command that runs a node: the Generic Host obeys the signals.</summary>

@@ -66,7 +66,7 @@ internal static class OutputCommand
         command.SetAction((parse, cancel) => ChangeAsync(parse, domain, (session, present) =>
         {
             var id = parse.GetValue(name)!;
-            if (present.Outputs.Any(output => output.Name == id)) return Refuse(session, $"There is an output {id} already.");
+            if (present.Outputs.Any(output => output.Name == id)) return Refuse(session, $"Output {id} already exists.");
             var gateways = session.Domain.Gateways;
             if (gateways.Count == 0)
                 return Refuse(session, "The domain has no gateway. Add one first: massif domain add gateway gateway1 --address HOST");
@@ -109,7 +109,7 @@ internal static class OutputCommand
             var error = parse.InvocationConfiguration.Error;
             if (id is null == (destination.Length == 0))
             {
-                await error.WriteLineAsync("Name an output, or describe one with --to.");
+                await error.WriteLineAsync("Specify an output, or describe one with --to.");
                 return ExitCodes.Usage;
             }
 

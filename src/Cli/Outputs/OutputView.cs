@@ -17,7 +17,7 @@ internal static class OutputView
         if (status.Replicas.Count(replica => replica.Report is not null) < options.OneCorrect)
         {
             Output.Notes(parse, status.Replicas);
-            await parse.InvocationConfiguration.Error.WriteLineAsync("Too few cores answer to know the outputs.");
+            await parse.InvocationConfiguration.Error.WriteLineAsync("Too few cores responded to list the outputs.");
             return ExitCodes.Failed;
         }
 

@@ -118,7 +118,7 @@ internal static class RestoreCommand
             "Before it starts:",
             $"  Make sure that the old {backup.Node} never starts again.",
             .. Directory.Exists(outside) ? new[] { $"  Put back the files from outside its directory: cp -r {outside}/. /" } : [],
-            $"  Give the directory to the user of the node: chown -R massif:massif {directory}",
+            $"  Make the node's user own the directory: chown -R massif:massif {directory}",
             $"Start it with: massif {backup.Role} -c {nodeFile}",
         ];
         foreach (var line in lines) output.WriteLine(Output.Printable(line));

@@ -55,7 +55,7 @@ internal static class BacktestCommand
         {
             var isOfDomain = result.GetResult(From) is not null || result.GetResult(To) is not null;
             if (isOfDomain == result.GetResult(Input) is not null)
-                result.AddError("Name logs with --input, or a time with --from for the events that a domain keeps.");
+                result.AddError("Specify log files with --input, or a start time with --from to read a domain's stored events.");
         });
         command.SetAction(RunAsync);
         return command.WithExamples(

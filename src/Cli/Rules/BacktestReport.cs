@@ -45,7 +45,7 @@ internal static class BacktestReport
             CultureInfo.InvariantCulture, $"{result.Events:N0} events {when}: {Count(result.Alarms.Count, "alarm")}."));
         if (result.Timeless > 0)
             output.WriteLine(string.Create(
-                CultureInfo.InvariantCulture, $"{result.Timeless:N0} lines have no time. They got that of the line before."));
+                CultureInfo.InvariantCulture, $"{result.Timeless:N0} lines have no timestamp and were given that of the previous line."));
         if (result.Alarms.Count == 0) return;
 
         output.WriteLine();

@@ -46,7 +46,7 @@ internal static class RollbackCommand
         {
             if (to is { } wanted && !await IsKeptAsync(client, wanted, cancel))
             {
-                session.Say($"The cores do not keep version {wanted}. See: massif rules history");
+                session.Say($"The cores do not have version {wanted}. See: massif rules history");
                 return ExitCodes.Failed;
             }
 
@@ -62,7 +62,7 @@ internal static class RollbackCommand
 
         if (present.Length == 0)
         {
-            session.Say("The rules were never changed, so there are none to go back to.");
+            session.Say("The rules were never changed, so there is nothing to roll back.");
             return ExitCodes.Failed;
         }
 

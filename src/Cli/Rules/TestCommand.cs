@@ -54,7 +54,7 @@ internal static class TestCommand
             parse.InvocationConfiguration.Error.WriteLine($"Without examples: {string.Join(", ", untested.Take(Shown))}{others}");
         }
 
-        var summary = failed.Count == 0 ? "all are right" : $"{failed.Count} failed";
+        var summary = failed.Count == 0 ? "all passed" : $"{failed.Count} failed";
         parse.InvocationConfiguration.Output.WriteLine($"{Counted(rules.Count, "rule")}, {Counted(results.Count, "example")}: {summary}.");
     }
 

@@ -80,7 +80,7 @@ internal static class AlarmChoice
         var list = await client.GetAlarmsAsync(cancel);
         if (!list.Answered)
         {
-            say("Fewer than f + 1 replicas answered, so no alarm can be found. See: massif status");
+            say("Fewer than f + 1 replicas responded, so no alarm can be found. See: massif status");
             return null;
         }
 
@@ -102,7 +102,7 @@ internal static class AlarmChoice
                 ? $"{text}: no such alarm. See: massif alarm ls --all"
                 : string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{text}: {alike.Count} alarms begin with it: {string.Join(", ", alike.Take(5).Select(alarm => alarm.Id))}"));
+                    $"{text}: {alike.Count} alarms have this prefix: {string.Join(", ", alike.Take(5).Select(alarm => alarm.Id))}"));
         }
 
         return isWhole ? found : null;
@@ -113,7 +113,7 @@ internal static class AlarmChoice
         foreach (var token in result.Tokens.Select(token => token.Value))
         {
             if (token.Length is < DigitsMin or > DigitsMax || !token.All(char.IsAsciiHexDigitLower))
-                result.AddError($"\"{token}\" is no id of an alarm, which has 32 hex digits; its first 6 or more are enough");
+                result.AddError($"\"{token}\" is not an alarm ID: expected 32 hex digits, or a prefix of at least 6");
         }
     }
 }

@@ -40,7 +40,7 @@ internal abstract class ChildProcess(string id) : IDisposable
             {
                 if (_process is null) return "not started";
                 if (IsAlive(_process)) return null;
-                return _killed ? "killed" : string.Create(CultureInfo.InvariantCulture, $"ended with code {_process.ExitCode}");
+                return _killed ? "killed" : string.Create(CultureInfo.InvariantCulture, $"exited with code {_process.ExitCode}");
             }
         }
     }

@@ -14,7 +14,7 @@ internal static class Report
         if (errors.Count == 0) return null;
         var error = parse.InvocationConfiguration.Error;
         foreach (var mistake in errors) error.WriteLine(Output.Printable(mistake.Explain())); // It may quote what others wrote.
-        if (errors.Count > 1) error.WriteLine($"{errors.Count} mistakes.");
+        if (errors.Count > 1) error.WriteLine($"{errors.Count} errors.");
         return ExitCodes.Usage;
     }
 }

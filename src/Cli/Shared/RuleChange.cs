@@ -84,7 +84,7 @@ internal static class RuleChange
         if (packed.Length <= LengthMax) return true;
         session.Say(string.Create(
             CultureInfo.InvariantCulture,
-            $"The rules have {packed.Length / 1024} KiB packed; at most {LengthMax / 1024} are possible. Add fewer rules."));
+            $"The rules are {packed.Length / 1024} KiB compressed; the limit is {LengthMax / 1024} KiB. Add fewer rules."));
         return false;
     }
 }

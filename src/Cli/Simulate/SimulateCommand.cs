@@ -91,7 +91,7 @@ internal static class SimulateCommand
         }
         catch (OperationCanceledException)
         {
-            Console.Error.WriteLine("Stopped before the end. No broken promise was found until then.");
+            Console.Error.WriteLine("Stopped before the end. No invariant was violated up to that point.");
             return ExitCodes.Failed;
         }
     }
@@ -130,7 +130,7 @@ internal static class SimulateCommand
             culture,
             $"{outcome.Seeds:N0} seeds of world {request.World} with {request.Replicas} replicas in {elapsed.TotalSeconds:F1} s, " +
             $"{outcome.Events:N0} events, {outcome.Delivered:N0} deliveries, " +
-            $"{(outcome.Failure is null ? "every invariant held" : "one broken")}."));
+            $"{(outcome.Failure is null ? "every invariant held" : "one violated")}."));
         Console.Out.WriteLine($"Trace hash {outcome.Hash}");
     }
 

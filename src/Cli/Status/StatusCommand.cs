@@ -44,7 +44,7 @@ internal static class StatusCommand
     private static void Print(ParseResult parse, DomainStatus status)
     {
         var output = parse.InvocationConfiguration.Output;
-        var verdict = !status.Agreed ? "NOT AGREED" : status.Replicas.Count == 1 ? "well, but nobody checks a single core" : "agreed";
+        var verdict = !status.Agreed ? "NOT AGREED" : status.Replicas.Count == 1 ? "healthy, but nothing checks a single core" : "agreed";
         if (status is { Agreed: true, Trouble: not null }) verdict += ", but AN OUTPUT STANDS STILL";
         output.WriteLine(Output.Printable($"Domain {status.Domain}: {status.Replicas.Count} replicas, f = {status.Faults}: {verdict}"));
         if (status.Trouble is { } trouble) output.WriteLine(Output.Printable(trouble));

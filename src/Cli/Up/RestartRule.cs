@@ -19,10 +19,10 @@ internal static class RestartRule
     /// <param name="code">Its exit code.</param>
     public static string? WhyNot(NodeRole? role, int code) => (role, code) switch
     {
-        (_, ExitCodes.Usage) => "its configuration is wrong",
+        (_, ExitCodes.Usage) => "its configuration is invalid",
         (_, ExitCodes.Disk) => "its disk did not return the data that it had confirmed",
         // A replica that may give wrong answers must stay silent until an operator has examined it.
-        (NodeRole.Core, ExitCodes.Failed) => "an internal invariant was broken, or a listener failed",
+        (NodeRole.Core, ExitCodes.Failed) => "an internal invariant was violated, or a listener failed",
         _ => null,
     };
 

@@ -45,7 +45,7 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
         if (busy.Length > 0) return ExitCodes.Busy;
         var givenUp = nodes.Where(node => node.IsGivenUp).Select(node => node.Id).ToArray();
         if (givenUp.Length == 0) return ExitCodes.Ok;
-        log.Say($"these nodes ended and were not restarted: {string.Join(", ", givenUp)}");
+        log.Say($"these nodes exited and were not restarted: {string.Join(", ", givenUp)}");
         return ExitCodes.Failed;
     }
 
@@ -96,7 +96,7 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
             if (RestartRule.WhyNot(node.Role, code) is { } reason)
             {
                 node.IsGivenUp = true;
-                log.Say($"{node.Id} ended with code {Number(code)} and is not restarted: {reason}. Its last lines have details");
+                log.Say($"{node.Id} exited with code {Number(code)} and is not restarted: {reason}. Its last lines have details");
                 return;
             }
 
@@ -104,7 +104,7 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
             var delay = RestartRule.DelayAfter(failures);
             // Exit code 0 means that it was asked to end. Ctrl-C reaches all processes of a terminal, and this one may handle it
             // last.
-            if (code != 0) log.Say($"{node.Id} ended with code {Number(code)} and will be restarted in {Number(delay.TotalSeconds)} s");
+            if (code != 0) log.Say($"{node.Id} exited with code {Number(code)} and will be restarted in {Number(delay.TotalSeconds)} s");
             if (!await PausedAsync(delay, stop)) return;
         }
     }
@@ -131,7 +131,7 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
         }
         catch (TimeoutException)
         {
-            log.Say($"{node.Id} did not end within {Number(StopTime.TotalSeconds)} s and was killed");
+            log.Say($"{node.Id} did not stop within {Number(StopTime.TotalSeconds)} s and was killed");
             node.Kill();
             return await node.End;
         }

@@ -45,7 +45,7 @@ public sealed class AgentCommandTests : IDisposable
                     $"{file}:2: http.listen: is \"0.0.0.0:80\"; health and metrics are not authenticated (allowed: a loopback address)",
                     $"{file}:3: queue: unknown key. Did you mean queue_limit_mib?",
                     $"{file}:4: inputs: logs has mode: replay, which is only supported on an edge",
-                    "4 mistakes.",
+                    "4 errors.",
                 ],
                 error.TrimEnd().Split('\n'));
         }

@@ -25,7 +25,7 @@ public sealed class BackupCommandTests : IDisposable
     [Theory]
     [InlineData("core1", "does not vote until the next epoch")]
     [InlineData("edge1", "events that were not delivered when the edge was lost are gone")]
-    [InlineData("gateway1", "asks the cores how far it was")]
+    [InlineData("gateway1", "resumes from the position stored by the cores")]
     [InlineData("relay1", "does everything that it did before")]
     public async Task A_restored_node_has_the_same_files_and_is_told_what_it_may_do(string id, string told)
     {
@@ -131,7 +131,7 @@ public sealed class BackupCommandTests : IDisposable
     {
         System.IO.File.WriteAllText(File, "no backup");
         var (code, _, error) = await RestoreAsync();
-        Assert.Equal((1, $"{File} cannot be restored: it is damaged, or is no backup at all. Nothing was written.\n"), (code, error));
+        Assert.Equal((1, $"{File} cannot be restored: it is damaged, or is not a backup. Nothing was written.\n"), (code, error));
         Assert.False(Directory.Exists(Restored));
     }
 

@@ -61,10 +61,10 @@ public sealed class HostileBackupTests
         Refused("massif backup did not write it", Archive(files, _ => []));
         Refused("its manifest cannot be read", Archive(files, _ => [new BackupManifestText("{}")]));
         Refused("it has format 2, and this program reads 1", Archive(files, list => [new(Text(list, format: 2))]));
-        Refused("are not those of its manifest", Archive(files, list => [new(Text([list[0] with { Sha256 = "0" }]))]));
-        Refused("are not those of its manifest", Archive(files, list => [new(Text([.. list, new("more", 0, "0")]))]));
+        Refused("do not match its manifest", Archive(files, list => [new(Text([list[0] with { Sha256 = "0" }]))]));
+        Refused("do not match its manifest", Archive(files, list => [new(Text([.. list, new("more", 0, "0")]))]));
         Refused("it has files after its manifest", Archive(files, list => [new(Text(list)), new(Text(list))]));
-        Refused("it has no settings of a node", Archive([File("key.pem")], Manifest));
+        Refused("it contains no node configuration", Archive([File("key.pem")], Manifest));
     }
 
     private static UstarTarEntry File(string name) =>

@@ -39,8 +39,8 @@ public sealed class RecoveryTests : IAsyncLifetime
         var (code, _, error) = await RecoverAsync();
         Assert.Equal(1, code);
         Assert.Matches("core3 ha(d|s) an empty disk", error);
-        Assert.Matches(@"--state core1: begin with what core1 has\.\n +Fewer than f \+ 1 cores confirm \d+ batch(es)? of edge1\.", error);
-        Assert.Matches(@"--state core2: begin with what core2.* ha(s|ve)\.\n +It lacks \d+ batch(es)? of edge1\.", error);
+        Assert.Matches(@"--state core1: restart from what core1 has\.\n +Fewer than f \+ 1 cores confirm \d+ batch(es)? of edge1\.", error);
+        Assert.Matches(@"--state core2: restart from what core2.* ha(s|ve)\.\n +It lacks \d+ batch(es)? of edge1\.", error);
 
         await RecoveredAsync("--state", "core1");
         await GoesOnAsync("core1");

@@ -86,7 +86,7 @@ public sealed class StartTests : IAsyncLifetime
         ];
         foreach (var mistake in mistakes) Assert.Contains(mistake, error, StringComparison.Ordinal);
         Assert.Equal(5, Regex.Count(error, @"(node|domain)\.yaml:[1-9]\d*: "));
-        Assert.Contains("5 mistakes.", error, StringComparison.Ordinal);
+        Assert.Contains("5 errors.", error, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(It.DataOf("edge1"))); // Nothing was opened.
     }
 

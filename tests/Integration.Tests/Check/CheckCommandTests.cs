@@ -29,10 +29,10 @@ public sealed class CheckCommandTests : IAsyncLifetime
     {
         var (code, output, error) = await It.CheckAsync();
         Assert.Equal((0, ""), (code, error));
-        Assert.EndsWith("\nEverything is as promised.\n", output, StringComparison.Ordinal);
+        Assert.EndsWith("\nAll checks passed.\n", output, StringComparison.Ordinal);
         Assert.Matches(@"(?m)^events +ok +through edge1 in \d+ ms$", output);
         Assert.True(It.WasFollowed);
-        Assert.Matches(@"(?m)^order +ok +all 4 cores that answered have ordered new events$", output);
+        Assert.Matches(@"(?m)^order +ok +all 4 cores that responded have ordered new events$", output);
     }
 
     public static TheoryData<string, string, Func<ReplicaReport, ReplicaReport>> Faults => new()
@@ -43,7 +43,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
         { "votes", "core3 has lost its votes", status => status with { VoteLog = "lost" } },
         { "clocks", "the clock of core3 is 365.0 days ahead of", status => status with { Time = status.Time.AddDays(365) } },
         { "clocks", "the clock of core3 is 365.0 days behind", status => status with { Time = status.Time.AddDays(-365) } },
-        { "disks", "core3 keeps no new data: no room", status => status with { DiskTrouble = "no room" } },
+        { "disks", "core3 cannot store new data: no room", status => status with { DiskTrouble = "no room" } },
         { "links", "no link: core1 to core3", status => status with { Peers = [new("core1", "core", false)] } },
         { "order", "core3: it stands still", status => status with { OrderTrouble = "it stands still" } },
         { "order", "core3 did not order a new event", status => status with { EventsDelivered = 7 } },
@@ -90,7 +90,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
     {
         Assert.Empty(DomainMaker.Renew(It.Home, "operator", days: 20));
         var (_, output, _) = await It.CheckAsync();
-        Assert.Matches("(?m)^certificates +warning +that of operator ends in (19|20) days\n +-> massif renew DIR operator", output);
+        Assert.Matches("(?m)^certificates +warning +.* of operator expires in (19|20) days\n +-> massif renew DIR operator", output);
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
         It.EdgeClock = TimeSpan.FromDays(-365);
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
-        Assert.Matches("(?m)^replicas +PROBLEM +core4 does not answer: Connection refused\n +-> start core4", output);
+        Assert.Matches("(?m)^replicas +PROBLEM +core4 does not respond: Connection refused\n +-> start core4", output);
         Assert.Contains("the clock of edge1 is 365.0 days behind", output, StringComparison.Ordinal);
     }
 
@@ -150,7 +150,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
 
         var (code, text, _) = await It.CheckAsync();
         Assert.Equal(expected, code);
-        Assert.Matches("(?m)^outputs +warning +archive: the destination refused 2 records\n +-> read archive.refused.jsonl ", text);
+        Assert.Matches("(?m)^outputs +warning +archive: the destination rejected 2 records\n +-> read archive.refused.jsonl ", text);
         Assert.Matches($"(?m)^ +{result} +archive: .*no room\n +-> It resumes automatically", text);
     }
 
@@ -160,7 +160,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
         for (var i = 0; i < 4; i++) await It.StopAsync(i);
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
-        const string Untested = "no replica answers: versions, rules, votes, clocks, disks, links, blocking, events, order, outputs\n";
+        const string Untested = "no replica responds: versions, rules, votes, clocks, disks, links, blocking, events, order, outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);
     }

@@ -101,13 +101,13 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
     public async Task A_mistake_is_explained_and_changes_nothing()
     {
         var (first, _) = await TwoAlarmsAsync();
-        await ExpectAsync(2, "\"12345\" is no id of an alarm", "alarm", "ack", "12345");
+        await ExpectAsync(2, "\"12345\" is not an alarm ID", "alarm", "ack", "12345");
         await ExpectAsync(1, "000000: no such alarm", "alarm", "ack", "000000");
         await ExpectAsync(1, "no such alarm", "alarm", "close", new string('0', 32));
         await ExpectAsync(2, "--for is 91d; allowed: ", "alarm", "snooze", first, "--for", "91d");
         await ExpectAsync(2, "user.name is not in the key", "alarm", "except", first, "--for", "1d", "--reason", "x", "--key", "user.name");
         await ExpectAsync(2, "text: has 1001 characters", "alarm", "comment", first, "--text", new string('x', 1_001));
-        await ExpectAsync(2, "\"Bob!\" is not a name", "alarm", "assign", first, "--to", "Bob!");
+        await ExpectAsync(2, "\"Bob!\" is not a valid user name", "alarm", "assign", first, "--to", "Bob!");
         Assert.Equal(0, (await DoAsync("people", "set", "ann", "analyst")).Code);
         await ExpectAsync(1, "\"bob\" has no role in this domain", "alarm", "assign", first, "--to", "bob");
         Assert.Equal(0, (await DoAsync("alarm", "assign", first, "--to", "ann")).Code);

@@ -59,7 +59,7 @@ public sealed class GetCommandTests
         var lines = Print($"<38>Oct 10 13:55:36 web-1 sshd[7]: {Login}\n<13>Oct 10 13:55:36 web-1 shop[8]: hello\n", "", json: false);
 
         Assert.Matches("^sshd .* source.ip=203.0.113.7 ", lines[0]);
-        Assert.Matches("^generic +nothing recognised: hello$", lines[1]);
+        Assert.Matches("^generic +nothing recognized: hello$", lines[1]);
     }
 
     [Fact]

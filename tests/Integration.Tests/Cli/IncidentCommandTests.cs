@@ -61,7 +61,7 @@ public sealed class IncidentCommandTests : OperatorCommands
             .Single(line => line.StartsWith("  massif incident close", StringComparison.Ordinal));
         Assert.Equal($"  massif incident close {first[..8]} --before 1970-01-01T01:16:42Z --text \"what you found\"", close);
 
-        const string Left = "Left out, because of events since 1970-01-01T01:00:00Z: 1 alarm\n";
+        const string Left = "Skipped because of events since 1970-01-01T01:00:00Z: 1 alarm\n";
         string[] early = ["incident", "close", first, "--before", "1970-01-01T01:00:00Z"];
         Assert.Equal((0, $"alarm {first} closed\n", Left), await DoAsync(early));
         Assert.Equal((1, "", Left), await DoAsync(early)); // The other one is open, so it is the only one that could be closed.

@@ -23,9 +23,9 @@ public sealed class MemberChangeTests : IDisposable
     }
 
     [Theory]
-    [InlineData("m2 m2", "10.0.1.2", "m2 exists already.")]
-    [InlineData("m1", "10.0.1.2", "m1 exists already.")]
-    [InlineData("edge1", "10.0.1.2", "edge1 exists already.")]
+    [InlineData("m2 m2", "10.0.1.2", "m2 already exists.")]
+    [InlineData("m1", "10.0.1.2", "m1 already exists.")]
+    [InlineData("edge1", "10.0.1.2", "edge1 already exists.")]
     [InlineData("m2", "10.0.1.1:7950", "10.0.1.1:7950 is in use.")]
     [InlineData("m2", "10.0.0.1:7949", "10.0.0.1:7949 is in use.")]
     [InlineData("m2", "0.0.0.0", "not a host")]

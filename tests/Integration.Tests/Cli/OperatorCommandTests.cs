@@ -85,7 +85,7 @@ public sealed class OperatorCommandTests : OperatorCommands
         Deliver(1, FakeReplica.Logins(0, 2 * (AlarmsKept + 3))); // Each second login makes an alarm.
         var (code, output, error) = await RunAsync("alarm", "ls", "--json");
         Assert.Equal((0, AlarmsKept), (code, output.Count(letter => letter == '\n')));
-        Assert.StartsWith("3 older revisions of alarms are no longer kept", error, StringComparison.Ordinal);
+        Assert.StartsWith("3 older alarm revisions were evicted", error, StringComparison.Ordinal);
     }
 
     [Fact]

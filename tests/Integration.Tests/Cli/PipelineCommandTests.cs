@@ -38,7 +38,7 @@ public sealed class PipelineCommandTests : IDisposable
         var name = lines.Where(IsGoingOn).Select(line => line.GetProperty("after")).First(one => one.TryGetProperty("user.name", out _));
         var reveal = await CommandLineTests.Run(
             "edge", "reveal", "--key", _directory["domain/nodes/edge1/pseudonyms.key"], name.GetProperty("user.name").GetString()!, "bob");
-        Assert.Equal((1, "root\n", "bob: not a pseudonym that was made with this key\n"), reveal);
+        Assert.Equal((1, "root\n", "bob: not a pseudonym created with this key\n"), reveal);
     }
 
     [Fact]
@@ -84,7 +84,8 @@ public sealed class PipelineCommandTests : IDisposable
         Assert.DoesNotContain("parser", (await PreviewOf(_directory["log"])).Output, StringComparison.Ordinal);
         File.AppendAllText(_node, "    - anonymise: {fields: [user.name], how: mask}\n");
         Assert.Equal(
-            "Lines that no parser understood: 1. They may still hold names and addresses.", (await PreviewOf(_directory["log"])).LastLine);
+            "Lines that no parser understood: 1. They may still contain names and addresses.",
+            (await PreviewOf(_directory["log"])).LastLine);
         Assert.Contains("\"not_understood\":1", (await PreviewOf(_directory["log"], "--json")).LastLine, StringComparison.Ordinal);
     }
 
@@ -92,7 +93,7 @@ public sealed class PipelineCommandTests : IDisposable
     public async Task A_preview_without_steps_or_with_a_mistake_says_so()
     {
         File.WriteAllText(_node, File.ReadAllText(_node).Replace("  probes: [all]", "  probes: []", StringComparison.Ordinal));
-        Assert.Equal(new(2, "", $"{_node}: edge.pipeline: has no steps, and edge.probes no probe\n"), await Preview());
+        Assert.Equal(new(2, "", $"{_node}: edge.pipeline: has no steps, and edge.probes is empty\n"), await Preview());
         File.AppendAllText(_node, "  pipeline:\n    - {sample: 1}\n");
         var result = await Preview();
         Assert.Equal((2, ""), (result.Code, result.Output));

@@ -33,7 +33,7 @@ public sealed class RuleVersionCommandTests : OperatorCommands
         Assert.Equal(TextOf("own"), order.Rules.Text);
 
         (code, _, error) = await DoAsync("rules", "rollback", "--to", "77");
-        Assert.Equal((1, "The cores do not keep version 77. See: massif rules history\n"), (code, error));
+        Assert.Equal((1, "The cores do not have version 77. See: massif rules history\n"), (code, error));
         (code, _, error) = await DoAsync("rules", "rollback", "--to", "x");
         Assert.Equal(2, code);
         Assert.Contains("--to is x; allowed: a number", error, StringComparison.Ordinal);

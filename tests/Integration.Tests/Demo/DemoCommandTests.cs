@@ -90,7 +90,7 @@ public sealed partial class DemoCommandTests : IDisposable
         Assert.Equal(["tls", "relp"], listeners.Select(one => one.Item1));
         Assert.All(listeners, one => Assert.Contains(
             $"edge1 listens for {one.Item1} on {one.Item2}\n", result.Error, StringComparison.Ordinal));
-        Assert.Matches(@"senders with TLS have to trust /.*/nodes/edge1/listener\.pem\n", result.Error);
+        Assert.Matches(@"TLS senders must trust /.*/nodes/edge1/listener\.pem\n", result.Error);
     }
 
     [Fact]
@@ -145,7 +145,7 @@ public sealed partial class DemoCommandTests : IDisposable
         var (output, error) = (demo.StandardOutput.ReadToEndAsync(), demo.StandardError.ReadToEndAsync());
         await demo.WaitForExitAsync();
         Assert.Equal(1, demo.ExitCode);
-        Assert.Contains("core1 ended with code 137, see ", await output, StringComparison.Ordinal);
+        Assert.Contains("core1 exited with code 137, see ", await output, StringComparison.Ordinal);
         Assert.Contains("no progress for 5 s", await output, StringComparison.Ordinal);
         Assert.Contains("Configuration, data and logs of all nodes: ", await error, StringComparison.Ordinal);
     }
@@ -170,7 +170,7 @@ public sealed partial class DemoCommandTests : IDisposable
     private static async Task ConnectAsync(Process demo)
     {
         var (tls, relp) = (IPEndPoint.Parse(await AfterAsync("for tls on ")), IPEndPoint.Parse(await AfterAsync("for relp on ")));
-        using var certificate = X509CertificateLoader.LoadCertificateFromFile(await AfterAsync("have to trust "));
+        using var certificate = X509CertificateLoader.LoadCertificateFromFile(await AfterAsync("must trust "));
         using TcpClient first = new(), second = new();
         await first.ConnectAsync(tls);
         await using var secure = new SslStream(first.GetStream());

@@ -150,8 +150,8 @@ public sealed class InputTests : IDisposable
     {
         string Mistake(string file) => Assert.Single(DemoInput.MistakesIn(new() { Inputs = [file] }));
         Assert.Equal("--input: /nowhere.log does not exist.", Mistake("/nowhere.log"));
-        Assert.Equal($"--input: {_directory.Path} is a directory; name the files in it.", Mistake(_directory.Path));
-        Assert.Equal("--input: --no-fault is no file and no option of massif demo.", Mistake("--no-fault"));
+        Assert.Equal($"--input: {_directory.Path} is a directory; specify the files in it.", Mistake(_directory.Path));
+        Assert.Equal("--input: --no-fault is not a file or an option of massif demo.", Mistake("--no-fault"));
         Assert.Empty(DemoInput.MistakesIn(new() { Inputs = ["-"] }));
         var empty = _directory.Write("empty.log", "\n\r\n");
         var (_, mistake) = await DemoInput.OpenAsync(new() { Inputs = [empty] }, _directory.Path, CancellationToken.None);

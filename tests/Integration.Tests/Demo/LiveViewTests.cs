@@ -60,14 +60,14 @@ public sealed class LiveViewTests
     {
         var script = FaultScript.For(200_000, "core4", "relay1");
         foreach (var fault in script.Faults) fault.Begin(fault.At);
-        script.Faults[0].Detect("core4 is silent; the other 3 go on without it");
-        script.Faults[1].Detect("4,321 corrupt and 1,234 replayed copies refused and blamed on the path via relay1");
+        script.Faults[0].Detect("core4 is down; the other 3 continue without it");
+        script.Faults[1].Detect("4,321 corrupt and 1,234 replayed copies rejected, traced to the path via relay1");
         script.Faults[2].Detect("core4 has caught up with all others");
         string[] cores = ["core1", "core2", "core3"];
         var key = new Dictionary<string, string> { ["source.ip"] = address };
         return new()
         {
-            Phase = "every promise was kept; you can try it now",
+            Phase = "all guarantees held; you can try it now",
             Elapsed = TimeSpan.FromSeconds(3_000),
             Sent = 200_000,
             Planned = 200_000,

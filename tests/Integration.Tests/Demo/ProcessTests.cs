@@ -43,7 +43,7 @@ public sealed class ProcessTests : IDisposable
         var node = Add("relay1", ["/bin/sh", "-c", "echo out; echo port in use >&2; exit 2"]);
         node.Start();
         Assert.True(node.WaitForEnd(Wait.Hang));
-        Assert.Equal("ended with code 2", node.Ended);
+        Assert.Equal("exited with code 2", node.Ended);
         Assert.Equal([node], _processes.Lost());
         Assert.Contains("port in use", node.LastWords(), StringComparison.Ordinal);
     }

@@ -89,7 +89,7 @@ public sealed class StoryTests
         Assert.Equal(
             [
                 "2,000 lines sent, 1 lost, 0 duplicates, 0 alarms; the replicas agree.", "kill of core4 at line 1,500: not detected",
-                "Promises were broken:", "  core1 lacks 1 of 2000 events", "  no progress for 60 s",
+                "Guarantees were violated:", "  core1 lacks 1 of 2000 events", "  no progress for 60 s",
             ],
             DemoVerdict.Lines(result));
         Assert.Equal(

@@ -98,8 +98,8 @@ public sealed class RestartTests
         Assert.Equal((1, 1), (wrong.Starts, well.Starts));
         var said = output.ToString();
         Assert.Contains("edge1 | port 5514 is no number\n", said, StringComparison.Ordinal);
-        Assert.Contains("up    | edge1 ended with code 2 and is not restarted: its config", said, StringComparison.Ordinal);
-        Assert.EndsWith("up    | these nodes ended and were not restarted: edge1\n", said, StringComparison.Ordinal);
+        Assert.Contains("up    | edge1 exited with code 2 and is not restarted: its config", said, StringComparison.Ordinal);
+        Assert.EndsWith("up    | these nodes exited and were not restarted: edge1\n", said, StringComparison.Ordinal);
     }
 
     /// <summary>The old node may run on for ever: its peers do not know its key any more, and cannot tell it why.</summary>

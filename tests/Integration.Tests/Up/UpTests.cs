@@ -29,7 +29,7 @@ public sealed class UpTests
 
         var killed = Pids(up, "core2").Single();
         Process.GetProcessById(killed).Kill();
-        await SaysAsync(up, "core2 ended with code 137 and will be restarted in 1 s");
+        await SaysAsync(up, "core2 exited with code 137 and will be restarted in 1 s");
         await Wait.UntilAsync(() => Task.FromResult(Pids(up, "core2").Length == 2), up.LastWords);
         await domain.AgreeAsync();
 

@@ -18,13 +18,13 @@ internal sealed class CertificateCheck : StateCheck
         var id = DomainTrust.NameOf(domain.Operator)?.Split('/')[^1] ?? DomainTrust.OperatorRole;
         var left = DaysLeft(domain.Operator.NotAfter);
         yield return left < OperatorCertificate.WarningDays
-            ? Finding.Warning($"that of {id} ends in {left} days", $"massif renew DIR {id}, where ca.key is kept")
-            : Finding.Ok($"that of {id} ends in {left} days; nodes renew theirs");
+            ? Finding.Warning($"the certificate of {id} expires in {left} days", $"massif renew DIR {id}, where ca.key is kept")
+            : Finding.Ok($"the certificate of {id} expires in {left} days; nodes renew theirs");
         foreach (var (core, report) in domain.Answers)
         {
             var days = DaysLeft(report.Measured!.CertificateEnds.UtcDateTime);
             if (days < OperatorCertificate.WarningDays)
-                yield return Finding.Warning($"that of {core} ends in {days} days, and {core} did not renew it", $"read the log of {core}");
+                yield return Finding.Warning($"{core} did not renew its certificate; {days} days are left", $"read the log of {core}");
         }
     }
 

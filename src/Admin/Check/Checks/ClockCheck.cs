@@ -26,7 +26,7 @@ internal sealed class ClockCheck : IDomainCheck
         if (Math.Abs(aheadSeconds) <= WarningSeconds) return null;
         var word = aheadSeconds > 0 ? "ahead of" : "behind";
         var detail = string.Create(
-            CultureInfo.InvariantCulture, $"the clock of {whose} is {InWords(Math.Abs(aheadSeconds))} {word} the one of this machine");
+            CultureInfo.InvariantCulture, $"the clock of {whose} is {InWords(Math.Abs(aheadSeconds))} {word} this machine's clock");
         return Math.Abs(aheadSeconds) > ProblemSeconds ? Finding.Problem(detail, Next) : Finding.Warning(detail, Next);
     }
 
@@ -41,11 +41,11 @@ internal sealed class ClockCheck : IDomainCheck
             .Select(answer => (answer.Id, Clock: answer.Report.Measured!))
             .Select(one => (one.Id, Ahead: one.Clock.ClockAheadSeconds!.Value, Error: one.Clock.ClockErrorSeconds))
             .ToArray();
-        if (measured.Length == 0) return [Finding.NotDone("no replica told its time")];
+        if (measured.Length == 0) return [Finding.NotDone("no replica reported its time")];
         var findings = measured.Select(one => Judge(one.Id, LeastOf(one.Ahead, one.Error))).OfType<Finding>().ToArray();
         if (findings.Length > 0) return findings;
         var most = measured.Max(one => Math.Abs(one.Ahead) + one.Error);
-        return [Finding.Ok($"those of replicas and this machine differ by less than {InWords(most)}")];
+        return [Finding.Ok($"the replicas and this machine differ by less than {InWords(most)}")];
     }
 
     private static double LeastOf(double ahead, double error) => Math.Sign(ahead) * Math.Max(0, Math.Abs(ahead) - error);

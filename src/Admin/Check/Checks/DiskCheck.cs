@@ -18,7 +18,7 @@ internal sealed class DiskCheck : StateCheck
         var findings = domain.Answers.Select(answer => Judge(answer.Id, answer.Report)).OfType<Finding>().ToArray();
         if (findings.Length > 0) return findings;
         var (fullest, report) = domain.Answers.MinBy(answer => FreeOf(answer.Report));
-        if (report.DiskBytes == 0) return [Finding.NotDone("no replica told how much is free")];
+        if (report.DiskBytes == 0) return [Finding.NotDone("no replica reported its free space")];
         var journal = domain.Answers.Max(answer => answer.Report.JournalBytes);
         return
         [
@@ -31,13 +31,13 @@ internal sealed class DiskCheck : StateCheck
     private static Finding? Judge(string id, ReplicaReport report)
     {
         if (report.DiskTrouble is { } trouble)
-            return Finding.Problem($"{id} keeps no new data: {trouble}", $"make room on the disk of {id}, or repair it");
+            return Finding.Problem($"{id} cannot store new data: {trouble}", $"free up space on the disk of {id}, or repair it");
         if (report.DiskBytes == 0 || FreeOf(report) >= FreeFractionMin) return null;
         var detail = string.Create(
             CultureInfo.InvariantCulture,
-            $"{id} has {FreeOf(report):P0} of its disk free ({InWords(report.DiskFreeBytes)}); its journal has " +
-            $"{InWords(report.JournalBytes)} and may have {InWords(report.JournalLimitBytes)}");
-        return Finding.Warning(detail, $"make room on the disk of {id}, or lower its journal_limit_mib");
+            $"{id} has {FreeOf(report):P0} of its disk free ({InWords(report.DiskFreeBytes)}); its journal uses " +
+            $"{InWords(report.JournalBytes)} of at most {InWords(report.JournalLimitBytes)}");
+        return Finding.Warning(detail, $"free up space on the disk of {id}, or lower its journal_limit_mib");
     }
 
     private static double FreeOf(ReplicaReport report) => report.DiskBytes == 0 ? 1 : (double)report.DiskFreeBytes / report.DiskBytes;

@@ -24,7 +24,7 @@ internal sealed class EventCheck : IDomainCheck
         [
             .. findings,
             .. places.Where(place => place.Address is null).Select(place => Finding.NotDone(
-                $"through {place.Id}: its address is not known here", $"name its syslog port: --edge {place.Id}=HOST:PORT")),
+                $"through {place.Id}: its address is not known here", $"specify its syslog port: --edge {place.Id}=HOST:PORT")),
         ];
     }
 

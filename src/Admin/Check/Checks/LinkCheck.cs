@@ -30,7 +30,7 @@ internal sealed class LinkCheck : IDomainCheck
         foreach (var group in ByNode(down))
         {
             findings.Add(Finding.Problem(
-                $"no link: {group}", "look whether both run, and whether a firewall closes the port in domain.yaml"));
+                $"no link: {group}", "check that both are running and that no firewall blocks the port in domain.yaml"));
         }
 
         if (down.Length == 0 && hidden.Length < wanted.Length) findings.Add(Finding.Ok($"{wanted.Length - hidden.Length} are up"));
@@ -38,7 +38,7 @@ internal sealed class LinkCheck : IDomainCheck
         {
             findings.Add(Finding.NotDone(
                 $"{hidden.Length} cannot be seen from here: {string.Join("; ", ByNode(hidden))}",
-                "look at massif_link_up in /metrics on the machine of the edge"));
+                "check massif_link_up in /metrics on the machine of the edge"));
         }
 
         return findings;

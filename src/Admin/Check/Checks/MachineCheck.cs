@@ -16,7 +16,7 @@ internal sealed class MachineCheck : StateCheck
         return shared.Length > 0
             ? shared.Select(machine => Finding.Warning(
                 $"{machine.Names} share the machine {machine.Host}: one failure or break-in affects all of them",
-                "give each core a machine of its own; on one machine the domain is only a trial"))
-            : [Finding.Ok("each core has an address of its own")];
+                "give each core its own machine; a single machine is suitable only for evaluation"))
+            : [Finding.Ok("each core has its own address")];
     }
 }

@@ -16,21 +16,21 @@ internal sealed class OrderCheck : IDomainCheck
     {
         var standing = domain.Answers
             .Where(answer => answer.Report.OrderTrouble is not null)
-            .Select(one => Finding.Problem($"{one.Id}: {one.Report.OrderTrouble}", "massif status says what is missing"))
+            .Select(one => Finding.Problem($"{one.Id}: {one.Report.OrderTrouble}", "massif status shows what is missing"))
             .ToArray();
         if (standing.Length > 0) return standing;
-        if (domain.Arrived.Count == 0) return [Finding.NotDone("no event arrived that could show that it moves")];
+        if (domain.Arrived.Count == 0) return [Finding.NotDone("no event arrived, so progress could not be verified")];
 
         var limit = DateTimeOffset.UtcNow + domain.Timeout;
         while (true)
         {
             var now = await domain.Client.GetStatusAsync(cancel);
             var behind = domain.Answers.Where(before => !HasOrdered(domain, before, now)).Select(before => before.Id).ToArray();
-            if (behind.Length == 0) return [Finding.Ok($"all {domain.Answers.Count} cores that answered have ordered new events")];
+            if (behind.Length == 0) return [Finding.Ok($"all {domain.Answers.Count} cores that responded have ordered new events")];
             if (DateTimeOffset.UtcNow > limit)
             {
                 var detail = $"{string.Join(", ", behind)} did not order a new event within {domain.Timeout.TotalSeconds} s";
-                return [Finding.Problem(detail, "if it catches up, wait; else read its log")];
+                return [Finding.Problem(detail, "wait if it is catching up; otherwise read its log")];
             }
 
             await Task.Delay(Pause, cancel);

@@ -21,13 +21,13 @@ internal sealed class OutputCheck : IDomainCheck
         if (output.Refused > 0)
         {
             yield return Finding.Warning(
-                $"{output.Name}: the destination refused {output.Refused} records",
+                $"{output.Name}: the destination rejected {output.Refused} records",
                 $"read {output.Name}.refused.jsonl in the data directory of {output.Gateway}, then: " +
                 $"massif output retry {output.Name}");
         }
 
         if (output.Paused)
-            yield return Finding.Warning($"{output.Name}: paused, {output.LagEvents} events wait", $"massif output resume {output.Name}");
+            yield return Finding.Warning($"{output.Name}: paused, {output.LagEvents} events behind", $"massif output resume {output.Name}");
         else if (output.IsStuck || !output.GatewayIsLinked)
             yield return Finding.Problem($"{output.Name}: nothing is written: {output.Trouble ?? "no reason is known"}", output.Help);
         else if (output.Trouble is { } trouble) yield return Finding.Warning($"{output.Name}: {trouble}", output.Help);

@@ -32,7 +32,7 @@ internal sealed class PathCheck : StateCheck
         return shared.Length > 0 && description.PathFaults > 0
             ? [.. shared.Select(machine => Finding.Warning(
                 $"the paths through {machine.Names} are not disjoint: these relays are all at {machine.Host}",
-                "give each relay a machine of its own"))]
+                "give each relay its own machine"))]
             : [Finding.Ok($"{needed} from each edge to each core, without a common node; {description.PathFaults} may be faulty")];
     }
 }

@@ -19,15 +19,15 @@ internal sealed class ReplicaCheck : StateCheck
         foreach (var replica in wrong)
         {
             yield return replica.State == ReplicaState.Silent
-                ? Finding.Problem($"{replica.Id} does not answer: {replica.Note}", NextFor(replica))
+                ? Finding.Problem($"{replica.Id} does not respond: {replica.Note}", NextFor(replica))
                 : Finding.Problem($"{replica.Id} differs from the others: {replica.Note}", $"examine {replica.Id}");
         }
 
-        if (wrong.Length == 0 && status.Agreed) yield return Finding.Ok($"all {status.Replicas.Count} answer and agree");
+        if (wrong.Length == 0 && status.Agreed) yield return Finding.Ok($"all {status.Replicas.Count} respond and agree");
         else if (status.Trouble is { } trouble) yield return Finding.Problem(trouble, "massif status shows what is missing");
     }
 
     private static string NextFor(ReplicaStatus replica) => replica.Note?.Contains("certificate", StringComparison.Ordinal) == true
-        ? "take --domain from the directory of this domain; if the certificate of the operator has ended: massif renew"
+        ? "point --domain to this domain's directory; if the operator certificate has expired: massif renew"
         : $"start {replica.Id}, or read its log";
 }

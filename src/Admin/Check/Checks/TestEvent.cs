@@ -59,7 +59,7 @@ internal sealed class TestEvent(string edge, HostPort address)
         }
         catch (SocketException failure)
         {
-            return [Finding.Problem($"{edge} takes no events at {address}: {failure.Message}", $"start {edge}, or read its log")];
+            return [Finding.Problem($"{edge} does not accept events at {address}: {failure.Message}", $"start {edge}, or read its log")];
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

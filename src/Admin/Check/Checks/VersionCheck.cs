@@ -12,7 +12,7 @@ internal sealed class VersionCheck : StateCheck
     protected override IEnumerable<Finding> Look(CheckedDomain domain) =>
     [
         Values.AreEqual(domain, "massif", report => report.Version, "upgrade the others"),
-        Values.AreEqual(domain, "epoch", report => $"{report.Epoch}", "wait; if it stays so, read the log of the one behind"),
+        Values.AreEqual(domain, "epoch", report => $"{report.Epoch}", "wait; if this persists, read the log of the lagging core"),
         .. LevelFindings(domain.Status.FeatureLevel),
     ];
 

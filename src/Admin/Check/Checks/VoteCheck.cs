@@ -13,10 +13,10 @@ internal sealed class VoteCheck : StateCheck
         {
             yield return report.VoteLog == "lost"
                 ? Finding.Problem($"{id} has lost its votes and does not vote in epoch {report.Epoch}", $"massif domain replace {id}")
-                : Finding.Warning($"{id} does not vote yet: it asks the others about its last start", "wait until most of the others run");
+                : Finding.Warning($"{id} does not vote yet: it is checking its last start with the others", "wait until most cores are up");
         }
 
         var voting = domain.Answers.Count(answer => answer.Report.VoteLog == "ok");
-        if (voting == domain.Answers.Count) yield return Finding.Ok($"all {voting} cores that answered have their votes");
+        if (voting == domain.Answers.Count) yield return Finding.Ok($"all {voting} cores that responded have their votes");
     }
 }

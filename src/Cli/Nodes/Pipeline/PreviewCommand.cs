@@ -36,7 +36,7 @@ internal static class PreviewCommand
             if (Report.Errors(errors, parse) is { } code) return code;
             if (node!.Edge is not EdgeOptions edge || (edge.Pipeline.Count == 0 && edge.Probes.Count == 0))
             {
-                parse.InvocationConfiguration.Error.WriteLine($"{path}: edge.pipeline: has no steps, and edge.probes no probe");
+                parse.InvocationConfiguration.Error.WriteLine($"{path}: edge.pipeline: has no steps, and edge.probes is empty");
                 return ExitCodes.Usage;
             }
 

@@ -99,9 +99,9 @@ internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotal
         sizes.Row("after", Text(after.Events), Text(rest.Bytes), Text(rest.Packed));
         sizes.Row("saved", Saved(before.Events, after.Events), Saved(all.Bytes, rest.Bytes), Saved(all.Packed, rest.Packed));
         sizes.Print(parse);
-        if (_alerts > 0) _output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"\nAlerts of probes: {_alerts}"));
+        if (_alerts > 0) _output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"\nProbe alerts: {_alerts}"));
         if (notUnderstood > 0 && pipeline.Steps.Any(step => step.Kind == PipelineSteps.Anonymise))
-            _output.WriteLine($"\nLines that no parser understood: {Text(notUnderstood)}. They may still hold names and addresses.");
+            _output.WriteLine($"\nLines that no parser understood: {Text(notUnderstood)}. They may still contain names and addresses.");
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

@@ -68,7 +68,7 @@ internal static class PseudonymCommands
                     continue;
                 }
 
-                error.WriteLine($"{Output.Printable(one)}: not a pseudonym that was made with this key");
+                error.WriteLine($"{Output.Printable(one)}: not a pseudonym created with this key");
                 code = ExitCodes.Failed;
             }
 

@@ -27,7 +27,7 @@ internal static class AddRulesCommand
         };
         command.Validators.Add(result =>
         {
-            if (result.GetValue(files) is not { Length: > 0 }) result.AddError("Name a file with rules, or a language: sigma or ossim.");
+            if (result.GetValue(files) is not { Length: > 0 }) result.AddError("Specify a rule file, or a language: sigma or ossim.");
         });
         command.SetAction(async (parse, cancel) =>
         {

@@ -27,7 +27,7 @@ internal sealed class AddedRules(string prefix, IReadOnlyList<RuleDefinition> ru
         var next = PackedWith(present, rules, errors);
         if (next?.Length > RuleChange.LengthMax)
         {
-            session.Say("The rules are too long for one decision, so those from here get no descriptions.");
+            session.Say("The rules are too large for one decision, so the imported rules get no descriptions.");
             next = PackedWith(present, rules.Select(rule => rule with { Description = "" }), errors);
         }
 

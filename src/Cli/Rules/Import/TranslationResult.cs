@@ -79,7 +79,7 @@ internal static class TranslationResult
     private static string? WhyCheckedOnly(ParseResult parse, Option<string> domain)
     {
         if (!DomainLocation.IsChosen(parse) && !File.Exists(Path.Combine(parse.GetValue(domain)!, "domain.yaml")))
-            return "no domain here. Name one with --domain, or write the rules to a file with --out.";
+            return "no domain here. Specify one with --domain, or write the rules to a file with --out.";
         return parse.GetValue(Json) && !parse.GetValue(Yes) ? "add --yes to change the domain." : null;
     }
 }
