@@ -1,6 +1,5 @@
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Replicated.Commands;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Massif.Contracts;
 
 namespace Massif.Cli;
 

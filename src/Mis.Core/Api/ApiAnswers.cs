@@ -4,7 +4,6 @@ using System.Text.Json;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Replicated.Commands;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using Massif.Contracts;
-using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;
 

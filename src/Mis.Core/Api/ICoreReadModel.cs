@@ -4,7 +4,6 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Api;
 

@@ -12,7 +12,6 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.Rules;
 using Massif.Storage.Tests;
 
 namespace Massif.Tests.Support;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Pipelines;
