@@ -6,7 +6,7 @@ namespace Massif.Client;
 /// <summary>Whether a block is known to affect traffic.</summary>
 public enum Enforcement
 {
-    /// <summary>No enforcer has applied it, and no firewall has fetched it.</summary>
+    /// <summary>No enforcer has applied it, and no active firewall has fetched it.</summary>
     NotEnforced,
 
     /// <summary>The edge has not responded yet, is not connected, or is too old to report enforcement.</summary>

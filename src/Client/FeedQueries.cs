@@ -8,7 +8,11 @@ namespace Massif.Client;
 /// <param name="Place">The place.</param>
 /// <param name="MayLack">Whether something before it may be deleted that was asked for.</param>
 /// <param name="Events">How many events are before it; null if the replica does not know.</param>
-internal sealed record FeedFacts(FeedPlace Place, bool MayLack, long? Events);
+internal sealed record FeedFacts(FeedPlace Place, bool MayLack, long? Events)
+{
+    /// <summary>Gets whether the replica has entries after the place.</summary>
+    public bool HasMore { get; init; }
+}
 
 /// <summary>Asks all replicas about places of the feed.</summary>
 internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] replicas)
@@ -61,6 +65,6 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
     /// <summary>Parses the response to that request; null if it is invalid.</summary>
     public static FeedFacts? Read(JsonElement response) =>
         ApiJson.TryRead<FeedPage>(response) is { } page && FeedPlace.TryParse(page.Next, out var place)
-            ? new(place, page.Gap is not null, page.EventsBefore)
+            ? new(place, page.Gap is not null, page.EventsBefore) { HasMore = page.More }
             : null;
 }

@@ -8,7 +8,7 @@ public enum SearchLagReason
     /// <summary>The cores have agreed on events that too few archives have stored.</summary>
     ArchiveBehind,
 
-    /// <summary>More than f cores are unresponsive, so events may be waiting at the edges.</summary>
+    /// <summary>The cores cannot reach consensus, so events may be waiting at the edges.</summary>
     NoQuorum,
 
     /// <summary>Too few cores reported the end of their feed.</summary>
@@ -29,7 +29,7 @@ public sealed record SearchLag(SearchLagReason Reason, long? Events = null)
             1 => "1 recent event was not searched.",
             _ => string.Create(CultureInfo.InvariantCulture, $"{Events:N0} recent events were not searched."),
         },
-        SearchLagReason.NoQuorum => "Recent events may be missing: too few cores are responding to agree on new events.",
+        SearchLagReason.NoQuorum => "Recent events may be missing: the cores cannot reach consensus on new events.",
         _ => "Recent events may be missing: too few cores responded to confirm that the archive is up to date.",
     };
 }

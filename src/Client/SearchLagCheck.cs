@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Client;
@@ -32,17 +33,30 @@ internal sealed class SearchLagCheck(ClientOptions options, ReplicaConnection[] 
         var responsive = replicas.Where(replica => !answer.Unresponsive.Contains(replica.Address.Id)).ToList();
         var timeout = options with { Replicas = [.. responsive.Select(replica => replica.Address)], OnSlow = null };
         var (first, second) = (new QuorumTimeout(timeout), new QuorumTimeout(timeout));
+        var continuing = 0; // Cores whose feed continues after the time range.
         var reports = (await Task.WhenAll(responsive.Select(CountMissingAsync))).OfType<long>().OrderDescending().ToList();
         if (reports.Count < options.OneCorrect) return new(SearchLagReason.Unknown);
         if (reports[options.Faults] is > 0 and var missing)
             return new(SearchLagReason.ArchiveBehind, missing == long.MaxValue ? null : missing);
-        return answer.Unresponsive.Count > options.Faults && !isPast ? new(SearchLagReason.NoQuorum) : null;
+        if (isPast && continuing >= options.OneCorrect) return null;
+        if (answer.Unresponsive.Count > options.Faults) return new(SearchLagReason.NoQuorum);
+        if (continuing >= options.OneCorrect) return null;
+
+        // The feed has ended, either because nothing happens or because the cores cannot reach consensus.
+        var third = new QuorumTimeout(timeout);
+        var stalled = await Task.WhenAll(responsive.Select(async replica =>
+        {
+            var response = await replica.GetAsync(StatusApi.Status.Path, third, cancel);
+            using (response.Document) return ApiJson.TryRead<Consensus>(response.Document?.RootElement)?.AgreementTrouble is not null;
+        }));
+        return stalled.Count(isStalled => isStalled) >= options.OneCorrect ? new(SearchLagReason.NoQuorum) : null;
 
         // Null if the core does not respond, and long.MaxValue if it has deleted too much of its feed to count.
         async Task<long?> CountMissingAsync(ReplicaConnection replica)
         {
             var time = end.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
             if (await FindAsync(replica, time, first) is not { } wanted) return null;
+            if (wanted.HasMore) Interlocked.Increment(ref continuing);
             if (wanted.Place.Position <= last + 1) return 0;
             if (await FindAsync(replica, new FeedPlace(last + 1, 0).ToString(), second) is not { } searched) return null;
             return wanted.Events - searched.Events ?? long.MaxValue;
@@ -54,4 +68,7 @@ internal sealed class SearchLagCheck(ClientOptions options, ReplicaConnection[] 
             using (response.Document) return response.Document is null ? null : FeedQueries.Read(response.Document.RootElement);
         }
     }
+
+    /// <summary>The part of a <see cref="ReplicaReport"/> that matters here.</summary>
+    private sealed record Consensus(string? AgreementTrouble);
 }

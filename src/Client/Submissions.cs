@@ -15,6 +15,19 @@ internal static class Submissions
     public static IReadOnlyList<string> Rejections(IEnumerable<PostAnswer> answers, DomainDescription domain) =>
         answers.Where(answer => answer.Refused).ToList() is var refused && refused.Count > domain.Quorums.Faults ? Lines(refused) : [];
 
+    /// <summary>Returns whether the client can stop waiting after rejections. A correct core that accepted it gets it ordered.</summary>
+    /// <param name="answers">The responses to the latest submission.</param>
+    /// <param name="wasRejected">Whether the submission before was rejected too.</param>
+    /// <param name="domain">The domain.</param>
+    public static bool IsFinal(IEnumerable<PostAnswer> answers, bool wasRejected, DomainDescription domain) =>
+        answers.Count(answer => answer.Trouble is null) <= (wasRejected ? domain.Quorums.Faults : 0);
+
+    /// <summary>Returns the final rejections, with a caution if some core accepted the decision.</summary>
+    public static IReadOnlyList<string> Rejected(IReadOnlyList<string> rejections, IEnumerable<PostAnswer> answers) =>
+        string.Join(", ", answers.Where(answer => answer.Trouble is null).Select(answer => answer.Replica)) is { Length: > 0 } cores
+            ? [.. rejections, $"{cores} accepted it, so it may still take effect. See: massif history"]
+            : rejections;
+
     /// <summary>Returns the error for a decision whose outcome is unknown.</summary>
     public static IReadOnlyList<string> Unconfirmed(IEnumerable<PostAnswer> answers) =>
     [

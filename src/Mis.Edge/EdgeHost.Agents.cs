@@ -24,17 +24,23 @@ public sealed partial class EdgeHost
         _connections.Take(chunk.Connection, chunk.Bytes.Span, now);
         if (session?.AgentName is not { } agent) return;
         Agents.OnHeard(agent, now.Now);
-        if (session.Heartbeats != heartbeats) _pair?.OnAgentHeartbeat(agent);
+        if (session.Heartbeats != heartbeats) _pair?.OnAgent(agent, isDown: false);
     }
 
-    /// <summary>An agent that has failed over to the other machine of this edge is watched there.</summary>
-    private void OnAgentAtPartner(ReadOnlySpan<byte> agent) => Agents.Forget(Encoding.UTF8.GetString(agent));
+    /// <summary>The other machine of this edge has heard from an agent, or has reported it as down.</summary>
+    private void OnAgentAtPartner(in EdgeInput message, in ClockReading now)
+    {
+        var agent = Encoding.UTF8.GetString(message.Bytes.Span);
+        if (message.Count == 0) Agents.OnHeard(agent, now.Now, isAtPartner: true);
+        else Agents.Forget(agent);
+    }
 
     /// <summary>The cores raise an alarm for each of these events.</summary>
     private void ReportSilentAgents(in ClockReading now)
     {
         foreach (var agent in Agents.Check(now.Now, isReading: Accepts))
         {
+            _pair?.OnAgent(agent, isDown: true);
             _internal.Fill(_draft, EventActions.AgentDown, $"no heartbeat from the agent on {agent} for a minute", Read(now));
             _draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(agent));
             _pipeline?.Anonymise(_draft);

@@ -168,7 +168,7 @@ public sealed partial class EdgeHost : IInputHost
             case EdgeInputKind.Lost: OnLost(input, now); break;
             case EdgeInputKind.Gap: ReportGap(input, now); break;
             case EdgeInputKind.Durable: Ask(input, now); break;
-            case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.Agent: OnAgentAtPartner(input.Bytes.Span); break;
+            case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.Agent: OnAgentAtPartner(input, now); break;
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }

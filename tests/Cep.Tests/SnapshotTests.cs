@@ -79,7 +79,7 @@ public sealed class SnapshotTests
         var other = TestBatches.SnapshotOf(Busy().Engine);
         other[4] = 9;
         var engine = new CorrelationEngine(RuleSet.Of(TestBatches.Rule()));
-        Assert.Contains("Version 9", Assert.Throws<FormatException>(() => engine.Restore(other)).Message, StringComparison.Ordinal);
+        Assert.Contains("version 9", Assert.Throws<FormatException>(() => engine.Restore(other)).Message, StringComparison.Ordinal);
     }
 
     private static void AssertRefused(byte[] bytes) =>

@@ -12,7 +12,7 @@ public sealed class BlockEnforcementTests
     [Theory]
     [InlineData("edge1", CommandStage.Active, Applied, Enforcement.Enforced)]
     [InlineData("edge1", CommandStage.Active, "fetched by bouncer 'fw' at 192.0.2.1", Enforcement.Enforced)]
-    [InlineData("edge1", CommandStage.Active, "listed, but no firewall has fetched it", Enforcement.NotEnforced)]
+    [InlineData("edge1", CommandStage.Active, "listed, but no active firewall has fetched it", Enforcement.NotEnforced)]
     [InlineData("edge1", CommandStage.Active, null, Enforcement.Unknown)] // Release 0.1.0.
     [InlineData("edge1", CommandStage.Sent, null, Enforcement.Unknown)]
     [InlineData("edge1", CommandStage.Failed, Applied, Enforcement.NotEnforced)]

@@ -137,7 +137,7 @@ public sealed class FeedVoteTests
         Assert.Empty(_vote.Faults);
         _vote.Take(3, new(FeedMessageKind.Begin, Place("2.1")));
         Item(3, "4.1", "x");
-        Assert.Equal(["3 left out 3.1"], Faults());
+        Assert.Equal(["3 omitted 3.1"], Faults());
     }
 
     [Fact]

@@ -130,7 +130,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         async Task<byte[]> NextAsync(string question)
         {
             await Task.Delay(30); // All pages that a client reads at most take half a minute.
-            return Encoding.UTF8.GetBytes($$"""{"alarms":[],"next":{{++pages}},"dropped":0}""");
+            return Encoding.UTF8.GetBytes($$"""{"alarms":[],"next":{{++pages}},"oldest":1,"dropped":0}""");
         }
 
         await using var liar = await LyingReplica.StartAsync(_replicas.Domain.Certificate("core", "core4"), NextAsync);

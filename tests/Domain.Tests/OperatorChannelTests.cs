@@ -11,9 +11,9 @@ public sealed class OperatorChannelTests
     [InlineData(1, OperatorRole.Analyst, "payments", "massif domain upgrade")]
     public void Channels_of_an_operator_need_level_2_and_the_role_analyst(int level, OperatorRole role, string channel, string? error)
     {
-        using var test = new TestDomain();
+        using var made = new MadeDomain();
         using var keys = NodeKeys.Create();
-        var old = test.Describe();
+        var old = DomainDescription.Load(made.At("domain.yaml")).Domain!;
         DomainDescription With(params string[] channels) =>
             new(old.Name, old.Quorums.Faults, 0, old.PathFaults, 1, false, old.Nodes, old.Channels, old.Protocol, level)
             {

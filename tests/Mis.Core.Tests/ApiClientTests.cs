@@ -34,7 +34,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         var answers = new List<HttpResponseMessage>();
         for (var i = 0; i < limits.StreamsMax; i++) answers.Add(await AskAsync(Core(2 + (i % 2)), "/v1/stream/feed"));
         Assert.Equal(limits.StreamsPerClientMax, answers.Count(answer => answer.IsSuccessStatusCode));
-        Assert.Equal("4 live streams of the cores are open already, the most for one client", await ErrorOfAsync(answers[^1]));
+        Assert.Equal("limit of 4 live streams per client reached by the cores", await ErrorOfAsync(answers[^1]));
         Assert.Equal(limits.StreamsMax - limits.StreamsPerClientMax, _api.Refused["client_streams"]);
         Assert.True((await AskAsync(_domain.Operator(), "/v1/stream/feed")).IsSuccessStatusCode);
 

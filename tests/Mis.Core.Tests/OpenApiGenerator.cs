@@ -42,12 +42,20 @@ internal sealed class OpenApiGenerator
         var paths = new JsonObject();
         foreach (var endpoint in endpoints) (paths[endpoint.Path] ??= new JsonObject())[endpoint.Method.ToLowerInvariant()] = Of(endpoint);
         var error = new JsonObject { ["description"] = "The request failed.", ["content"] = Json(typeof(ApiError)) };
+        var user = new JsonObject
+        {
+            ["name"] = ApiEndpoint.UserHeader,
+            ["in"] = "header",
+            ["description"] = "Applies the read limits of this console user.",
+            ["schema"] = new JsonObject { ["type"] = "string" },
+        };
         var document = new JsonObject
         {
             ["paths"] = paths,
             ["components"] = new JsonObject
             {
                 ["securitySchemes"] = new JsonObject { ["certificate"] = new JsonObject { ["type"] = "mutualTLS" } },
+                ["parameters"] = new JsonObject { ["User"] = user },
                 ["responses"] = new JsonObject { ["Error"] = error },
                 ["schemas"] = _schemas.All(),
             },
@@ -61,8 +69,8 @@ internal sealed class OpenApiGenerator
     {
         var operation = new JsonObject { ["operationId"] = endpoint.Id, ["summary"] = endpoint.Summary };
         if (endpoint.Description is { } description) operation["description"] = description;
-        if (ApiParameter.Of(endpoint.RequestType) is [_, ..] parameters)
-            operation["parameters"] = new JsonArray([.. parameters.Select(parameter => Of(endpoint, parameter))]);
+        var user = new JsonObject { ["$ref"] = "#/components/parameters/User" };
+        operation["parameters"] = new JsonArray([.. ApiParameter.Of(endpoint.RequestType).Select(one => Of(endpoint, one)), user]);
         if (endpoint.Body is { } body)
             operation["requestBody"] = new JsonObject { ["required"] = true, ["description"] = body, ["content"] = Opaque(null) };
         var success = new JsonObject { ["description"] = endpoint.MediaType is null ? "Accepted." : "Success." };

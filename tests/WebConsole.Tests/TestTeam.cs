@@ -73,7 +73,7 @@ internal sealed class TestTeam : IAsyncDisposable
     {
         // A list counts only if it was signed in a later second. Those of the console are signed now.
         var (now, next) = (DateTimeOffset.UtcNow, DateTimeOffset.FromUnixTimeSeconds(Order.PeopleNow.Version + 1));
-        var time = kind != DecisionKind.People ? now : next > now.AddHours(-1) ? next : now.AddHours(-1);
+        var time = kind != DecisionKind.People ? now : next > now.AddMinutes(-5) ? next : now.AddMinutes(-5);
         Assert.Null(Order.Decide(SignedText.Sign(_domain, kind, "operator", _operatorKey, time, text).ToBytes()));
     }
 

@@ -178,7 +178,7 @@ internal static class AlarmCommand
         if (!work.Answered) await error.WriteLineAsync(WorkUnknown);
         if (!json && alarm.Edge.Length == 0) await output.WriteLineAsync("  none: the cores observed this themselves");
         foreach (var one in detail.Events)
-            await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {TailCommand.EventLine(one, asRulesSeeIt: true)}");
+            await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {EventLine.Of(one, asRulesSeeIt: true)}");
         foreach (var missing in detail.Missing)
             await error.WriteLineAsync($"{missing}: fewer than f+1 replicas report this event identically; they may have deleted it");
         if (alarm.EventsOmitted > 0) await error.WriteLineAsync($"{alarm.EventsOmitted} more events are counted but not listed.");

@@ -80,7 +80,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
             cancel);
         newest.Reverse();
         foreach (var one in newest)
-            await Text.WriteLineAsync(form.Json ? Output.Json(parse, one) : TailCommand.EventLine(one, asRulesSeeIt: true));
+            await Text.WriteLineAsync(form.Json ? Output.Json(parse, one) : EventLine.Of(one, asRulesSeeIt: true));
         return code;
     }
 

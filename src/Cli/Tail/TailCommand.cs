@@ -1,10 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Client.Queries;
-using Massif.Events;
 
 namespace Massif.Cli;
 
@@ -104,7 +102,7 @@ internal static class TailCommand
                     continue;
                 }
 
-                var line = request.Kind == TailKind.Alarms ? AlarmCommand.Line(AlarmInfo.Parse(entry.Json)) : EventLine(entry.Json);
+                var line = request.Kind == TailKind.Alarms ? AlarmCommand.Line(AlarmInfo.Parse(entry.Json)) : EventLine.Of(entry.Json);
                 await output.WriteLineAsync(json ? Output.Json(parse, entry.Json) : line);
                 if (++printed == count) break;
             }
@@ -122,33 +120,5 @@ internal static class TailCommand
         }
 
         return ExitCodes.Ok;
-    }
-
-    /// <summary>Returns an event as one line: time, edge, host, application, message.</summary>
-    /// <param name="json">The event.</param>
-    /// <param name="asRulesSeeIt">
-    /// True for the time that the rules use: the time of the edge, or for a replayed event the time in the line. False always gives
-    /// the time in the line.
-    /// </param>
-    public static string EventLine(string json, bool asRulesSeeIt = false)
-    {
-        using var document = JsonDocument.Parse(json);
-        var fields = document.RootElement;
-        string Text(string name) =>
-            fields.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String
-                ? Output.Printable(value.GetString()!)
-                : "-";
-        var isReplayed = fields.TryGetProperty("tags", out var tags) && tags.ValueKind == JsonValueKind.Array
-            && tags.EnumerateArray().Any(tag => tag.ValueEquals("replayed"));
-        var time = asRulesSeeIt && !isReplayed ? "event.created" : "@timestamp";
-        var origin = $"{Text(time)} {Text("event.id").Split('/')[0]} {Text("host.name")}";
-        if (Text("event.dataset") == ProbeFinding.Dataset)
-        {
-            var trigger = Text("process.name") is not "-" and var program ? $", triggered by {program}" : "";
-            return $"{origin} {ProbeFinding.Program}: {Text("message")} (probe {Text("rule.name")}{trigger})";
-        }
-
-        var process = Text("log.syslog.procid") is { } id and not "-" ? $"[{id}]" : "";
-        return $"{origin} {Text("process.name")}{process}: {Text("message")}";
     }
 }

@@ -36,6 +36,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
             var attempt = await AttemptAsync(SignedText.Sign(domain, kind, id, key, time, text), cancel);
             history = attempt.History;
             if (attempt.Errors is { } errors) return errors;
+            if (attempt.Entry is null && rulesBefore is not null) return [Changed]; // Signing again would undo the winner.
             if (attempt.Entry is not { } entry) continue;
             var before = history.LastOrDefault(past => IsRival(past) && past.Number < entry.Number);
             if (rulesBefore is null || before is null || before.Number == last?.Number) return [];
@@ -58,7 +59,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
         {
             var answers = await client.DecideAsync(decision.ToBytes(), cancel);
             var rejections = Submissions.Rejections(answers.Where(answer => !IsTransient(answer)), domain);
-            var isFinal = rejections.Count > 0 && (wasRejected || answers.All(answer => answer.Trouble is not null));
+            var isFinal = rejections.Count > 0 && Submissions.IsFinal(answers, wasRejected, domain);
             for (var poll = 0; poll < (isFinal ? 1 : PollsPerSubmission); poll++)
             {
                 await Submissions.PauseAsync(cancel);
@@ -76,7 +77,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
                     return new(history, null, null);
             }
 
-            if (isFinal) return new([], null, rejections);
+            if (isFinal) return new([], null, Submissions.Rejected(rejections, answers));
             if (TimeProvider.System.GetElapsedTime(began) > Submissions.Timeout) return new([], null, Submissions.Unconfirmed(answers));
             wasRejected = rejections.Count > 0;
         }

@@ -8,7 +8,7 @@ namespace Massif.Contracts;
 public static class EnforcementDetail
 {
     /// <summary>The detail of a block that is only on the edge's list.</summary>
-    public const string Listed = "listed, but no firewall has fetched it";
+    public const string Listed = "listed, but no active firewall has fetched it";
 
     private const string Applied = "applied by ";
     private const string Fetched = "fetched by ";

@@ -25,7 +25,7 @@ internal static class ApiRoutes
         CommandRoutes.Map(api);
         DecisionRoutes.Map(api);
         new RestartRoutes(api.Model, api.Responses, api.Limits, api.CountRejection).Map(api);
-        web.MapFallback(context => ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "no such path"));
+        web.MapFallback("{*path}", context => ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "no such path"));
     }
 
     // Errors of a request are reported to the client. They must not end the process.

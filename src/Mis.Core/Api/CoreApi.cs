@@ -25,6 +25,8 @@ namespace Massif.Mis.Core.Api;
 /// </remarks>
 public sealed class CoreApi : IAsyncDisposable
 {
+    private const int RequestLineBytesMax = 96 * 1024; // The longest filter and SQL, percent-encoded.
+
     private readonly DomainTrust _trust;
     private readonly CoreApiLimits _limits;
     private readonly ConnectionLimiter _door;
@@ -86,6 +88,7 @@ public sealed class CoreApi : IAsyncDisposable
         {
             options.AddServerHeader = false;
             options.Limits.MaxRequestBodySize = 0;
+            options.Limits.MaxRequestLineSize = RequestLineBytesMax;
             options.Limits.RequestHeadersTimeout = limits.HandshakeTimeout;
             options.Listen(endpoint, listen =>
             {

@@ -94,7 +94,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
         if (!client.Streams.TryTake(1))
         {
             refused("client_streams");
-            var reason = $"{client.Name} has reached the limit of {limits.StreamsPerClientMax} live streams per client";
+            var reason = $"limit of {limits.StreamsPerClientMax} live streams per client reached by {client.Name}";
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, reason);
             return false;
         }

@@ -21,8 +21,7 @@ internal sealed class AgentHost : IInputHost
     private const int SavePlaceMilliseconds = 250;
     private const int MessageBytesMax = 64 * 1024; // What an edge takes by default, with the facts before the text.
 
-    /// <summary>The name of this machine, which is also the name of the agent.</summary>
-    internal static readonly byte[] Machine = Encoding.UTF8.GetBytes(Environment.MachineName);
+    private static readonly byte[] Machine = Encoding.UTF8.GetBytes(Environment.MachineName);
 
     private readonly MessageQueue _queue;
     private readonly SenderConnections _connections;

@@ -168,7 +168,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
         private async Task SendHeartbeatsAsync(CancellationToken end)
         {
             var heartbeat = new ArrayBufferWriter<byte>();
-            RelpCommand.WriteHeartbeat(heartbeat, AgentHost.Machine);
+            RelpCommand.WriteHeartbeat(heartbeat, System.Text.Encoding.UTF8.GetBytes(System.Net.Dns.GetHostName()));
             using var timer = new PeriodicTimer(HeartbeatInterval);
             do await WriteAsync(heartbeat.WrittenMemory);
             while (await timer.WaitForNextTickAsync(end));

@@ -40,7 +40,7 @@ public sealed record EnforcementResult(long Number, IReadOnlyDictionary<string, 
 public sealed record FetchedBlocks(IReadOnlyCollection<string> Commands);
 
 /// <summary>All entries of the block list that firewalls have received. Each message replaces the previous one.</summary>
-/// <param name="Firewalls">For each such entry, the first firewall that fetched it.</param>
+/// <param name="Firewalls">For each such entry, an active firewall that fetched it.</param>
 public sealed record DeliveredBlocks(ImmutableDictionary<Block, string> Firewalls);
 
 /// <summary>What an edge knows of its surroundings, for its own limits.</summary>

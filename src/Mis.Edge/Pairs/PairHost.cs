@@ -128,8 +128,9 @@ internal sealed class PairHost
         Tell();
     }
 
-    /// <summary>Tells the other machine that an agent is connected to this one.</summary>
-    public void OnAgentHeartbeat(string agent) => _pair.Partner.Send(PairMessageKind.Agent, 0, Encoding.UTF8.GetBytes(agent));
+    /// <summary>Tells the other machine that an agent has sent a heartbeat to this one, or that this one reports it as down.</summary>
+    public void OnAgent(string agent, bool isDown) =>
+        _pair.Partner.Send(PairMessageKind.Agent, isDown ? 1UL : 0, Encoding.UTF8.GetBytes(agent));
 
     /// <summary>This machine has opened another stream.</summary>
     public void OnNewStream() => AddStreams();

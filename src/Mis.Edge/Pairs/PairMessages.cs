@@ -15,7 +15,7 @@ public enum PairMessageKind : byte
     /// <summary>A file with the state of an input that runs on one machine at a time.</summary>
     File = 3,
 
-    /// <summary>The name of an agent that sends its heartbeats to the sender. Requires feature level 2.</summary>
+    /// <summary>The name of an agent that is up (number 0) or reported as down (1). Requires feature level 2.</summary>
     Agent = 4,
 }
 

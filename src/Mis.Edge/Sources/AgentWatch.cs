@@ -20,6 +20,7 @@ public sealed class AgentWatch
     public const int TimeoutMs = 60_000;
 
     private const int CheckMs = 5_000;
+    private const int StandbyChecks = 3; // The other machine of a pair reports first, unless it has stopped too.
 
     private readonly Dictionary<string, long> _lastHeard = new(StringComparer.Ordinal); // The value of _checks at that time.
     private readonly Counters.Counter _watched;
@@ -41,7 +42,10 @@ public sealed class AgentWatch
     public string[] Save() => [.. _lastHeard.Keys.Order(StringComparer.Ordinal)];
 
     /// <summary>An agent has sent something, or was watched before the edge restarted.</summary>
-    public void OnHeard(string agent, Instant now)
+    /// <param name="agent">Its name.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="isAtPartner">Whether it has sent that to the other machine of a paired edge.</param>
+    public void OnHeard(string agent, Instant now, bool isAtPartner = false)
     {
         if (_lastHeard.Count == AgentsMax && !_lastHeard.ContainsKey(agent))
         {
@@ -49,7 +53,7 @@ public sealed class AgentWatch
             return;
         }
 
-        _lastHeard[agent] = _checks;
+        _lastHeard[agent] = _checks + (isAtPartner ? StandbyChecks : 0);
         _watched.Value = _lastHeard.Count;
         NextCheck ??= now.PlusMilliseconds(CheckMs);
     }

@@ -10,6 +10,9 @@ public sealed class PresenceWatch
     /// <summary>How often an edge without a link is probed through the relays, in milliseconds.</summary>
     public const int ProbeMs = 10_000;
 
+    /// <summary>How often a continuing absence is stated again after other replicas declared the node up, in milliseconds.</summary>
+    public const int RepeatMs = 3_600_000;
+
     private readonly SortedDictionary<ushort, Watched> _nodes = [];
 
     /// <summary>Starts watching nodes, none of which has a link yet.</summary>
@@ -61,12 +64,16 @@ public sealed class PresenceWatch
         {
             var phase = phaseOf(node);
             var timeout = watched.LastSeen.PlusMilliseconds(TimeoutMs);
-            // One absence ends one phase at most. Otherwise replicas that see a node and replicas that do not would take turns forever.
+            // One absence ends one phase an hour. Otherwise replicas that see a node and replicas that do not would take turns rapidly.
+            if (watched.MissedIn is null || now >= watched.RepeatAt)
+                (watched.MissedIn, watched.RepeatAt) = (null, now.PlusMilliseconds(RepeatMs));
             if (!watched.IsLinked && now >= timeout) watched.MissedIn ??= phase;
             if (phase.IsDown ? watched.IsPresent(now) : watched.MissedIn == phase) statements.Add(phase.EndedBy(node));
             if (watched.IsLinked) continue;
             if (watched.ProbeAt <= now) (watched.Nonce, watched.ProbeAt) = (probe(node), now.PlusMilliseconds(ProbeMs));
-            NextDeadline = Instant.Earlier(NextDeadline, Instant.Earlier(watched.ProbeAt, now < timeout ? timeout : null));
+            NextDeadline = Instant.Earlier(NextDeadline, Instant.Earlier(
+                watched.ProbeAt,
+                now < timeout ? timeout : now < watched.RepeatAt ? watched.RepeatAt : null));
         }
 
         return statements;
@@ -89,6 +96,9 @@ public sealed class PresenceWatch
 
         /// <summary>Gets or sets the phase in which the current absence reached the timeout.</summary>
         public NodePhase? MissedIn { get; set; }
+
+        /// <summary>Gets or sets when <see cref="MissedIn"/> is reset.</summary>
+        public Instant RepeatAt { get; set; }
 
         /// <summary>Returns whether there is recent evidence of the node. Not having timed out yet is no evidence.</summary>
         public bool IsPresent(Instant now) => IsLinked || (HasResponded && now < LastSeen.PlusMilliseconds(2 * ProbeMs));

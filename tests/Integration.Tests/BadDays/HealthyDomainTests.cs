@@ -37,7 +37,7 @@ public sealed class HealthyDomainTests
         Assert.Equal(0, code);
         // No warning, except that of a test machine without a time source.
         var others = output.Split('\n').Where(line => !line.Contains("follows no time source", StringComparison.Ordinal));
-        Assert.Contains("f = 1: agreed\n\n", string.Join('\n', others), StringComparison.Ordinal);
+        Assert.Contains("f = 1: agreed\nFeature level 2\n\n", string.Join('\n', others), StringComparison.Ordinal);
         Assert.DoesNotContain("detected", output, StringComparison.Ordinal);
     }
 

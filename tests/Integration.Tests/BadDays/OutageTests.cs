@@ -52,7 +52,7 @@ public sealed class OutageTests : IAsyncLifetime
         await It.StopHereAsync("edge1"); // It must still miss the agent, and its short restart must raise nothing.
         await It.StartHereAsync("edge1");
 
-        string[] names = ["edge2", "relay1", Environment.MachineName];
+        string[] names = ["edge2", "relay1", System.Net.Dns.GetHostName()];
         await Wait.UntilAsync(() => Task.FromResult(names.All(Paged().Contains)), () => $"notified of {string.Join(", ", Paged())}");
         Assert.InRange(stopped.Elapsed.TotalSeconds, 55, 90);
         await It.AgreeAsync(alarms: 3);

@@ -160,7 +160,8 @@ public sealed class CheckCommandTests : IAsyncLifetime
         for (var i = 0; i < 4; i++) await It.StopAsync(i);
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
-        const string Untested = "no replica responds: versions, rules, votes, clocks, disks, links, blocking, events, order, outputs\n";
+        const string Untested =
+            "no replica responds: versions, rules, votes, clocks, disks, links, outages, blocking, events, order, outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);
     }

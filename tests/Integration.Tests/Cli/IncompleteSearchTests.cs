@@ -132,7 +132,19 @@ public sealed class IncompleteSearchTests : OperatorCommands
         await StopAsync(3);
         var (code, output, error) = await RunAsync("search", "--count");
         Assert.Equal((0, "4\n"), (code, output));
-        Assert.Contains("too few cores are responding to agree on new events", error, StringComparison.Ordinal);
+        Assert.Contains("cannot reach consensus", error, StringComparison.Ordinal);
+        error = (await RunAsync("search", "--count", "--until", "2026-01-01T00:00:00Z")).Error; // The feed ended before that.
+        Assert.Contains("cannot reach consensus", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_search_warns_if_the_cores_respond_but_cannot_reach_consensus()
+    {
+        Keep(1, 1, 1, 1);
+        Replicas[0].Lie = status => status with { AgreementTrouble = "stalled" };
+        Assert.Equal("", (await RunAsync("search", "--count")).Error); // One core alone may be lying.
+        Replicas[1].Lie = Replicas[0].Lie;
+        Assert.Contains("cannot reach consensus", (await RunAsync("search", "--count")).Error, StringComparison.Ordinal);
     }
 
     protected override EventArchive? ArchiveOf(int replica)

@@ -237,9 +237,9 @@ public sealed class OperatorCommandTests : OperatorCommands
             """{"event.id":"edge1/7/1/0","@timestamp":"CLAIMED","event.created":"TRUSTED","message":"m"}""";
         const string Replayed =
             """{"event.id":"edge1/7/1/0","@timestamp":"CLAIMED","event.created":"TRUSTED","message":"m","tags":["replayed"]}""";
-        Assert.Equal("TRUSTED edge1 - -: m", TailCommand.EventLine(Live, asRulesSeeIt: true));
-        Assert.Equal("CLAIMED edge1 - -: m", TailCommand.EventLine(Replayed, asRulesSeeIt: true));
-        Assert.Equal("CLAIMED edge1 - -: m", TailCommand.EventLine(Live));
+        Assert.Equal("TRUSTED edge1 - -: m", EventLine.Of(Live, asRulesSeeIt: true));
+        Assert.Equal("CLAIMED edge1 - -: m", EventLine.Of(Replayed, asRulesSeeIt: true));
+        Assert.Equal("CLAIMED edge1 - -: m", EventLine.Of(Live));
     }
 
     [Fact]
@@ -249,7 +249,7 @@ public sealed class OperatorCommandTests : OperatorCommands
             {"event.id":"edge1/7/1/0","@timestamp":"T","event.dataset":"massif.probe","host.name":"web-1","process.name":"sshd",
              "log.syslog.procid":"200","rule.name":"guessing","message":"m"}
             """;
-        Assert.Equal("T edge1 web-1 massif-probe: m (probe guessing, triggered by sshd)", TailCommand.EventLine(Finding));
+        Assert.Equal("T edge1 web-1 massif-probe: m (probe guessing, triggered by sshd)", EventLine.Of(Finding));
     }
 
     [Theory]

@@ -12,7 +12,7 @@ public sealed class RuleVersionCommandTests : OperatorCommands
         foreach (var replica in Replicas) replica.Order = order;
         foreach (var file in Directory.GetFiles(DomainDirectory, "rules.yaml", SearchOption.AllDirectories))
             await File.WriteAllTextAsync(file, TextOf("own")); // These rules hold until the first change.
-        Assert.Equal("There are no versions before the next change of the rules.\n", (await DoAsync("rules", "history")).Output);
+        Assert.Equal("The rules have not been changed yet.\n", (await DoAsync("rules", "history")).Output);
         await ApplyAsync("one");
         await ApplyAsync("one", "two");
         await ApplyAsync("three");

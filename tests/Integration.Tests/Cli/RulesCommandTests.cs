@@ -179,7 +179,8 @@ public sealed class RulesCommandTests : IDisposable
     private static async Task<IReadOnlyList<JsonElement>> BacktestAsync(string[] files, params string[] others)
     {
         var result = await CommandLineTests.Run(["rules", "backtest", "--json", "--input", .. files, .. others]);
-        Assert.Equal((0, ""), (result.Code, result.Error));
+        Assert.Equal(0, result.Code);
+        Assert.Matches("^(Warning: .* with a missing key field .*\n)*$", result.Error);
         var lines = result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         return [.. lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line))];
     }

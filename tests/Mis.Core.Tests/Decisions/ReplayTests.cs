@@ -32,7 +32,7 @@ public sealed class ReplayTests
         var decision = rig.Sign(Alarms, "operator", Comment("a"));
         Assert.Null(rig.Order(decision));
         restored.Test.Restore(rig.Test.Snapshot());
-        Assert.Equal(rig.Test.Snapshot(), restored.Test.Snapshot());
+        Assert.Equal(rig.Test.Snapshot().Select(state => state.Bytes), restored.Test.Snapshot().Select(state => state.Bytes));
         var codes = new List<string?>();
         for (restored.Second = rig.Second; restored.Second < rig.Second + 1_200; restored.Second += 60) codes.Add(restored.Order(decision));
         Assert.Equal([Duplicate, Expired], codes.Distinct());
@@ -122,13 +122,13 @@ public sealed class ReplayTests
         var decision = after.Sign(DecisionKind.Rules, "operator", Rules.Replace("id: one", "id: two", StringComparison.Ordinal));
         Assert.Null(after.Order(decision));
 
-        var stored = after.Test.Snapshot();
+        var stored = after.Test.Snapshot().ConvertAll(state => state.Bytes);
         var text = string.Concat(stored.Concat(after.Test.Feed.Data.Select(data => data.ToArray())).Select(Encoding.UTF8.GetString));
         Assert.Contains("1 rule added: one", text, StringComparison.Ordinal);
         Assert.DoesNotContain("1 rule added: two", text, StringComparison.Ordinal);
 
         var restored = new DecisionRig(2);
-        restored.Test.Restore(stored);
+        restored.Test.Restore(after.Test.Snapshot());
         string[] lines = ["1 rule added: one", "1 rule added: two", "1 rule removed: one"];
         Assert.Equal(lines, restored.State.History.Decisions.SelectMany(one => one.Changes));
         Assert.Equal(lines, restored.State.EarlierRules.Versions.SelectMany(one => one.Changes));

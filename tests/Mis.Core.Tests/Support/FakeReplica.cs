@@ -97,7 +97,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
             draft.SetText(EventField.Message, Encoding.UTF8.GetBytes(message));
             Assert.True(IpAddress.TryParse(Encoding.UTF8.GetBytes(address), out var ip));
             draft.SetAddress(EventField.SourceAddress, ip);
-            if (channel is not null) draft.SetText(EventField.Channel, Encoding.UTF8.GetBytes(channel));
+            if (channel is not null) draft.Channel = EventChannel.Encode(channel);
             Assert.True(builder.TryAdd(draft));
         }
 

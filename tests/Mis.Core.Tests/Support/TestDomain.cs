@@ -39,9 +39,15 @@ internal sealed class TestDomain : IDisposable
     /// <summary>Returns the same domain with operators.</summary>
     public DomainDescription With(params DomainOperator[] operators) => At(FeatureLevels.Newest, operators);
 
-    /// <summary>Returns the same domain at a feature level, with operators.</summary>
-    public DomainDescription At(int level, params DomainOperator[] operators) =>
-        new(Name, 1, 0, 0, 1, demo: false, Domain.Nodes, Domain.Channels, Domain.Protocol, level) { Operators = operators };
+    /// <summary>Returns the same domain at a feature level, with operators and a gateway.</summary>
+    public DomainDescription At(int level, params DomainOperator[] operators)
+    {
+        var gateway = Domain.Nodes[^1] with { Index = new(5), Id = "gateway1", Role = NodeRole.Gateway };
+        return new(Name, 1, 0, 0, 1, demo: false, [.. Domain.Nodes, gateway], Domain.Channels, Domain.Protocol, level)
+        {
+            Operators = operators,
+        };
+    }
 
     /// <summary>Makes a certificate with its key; days below 0 give one that has expired.</summary>
     public X509Certificate2 Certificate(string role, string id, int days = 30)

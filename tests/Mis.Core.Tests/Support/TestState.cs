@@ -31,16 +31,16 @@ internal sealed class TestState
         return rejection;
     }
 
-    public List<byte[]> Snapshot() => [.. State.Applications.Select(application =>
+    public List<(string Name, byte[] Bytes)> Snapshot() => [.. State.Applications.Select(application =>
     {
         var bytes = new ArrayBufferWriter<byte>();
         application.Snapshot(bytes);
-        return bytes.WrittenSpan.ToArray();
+        return (application.Name, bytes.WrittenSpan.ToArray());
     })];
 
-    public void Restore(List<byte[]> snapshot)
+    public void Restore(List<(string Name, byte[] Bytes)> snapshot)
     {
-        foreach (var (application, bytes) in State.Applications.Zip(snapshot)) application.Restore(bytes);
+        foreach (var (name, bytes) in snapshot) State.Applications.Single(application => application.Name == name).Restore(bytes);
     }
 
     private long Last => State.History.Decisions is [.., var last] ? last.Number : 0;

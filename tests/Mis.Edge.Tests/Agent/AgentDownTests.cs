@@ -78,6 +78,18 @@ public sealed class AgentDownTests : IDisposable
         Assert.Empty(Pass(70));
     }
 
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void An_agent_of_the_other_machine_is_reported_unless_that_machine_has_done_so(bool partnerReports, int reports)
+    {
+        var heartbeat = new EdgeInput(EdgeInputKind.Partner, InputNumber: (int)PairMessageKind.Agent, Bytes: "web-1"u8.ToArray());
+        _it.TakeAtEdge(heartbeat);
+        Assert.Empty(Pass(70));
+        if (partnerReports) _it.TakeAtEdge(heartbeat with { Count = 1 });
+        Assert.Equal(reports, Pass(15).Count);
+    }
+
     [Fact]
     public void Nothing_is_reported_at_level_1()
     {

@@ -108,14 +108,16 @@ public sealed class NotifierTests
         Assert.Equal(3, told.Select(message => message.Id).Distinct().Count());
     }
 
-    [Fact]
-    public void What_stays_closed_whatever_comes_is_not_told_before_that_time()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void What_stays_closed_whatever_comes_is_not_told_before_that_time(bool hasCodes)
     {
         const string Id = "0123456789abcdef0123456789abcdef";
         Add(Id, "10.0.0.1", AlarmSeverity.High);
         Pass(5 * Second);
         Sent();
-        Do(new(AlarmDeed.Close) { Alarms = [Id], Until = DateTimeOffset.UnixEpoch.AddTicks((_now + (2 * Hour)) / 100) });
+        Do(new(AlarmDeed.Close) { Alarms = [Id], Until = DateTimeOffset.UnixEpoch.AddTicks((_now + (2 * Hour)) / 100) }, hasCodes);
         Pass(Hour);
         Add(Id, "10.0.0.1", AlarmSeverity.High, count: 8);
         Pass(5 * Second);
@@ -285,10 +287,11 @@ public sealed class NotifierTests
         return message;
     }
 
-    private PastDecision Do(AlarmAction action)
+    private PastDecision Do(AlarmAction action, bool hasCodes = false)
     {
         var time = DateTimeOffset.UnixEpoch.AddTicks(_now / 100);
-        var decision = new PastDecision(1, time, time, "alice", "alarms", 1, [.. action.Changes()]);
+        var decision = new PastDecision(1, time, time, "alice", "alarms", 1, [.. action.Describe().Select(ReleasedWording.Of)]);
+        if (hasCodes) decision = decision with { Changes = [], Details = action.Describe() };
         _notifier.Add(decision);
         return decision;
     }

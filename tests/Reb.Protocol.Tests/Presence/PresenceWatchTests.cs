@@ -94,6 +94,17 @@ public sealed class PresenceWatchTests
         Assert.Empty(Pass(600));
     }
 
+    /// <summary>The replicas that saw the node may have lost it since, and may be too few to confirm that alone.</summary>
+    [Fact]
+    public void A_continuing_absence_is_stated_again_after_an_hour()
+    {
+        Assert.Single(Pass(60));
+        Agree();
+        Agree();
+        Assert.Empty(Pass(3_500));
+        Assert.Equal(_phase.EndedBy(Edge), Assert.Single(Pass(100)));
+    }
+
     /// <summary>A cut ends the current phase.</summary>
     private IReadOnlyList<CoreStatement> Agree()
     {

@@ -49,7 +49,7 @@ public class DirectiveFileTests
         const string text = "<?xml version='1.0'?>\n<!DOCTYPE a [<!ENTITY a SYSTEM 'file:///etc/passwd'>]>\n<directives>&a;</directives>";
         var rule = Assert.Single(TranslateAll(text));
         Assert.Equal(RuleState.NotUnderstood, rule.State);
-        Assert.StartsWith("line 2: a DTD (<!DOCTYPE) is refused", rule.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("line 2: a DTD (<!DOCTYPE) is not allowed", rule.Reason, StringComparison.Ordinal);
     }
 
     [Fact]

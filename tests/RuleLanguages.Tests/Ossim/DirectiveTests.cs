@@ -103,8 +103,8 @@ public class DirectiveTests
 
     [Theory]
     [InlineData("""<rule plugin_id="99" plugin_sid="5" reliability="9"/>""", "no parser provides events for plugin 99 with plugin_sid 5")]
-    [InlineData("""<rule plugin_id="4003" plugin_sid="1" userdata3="x" reliability="9"/>""", "events of sshd have no USERDATA3")]
-    [InlineData("""<rule plugin_id="4003" plugin_sid="1" protocol="UDP" reliability="9"/>""", "events of sshd always have PROTOCOL tcp")]
+    [InlineData("""<rule plugin_id="4003" plugin_sid="1" userdata3="x" reliability="9"/>""", "sshd events have no USERDATA3")]
+    [InlineData("""<rule plugin_id="4003" plugin_sid="1" protocol="UDP" reliability="9"/>""", "sshd events always have PROTOCOL tcp")]
     [InlineData("""<rule category="1" reliability="9"/>""", "no parser provides OSSIM's event categories")]
     public void What_no_parser_gives_has_no_source(string rule, string reason)
     {

@@ -100,14 +100,14 @@ public class ModifierTests
     public void Half_a_character_is_a_mistake_and_not_the_end()
     {
         var text = SigmaEvents.OnCommands("selection: {CommandLine: x}").Replace("A rule", "A \uD83D", StringComparison.Ordinal);
-        Assert.Contains("half a character", SigmaEvents.Translate(text).Reason, StringComparison.Ordinal);
+        Assert.Contains("unpaired surrogate", SigmaEvents.Translate(text).Reason, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("CommandLine|never: x", "unknown modifier 'never'")]
     [InlineData("CommandLine|re: '(?=x)'", "this regular expression could take very long")]
     [InlineData("CommandLine|lt: x", "'lt' requires a number")]
-    [InlineData("CommandLine|hour: 99999999999999", "there is no hour")]
+    [InlineData("CommandLine|hour: 99999999999999", "invalid hour")]
     [InlineData("CommandLine|base64: 'a*'", "'base64' requires a string without wildcards")]
     [InlineData("CommandLine: {a: b}", "is a map, not a value")]
     public void What_is_not_understood_says_why(string test, string reason)

@@ -69,6 +69,10 @@ public sealed class StatementMutants
             Find: "watched.MissedIn ??= phase;",
             Replace: "watched.MissedIn = phase;",
             Replicas: 4, KilledBy: "One_absence_is_stated_once_although_other_replicas_see_the_node"),
+        new("A continuing absence is never stated again (T16)", "src/Reb.Protocol/Presence/PresenceWatch.cs",
+            Find: "watched.MissedIn is null || now >= watched.RepeatAt",
+            Replace: "watched.MissedIn is null",
+            Replicas: 4, KilledBy: "A_continuing_absence_is_stated_again_after_an_hour"),
     ];
 
     private static readonly Mutant[] OfDomain =

@@ -3,7 +3,7 @@ using Massif.Contracts;
 
 namespace Massif.Admin;
 
-/// <summary>Each edge is able to block, and each active block is enforced at one edge or more.</summary>
+/// <summary>Each edge is able to block, and each active block is enforced at all of its edges.</summary>
 internal sealed class BlockingCheck : IDomainCheck
 {
     private const int Shown = 3;
@@ -41,20 +41,20 @@ internal sealed class BlockingCheck : IDomainCheck
                 $"enforcement unknown: {Describe(unknown, Enforcement.Unknown)}", "check that the edge is connected and up to date");
         }
 
-        var failed = blocks.FindAll(block =>
-            block.Enforcement.State == Enforcement.Partial && block.Command.Edges.Any(place => place.State == CommandStage.Failed));
-        if (failed.Count > 0)
-            yield return Finding.Warning($"failed at some edges: {Targets(failed)}", $"massif command show {failed[0].Command.Id}");
+        if (blocks.FindAll(block => block.Enforcement.State == Enforcement.Partial) is [var first, ..] partial)
+        {
+            var edges = partial.SelectMany(block => block.Enforcement.Edges).Where(edge => edge.State != Enforcement.Enforced)
+                .Select(edge => edge.Edge).Distinct().Order(StringComparer.Ordinal).ToList();
+            yield return Finding.Warning($"not enforced at {List(edges)}: {Targets(partial)}", $"massif command show {first.Command.Id}");
+        }
     }
 
-    private static string Summary(List<Block> blocks)
+    private static string Summary(List<Block> blocks) => blocks.Count switch
     {
-        if (blocks.Count == 0) return "no active blocks, and no edge reports an enforcer failure";
-        var gaps = blocks.SelectMany(block => block.Enforcement.Edges).Where(edge => edge.State != Enforcement.Enforced)
-            .Select(edge => edge.Edge).Distinct().Order(StringComparer.Ordinal).ToList();
-        var enforced = blocks.Count == 1 ? "1 block is enforced" : $"{blocks.Count} blocks are enforced";
-        return gaps.Count == 0 ? enforced : $"{enforced}, but not at every edge: {List(gaps)}";
-    }
+        0 => "no active blocks, and no edge reports an enforcer failure",
+        1 => "1 block is enforced",
+        var count => $"{count} blocks are enforced",
+    };
 
     /// <summary>Lists blocks, and explains the state of the first one.</summary>
     private static string Describe(List<Block> blocks, Enforcement state) =>

@@ -124,7 +124,9 @@ internal sealed partial class DecisionsApi(
         cancel.ThrowIfCancellationRequested();
         _memory.Note(component, state.Version);
         if (state.NewSince(last).Select(one => one.Block.Command).ToHashSet() is { Count: > 0 } commands) fetched(commands);
-        delivered(written, BouncerOf(http, key));
+        // In nftables mode the firewall bouncer drops the prefix length of an IPv6 network.
+        delivered([.. written.Where(one => !isFirewall || one.Block.Range is not { IsIPv6: true, IsSingle: false })],
+            BouncerOf(http, key));
     }
 
     private async Task RefuseStrangerAsync(HttpContext http, CancellationToken cancel)

@@ -26,6 +26,7 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
     private const int HeaderBytesMax = 16 * 1024;
     private static readonly TimeSpan FirstByteTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan HeaderTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SilenceCheck = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
@@ -40,7 +41,8 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
     private readonly Socket _socket;
     private readonly WebApplication _web;
     private readonly Action<ImmutableDictionary<Block, string>> _publish;
-    private ImmutableDictionary<Block, string> _firewalls = ImmutableDictionary<Block, string>.Empty; // Listed blocks that were fetched.
+    private readonly BouncerDeliveries _deliveries = new();
+    private readonly ITimer _silence;
     private DecisionState _saved;
 
     private DecisionsEnforcer(DecisionsOptions options, EnforcerContext context, TimeProvider time)
@@ -56,6 +58,7 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
         _socket = TcpListenerCollector.Listen(options.Address);
         EndPoint = (IPEndPoint)_socket.LocalEndPoint!;
         _web = Build(api);
+        _silence = time.CreateTimer(_ => Publish(), null, SilenceCheck, SilenceCheck);
     }
 
     /// <summary>Gets the address on which it listens, with the actual port.</summary>
@@ -87,7 +90,8 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
         {
             failures = _list.Replace(blocks, _time.GetUtcNow());
             state = _list.State;
-            Publish(_firewalls.RemoveRange(_firewalls.Keys.Where(block => state.InForce.GetValueOrDefault(block.Range)?.Block != block)));
+            _deliveries.Remove(block => state.InForce.GetValueOrDefault(block.Range)?.Block != block);
+            Publish();
         }
 
         _counters.InForce(state.InForce.Count);
@@ -100,6 +104,7 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
     {
+        await _silence.DisposeAsync();
         using var late = new CancellationTokenSource(EndTimeout);
         await _web.StopAsync(late.Token);
         await _web.DisposeAsync();
@@ -133,16 +138,19 @@ internal sealed partial class DecisionsEnforcer : IEnforcer
         lock (_gate)
         {
             // The list may have changed while the response was being sent.
-            var first = decisions.Where(one => !_firewalls.ContainsKey(one.Block))
-                .Where(one => _list.State.InForce.GetValueOrDefault(one.Block.Range) == one);
-            Publish(_firewalls.AddRange(first.Select(one => KeyValuePair.Create(one.Block, firewall))));
+            var listed = decisions.Where(one => _list.State.InForce.GetValueOrDefault(one.Block.Range) == one);
+            _deliveries.Add(firewall, listed.Select(one => one.Block), _time.GetUtcNow());
+            Publish();
         }
     }
 
-    /// <summary>Publishes a snapshot with added or removed entries. The caller holds the lock, which keeps snapshots in order.</summary>
-    private void Publish(ImmutableDictionary<Block, string> firewalls)
+    /// <summary>Publishes the deliveries if they have changed. The lock keeps the snapshots in order.</summary>
+    private void Publish()
     {
-        if (firewalls.Count != _firewalls.Count) _publish(_firewalls = firewalls);
+        lock (_gate)
+        {
+            if (_deliveries.TakeChange(_time.GetUtcNow()) is { } fetched) _publish(fetched);
+        }
     }
 
     private WebApplication Build(DecisionsApi api)

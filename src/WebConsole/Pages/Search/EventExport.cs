@@ -47,7 +47,9 @@ internal static class EventExport
             var gap = request.Scope != answer.Scope
                 ? (await client.KeptSinceAsync(answer, cancel)).FirstOrDefault(kept => kept.IsIncomplete && kept.Concerns(span.Since))
                 : null;
-            if (answer.Json is not { } page || gap is not null)
+            var lag = request.Scope is null ? await client.GetLagAsync(answer, span.Until, cancel) : null;
+            var behind = lag is { Reason: SearchLagReason.ArchiveBehind } ? $"{lag.Message} Try again, or choose an earlier end." : null;
+            if (answer.Json is not { } page || gap is not null || behind is not null)
             {
                 // A file that lacks events would look complete, so the browser must see a broken one.
                 if (context.Response.HasStarted)
@@ -57,7 +59,7 @@ internal static class EventExport
                 }
 
                 context.Response.StatusCode = StatusCodes.Status502BadGateway;
-                await context.Response.WriteAsync(gap?.Sentence(Text.DateClock) ?? answer.Trouble ?? "", cancel);
+                await context.Response.WriteAsync(gap?.Sentence(Text.DateClock) ?? behind ?? answer.Trouble ?? "", cancel);
                 return;
             }
 

@@ -47,8 +47,7 @@ public static class DecisionMaker
         while (true)
         {
             var rejections = Submissions.Rejections(answers.Where(answer => answer.Code != RejectionCodes.Busy), domain);
-            // A core that accepted it may still get it ordered, and then only the receipt counts.
-            var isFinal = rejections.Count > 0 && (wasRejected || answers.All(answer => answer.Trouble is not null));
+            var isFinal = rejections.Count > 0 && Submissions.IsFinal(answers, wasRejected, domain);
             var polls = isFinal || answers.Any(answer => answer.Code == RejectionCodes.Busy) ? 1 : PollsPerSubmission;
             for (var poll = 0; poll < polls; poll++)
             {
@@ -60,7 +59,7 @@ public static class DecisionMaker
                 return Submissions.Rejections(explained, domain) is [_, ..] lines ? lines : [$"The cores rejected it: {receipt.Code}."];
             }
 
-            if (isFinal) return rejections;
+            if (isFinal) return Submissions.Rejected(rejections, answers);
             if (TimeProvider.System.GetElapsedTime(began) > Submissions.Timeout) return Submissions.Unconfirmed(answers);
             wasRejected = rejections.Count > 0;
             answers = await client.DecideAsync(decision.ToBytes(), cancel);
