@@ -81,7 +81,8 @@ public sealed class DecisionMakerTests : IAsyncLifetime, IDisposable
         Begin(2);
         _replicas.Replicas[0].Order = null; // It accepts everything, and has a receipt for everything.
         var errors = await MakeAsync(DecisionKind.Alarms, "do: unexcept\nexception: 7");
-        Assert.StartsWith("core2, core3, core4: ", Assert.Single(errors), StringComparison.Ordinal);
+        Assert.StartsWith("core2, core3, core4: ", errors[0], StringComparison.Ordinal);
+        Assert.StartsWith("core1 accepted it, so it may still take effect", errors[1], StringComparison.Ordinal);
     }
 
     private void Begin(int level)

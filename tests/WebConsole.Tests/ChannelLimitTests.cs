@@ -41,6 +41,9 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
     public async Task An_export_has_only_what_the_person_may_see()
     {
         using var bob = await _team.SignInAsync("bob", PersonRole.Viewer);
+        using (var behind = await bob.GetAsync("/export?range=30d")) // The feed also has alarms, so it is ahead of the archive.
+            Assert.StartsWith("The archive is behind", await behind.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        _archive.Open.Commit(100);
         Assert.Equal(["host1", "host2"], await HostsAsync(bob, ""));
         await LimitAsync(bob, "payments");
         Assert.Equal(["host2"], await HostsAsync(bob, ""));

@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Nodes;
 using Massif.Cli;
 using Massif.Domain;
 using Massif.Hosting;
@@ -34,6 +36,7 @@ internal sealed class RecordedDomain : IAsyncDisposable
             TarFile.ExtractToDirectory(archive, _root.FullName, overwriteFiles: false);
         Environment.CurrentDirectory = _root.FullName;
         Relocate(".");
+        RelocateFollowedFile("agent/data/inputs/app/position", "agent/app.log");
     }
 
     public static string Host { get; } = OwnAddress.Value.ToString();
@@ -109,6 +112,16 @@ internal sealed class RecordedDomain : IAsyncDisposable
         NodeRole.Gateway => GatewayNode.StartAsync(config, actors, logger),
         _ => RelayNode.StartAsync(config, actors, default, () => false, logger),
     };
+
+    /// <summary>An input knows a file by path and inode, which unpacking has changed. The recorded offset stays.</summary>
+    private static void RelocateFollowedFile(string position, string file)
+    {
+        var state = JsonNode.Parse(File.ReadAllText(position))!;
+        using var stat = Process.Start(new ProcessStartInfo("stat", ["--format=%i", file]) { RedirectStandardOutput = true })!;
+        state["Files"]![0]!["Inode"] = JsonNode.Parse(stat.StandardOutput.ReadToEnd());
+        state["Files"]![0]!["Path"] = Path.GetFullPath(file);
+        File.WriteAllText(position, state.ToJsonString());
+    }
 
     /// <summary>Signs a certificate again with the recorded CA key, unchanged except that it is valid today.</summary>
     private static void Redate(string file)

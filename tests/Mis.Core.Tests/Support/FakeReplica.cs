@@ -133,6 +133,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
             OutputsResponse when Outputs is var (text, version) => new OutputsResponse(text, version),
             RulesResponse { Version: 0 } => new RulesResponse(Rules.Text, Rules.Version),
             IReadOnlyList<PastDecision> => History ?? (Order is null ? OneDecision : null),
+            null when Order is null && typeof(T) == typeof(Receipt) => new Receipt("", 1, null),
             _ => null,
         };
         return Task.FromResult((T?)own ?? result);
