@@ -18,6 +18,8 @@ TEXT
 
 # These projects only compute. The others have tests with real timeouts, which never run beside CPU-bound ones.
 cpu_bound=" Architecture Cep Conformance Domain Events Get Reb.Protocol RuleLanguages Simulation Storage "
+# These start first, so that no lane is left alone with one of them at the end.
+longest=" Client Integration Mis.Edge "
 
 run_project() { # log name, project, filter expression
   local directory=tests/$2/bin/Release/net10.0
@@ -116,7 +118,7 @@ run_tier() { # tier, filter
     project=$(basename "$project" .csproj)
     [[ $tier == Fast ]] || mentions "$project" "Tier\.(FastAnd)?$tier\)" || continue
     if [[ $cpu_bound == *" ${project%.Tests} "* ]]; then cpu+=("$project"); continue; fi
-    timed+=("$project")
+    if [[ $longest == *" ${project%.Tests} "* ]]; then timed=("$project" ${timed[@]+"${timed[@]}"}); else timed+=("$project"); fi
     if [[ $tier != System ]] && mentions "$project" 'TestLoad\.Cpu\)'; then cpu+=("$project"); fi
   done
   rm -rf "$results"
