@@ -118,16 +118,8 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
 
         public async Task InitializeAsync()
         {
-            var channels = _certificates.Domain.Channels;
-            var domain = new DomainDescription(
-                "test", 1, 0, 0, 1, false, _certificates.Domain.Nodes, [.. channels, channels[0] with { Name = "payments" }], new(),
-                FeatureLevels.Newest)
-            {
-                Operators =
-                [
-                    new("operator", OperatorRole.Admin, null!), new("auditor", OperatorRole.Analyst, null!) { Channels = ["payments"] },
-                ],
-            };
+            var domain = _certificates.With(
+                new("operator", OperatorRole.Admin, null!), new("auditor", OperatorRole.Analyst, null!) { Channels = ["payments"] });
             const string Users = """
                 people:
                   - {name: ann, role: administrator}

@@ -5,6 +5,7 @@ namespace Massif.Packaging.Tests;
 public sealed class PackageTests(Packages packages)
 {
     [ToolFact("lintian")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Lintian_finds_no_error() =>
         await Bash.RunAsync(
             """printf '%s\0' "$1"/*.deb | xargs -0 -n 1 -P 2 lintian --allow-root --fail-on error""", await packages.DirectoryAsync());
@@ -41,6 +42,7 @@ public sealed class PackageTests(Packages packages)
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_demo_runs_from_the_tool_package()
     {
         using var elsewhere = new TemporaryDirectory();

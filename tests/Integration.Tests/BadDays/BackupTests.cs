@@ -26,6 +26,7 @@ public sealed class BackupTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restored_edge_loses_nothing_of_its_backup_and_sends_nothing_twice()
     {
         await SendAsync(100);

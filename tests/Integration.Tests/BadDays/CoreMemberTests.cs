@@ -21,6 +21,7 @@ public sealed class CoreMemberTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_member_is_added_helps_dies_and_is_removed_while_the_cores_agree()
     {
         var address = It.Description.Replicas[0].Addresses[0].Host;

@@ -17,6 +17,7 @@ public sealed partial class PairTests
     private int _written;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Two_processes_are_one_edge_and_read_a_shared_file_in_turns()
     {
         await using var domain = new LiveDomain(options => options with { Relays = 0 });

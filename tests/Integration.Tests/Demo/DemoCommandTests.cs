@@ -94,6 +94,7 @@ public sealed partial class DemoCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Its_listeners_are_open_when_it_names_them_and_asked_to_stop_it_ends_every_process_and_leaves_no_directory()
     {
         using var demo = Start("--listen-tls", "--listen-relp");

@@ -39,11 +39,12 @@ internal sealed class TestDomain : IDisposable
     /// <summary>Returns the same domain with operators.</summary>
     public DomainDescription With(params DomainOperator[] operators) => At(FeatureLevels.Newest, operators);
 
-    /// <summary>Returns the same domain at a feature level, with operators and a gateway.</summary>
+    /// <summary>Returns the same domain at a feature level, with operators, a gateway and a second channel.</summary>
     public DomainDescription At(int level, params DomainOperator[] operators)
     {
         var gateway = Domain.Nodes[^1] with { Index = new(5), Id = "gateway1", Role = NodeRole.Gateway };
-        return new(Name, 1, 0, 0, 1, demo: false, [.. Domain.Nodes, gateway], Domain.Channels, Domain.Protocol, level)
+        var payments = Domain.Channels[0] with { Name = "payments" };
+        return new(Name, 1, 0, 0, 1, demo: false, [.. Domain.Nodes, gateway], [.. Domain.Channels, payments], Domain.Protocol, level)
         {
             Operators = operators,
         };
