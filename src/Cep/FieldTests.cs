@@ -107,7 +107,7 @@ internal sealed class FieldTests : IConditionMaker<Condition, ConditionField>
 
     private static bool IsWord(ConditionField field, Token op) => field.Kind is FieldKind.Text or FieldKind.Word
         ? field.Kind == FieldKind.Word
-        : throw new MistakeException(op, $"'{op.Text}' works only with texts; '{field.Name}' is not a text");
+        : throw new MistakeException(op, $"'{op.Text}' works only with text fields; '{field.Name}' is not a text field");
 
     // An event that has no word in the field has number 0.
     private static WordIn WordsWith(EventField field, Func<string, bool> isWanted) => new(

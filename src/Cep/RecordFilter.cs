@@ -127,7 +127,7 @@ internal sealed class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICo
 
     private static RecordField<T> OfText(RecordField<T> field, Token op) => field.Kind is FieldKind.Text or FieldKind.Word
         ? field
-        : throw new MistakeException(op, $"'{op.Text}' works only with texts; '{field.Name}' is not a text");
+        : throw new MistakeException(op, $"'{op.Text}' works only with text fields; '{field.Name}' is not a text field");
 
     private static bool TryReadNumber(string text, out long number) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number);

@@ -63,7 +63,7 @@ internal static class StatusVote
             return $"{string.Join(", ", names)}; at most {options.Faults} may be";
         }
 
-        if (replicas.Count(replica => replica.Report?.OrderTrouble is not null) >= options.OneCorrect) return "correlation stands still";
+        if (replicas.Count(replica => replica.Report?.OrderTrouble is not null) >= options.OneCorrect) return "correlation is stalled";
         if (SaidByOneCorrect(replicas, options.OneCorrect, report => report.StreamTroubles).FirstOrDefault() is { } waiting) return waiting;
         return streams.Find(stream => stream.Seq == 0) is { } odd
             ? $"fewer than {options.OneCorrect} replicas agree about incarnation {odd.Incarnation} of {odd.Edge}"

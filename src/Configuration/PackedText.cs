@@ -35,7 +35,7 @@ public static class PackedText
         var packed = new byte[Base64.GetMaxDecodedFromUtf8Length(base64.Length)];
         mistake = "is not base64";
         if (!Convert.TryFromBase64Chars(base64, packed, out var length)) return null;
-        mistake = "is not a text that was packed with Brotli, or is longer than 16 MiB";
+        mistake = "is not Brotli-compressed text, or exceeds 16 MiB";
         var plain = new byte[BytesMax];
         return BrotliDecoder.TryDecompress(packed.AsSpan(0, length), plain, out var read) ? Encoding.UTF8.GetString(plain, 0, read) : null;
     }

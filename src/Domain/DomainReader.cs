@@ -66,7 +66,7 @@ internal static partial class DomainReader
         }
 
         if (nodesAreFine && nodes.Exists(node => node.Since > epoch))
-            map.Error("nodes", "a node belongs to the domain since a later epoch than this one");
+            map.Error("nodes", "a node joins in a later epoch than the current one");
         return errors.Count > before
             ? null
             : new(name, faults, recovering, pathFaults, epoch, demo, nodes, channels, protocol, level)
@@ -98,7 +98,7 @@ internal static partial class DomainReader
         foreach (var item in map.Maps("operators", 0, 64))
         {
             var id = item.Text("id", pattern: Name(), allowed: NameForm);
-            if (operators.Exists(other => other.Id == id)) item.Error("id", $"\"{id}\" is the id of two operators");
+            if (operators.Exists(other => other.Id == id)) item.Error("id", $"\"{id}\" is a duplicate operator ID");
             var role = item.Enum<OperatorRole>("role");
             var key = item.Value("signature_key", SignatureKey, "an Ed25519 public key: SubjectPublicKeyInfo in base64");
             var channels = ChannelNames(item);
@@ -127,7 +127,7 @@ internal static partial class DomainReader
         foreach (var item in map.Maps("channels", 1, 16))
         {
             var name = item.Text("name", pattern: Name(), allowed: NameForm);
-            if (channels.Any(channel => channel.Name == name)) item.Error("name", $"\"{name}\" is the name of two channels");
+            if (channels.Any(channel => channel.Name == name)) item.Error("name", $"\"{name}\" is a duplicate channel name");
             channels.Add(new(name, item.Enum<StreamClass>("class"), item.Enum<ChannelPaths>("paths")));
             item.End();
         }
@@ -144,7 +144,7 @@ internal static partial class DomainReader
         foreach (var item in map.Maps("nodes", 1, NodesMax))
         {
             var node = Node(item, (ushort)nodes.Count);
-            if (node.Id.Length > 0 && !ids.Add(node.Id)) item.Error("id", $"\"{node.Id}\" is the id of two nodes");
+            if (node.Id.Length > 0 && !ids.Add(node.Id)) item.Error("id", $"\"{node.Id}\" is a duplicate node ID");
             TakeKey("public_key", node.PublicKey.Length > 0 ? Convert.ToBase64String(node.PublicKey.Span) : null);
             if (node.Role != NodeRole.Retired)
             {

@@ -23,7 +23,7 @@ public sealed record NodeFault(long Time, uint Epoch, string Node, string Kind, 
     /// <summary>Reads what <see cref="ToJson"/> returned.</summary>
     /// <exception cref="JsonException">It is something else.</exception>
     public static NodeFault FromJson(ReadOnlySpan<byte> json) =>
-        JsonSerializer.Deserialize(json, FaultJsonContext.Default.NodeFault) ?? throw new JsonException("This is no fault.");
+        JsonSerializer.Deserialize(json, FaultJsonContext.Default.NodeFault) ?? throw new JsonException("This is not a fault.");
 
     /// <summary>Returns the fault as JSON; equal faults give equal bytes.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, FaultJsonContext.Default.NodeFault);

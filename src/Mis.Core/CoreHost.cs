@@ -122,7 +122,7 @@ public sealed class CoreHost
     public Rejection? Decide(ReadOnlySpan<byte> decision, DateTimeOffset now)
     {
         if (!SignedText.TryParse(decision, out var text))
-            return new(RejectionCodes.Malformed, "it is not a signed decision, or longer than 512 KiB");
+            return new(RejectionCodes.Malformed, "it is not a signed decision, or exceeds 512 KiB");
         if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
         return State.Decisions.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100) ?? _replica.Order.Submit(decision);
@@ -137,8 +137,8 @@ public sealed class CoreHost
         ArgumentNullException.ThrowIfNull(request);
         if (request.Decision.Refusal(_domain) is { } refusal) return refusal;
         // No cut has a restart, so nothing ends one that was given up. A faulty core could keep it, and give it to others in an outage.
-        if (request.Sender != request.Decision.Operator) return "a restart counts only from the operator who signed it";
-        if (Replica.Voters.Health.Trouble is null) return "the cores can agree, so nothing has to be restarted";
+        if (request.Sender != request.Decision.Operator) return "a restart must be sent by the operator who signed it";
+        if (Replica.Voters.Health.Trouble is null) return "the cores have a quorum, so no restart is needed";
         return _replica.Order.Restart(request.Decision, request.State, request.Seen);
     }
 

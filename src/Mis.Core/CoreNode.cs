@@ -158,7 +158,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         if (replica.Voters.Health.Trouble is { } agreement) return agreement;
         // Whoever restarts the cores one by one must wait for this one before the next.
         if (replica.Voters.Own == VoterState.Starting) return "this replica has just started and does not vote yet";
-        return replica.Kernel.Journal.Trouble is { } disk ? $"this replica keeps no new batches: {disk}" : replica.Order.Trouble;
+        return replica.Kernel.Journal.Trouble is { } disk ? $"this replica cannot store new batches: {disk}" : replica.Order.Trouble;
     }
 
     /// <summary>Tells the order that others are in the next epoch; it knows whether this replica still needs something here.</summary>

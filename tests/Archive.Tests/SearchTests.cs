@@ -295,7 +295,7 @@ public sealed class SearchTests
         for (var i = 0; i < 42; i++) archive.With([.. Enumerable.Range(1, 400).Select(n => $"{i} {n} {new string('x', 1_100)}")]);
         var question = archive.All() with { Result = SearchResult.Values, Field = EventField.Message };
         var wrong = Assert.Throws<SearchException>(() => archive.Ask(question));
-        Assert.Contains("too long to be counted", wrong.Message, StringComparison.Ordinal);
+        Assert.Contains("too long to count", wrong.Message, StringComparison.Ordinal);
         Assert.StartsWith("{\"values\":", archive.Ask(question with { Last = 9 }), StringComparison.Ordinal);
     }
 

@@ -104,7 +104,7 @@ public sealed class PredicateTests
     [InlineData("user.name in root", 14, "'(' and a list of values")]
     [InlineData("user.name in (root bob)", 20, "',' or ')'")]
     [InlineData("user.name < 5", 11, "'<' works only with numbers")]
-    [InlineData("source.port starts_with 5", 13, "'starts_with' works only with texts")]
+    [InlineData("source.port starts_with 5", 13, "'starts_with' works only with text fields")]
     [InlineData("source.port == ssh", 16, "'ssh' is not a number")]
     [InlineData("source.ip == nowhere", 14, "'nowhere' is not an IP address")]
     [InlineData("event.outcome == failed", 18, "allowed are success, failure, unknown")]

@@ -86,7 +86,7 @@ public sealed class StatusVoteTests
     [InlineData(2, false)]
     public void A_domain_whose_correlation_stands_still_is_not_agreed(int standing, bool agreed)
     {
-        var still = Report("a", "edge1") with { OrderTrouble = "correlation stands still" };
+        var still = Report("a", "edge1") with { OrderTrouble = "correlation is stalled" };
         var answers = Enumerable.Range(0, 4).Select(i => i < standing ? (still, ReplicaState.Agrees, null) : Answer("a"));
         Assert.Equal(agreed, StatusVote.Count(Options, [.. answers]).Agreed);
     }

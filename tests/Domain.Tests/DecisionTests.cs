@@ -109,7 +109,7 @@ public sealed class DecisionTests : IDisposable
         using var other = new MadeDomain(); // All its nodes have other keys.
         var strangers = DomainEdit.Next(_domain, DomainDescription.Load(other.At("domain.yaml")).Domain!);
         Assert.Contains(
-            "nodes only 0 of the present cores would stay, and 3 are needed. Replace or remove fewer at a time", Mistakes(strangers));
+            "nodes only 0 of the current cores would remain, but 3 are needed. Replace or remove fewer at a time", Mistakes(strangers));
     }
 
     [Fact]

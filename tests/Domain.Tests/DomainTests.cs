@@ -106,7 +106,7 @@ public sealed class DomainTests
     [InlineData(
         "t: 1", "t: 2",
         "t: t = 2 needs 2t + 1 = 5 node-disjoint paths, so 4 relays; with 2 the topology gives t = 1 (allowed: 0 to 1)")]
-    [InlineData("id: core2", "id: core1", "nodes[1].id: \"core1\" is the id of two nodes")]
+    [InlineData("id: core2", "id: core1", "nodes[1].id: \"core1\" is a duplicate node ID")]
     [InlineData(
         "id: core2", "id: Core2",
         "nodes[1].id: is \"Core2\" (allowed: a lower-case letter, then up to 39 lower-case letters, digits and hyphens, " +
@@ -134,7 +134,7 @@ public sealed class DomainTests
         "q: unknown key (allowed: channels, demo, epoch, f, feature_level, k, name, nodes, operators, previous_f, protocol, " +
         "restart_state, t)")]
     [InlineData("role: relay", "role: edge\n    api: \"127.0.0.1:9\"", "nodes[4].api: only a core has an API")]
-    [InlineData("name: urgent", "name: events", "channels[1].name: \"events\" is the name of two channels")]
+    [InlineData("name: urgent", "name: events", "channels[1].name: \"events\" is a duplicate channel name")]
     public void Each_wrong_relation_is_said(string old, string changed, string error)
     {
         using var made = new MadeDomain();

@@ -32,9 +32,9 @@ public sealed class PeopleTests : IDisposable
     {
         Assert.Null(Refusal("console1/alice", DecisionKind.Rules));
         Assert.Null(Refusal("console1/alice@example.org", DecisionKind.People));
-        Assert.Equal("\"console1\" is a console, which decides nothing without a person", Refusal("console1", DecisionKind.Rules));
+        Assert.Equal("\"console1\" is a console, which can sign only on behalf of a user", Refusal("console1", DecisionKind.Rules));
         Assert.Equal(
-            "\"console1/alice\" has the role console, which may not decide this", Refusal("console1/alice", DecisionKind.Domain));
+            "\"console1/alice\" has the role console, which does not permit this", Refusal("console1/alice", DecisionKind.Domain));
     }
 
     [Fact]
@@ -116,8 +116,8 @@ public sealed class PeopleTests : IDisposable
     [InlineData("{name: a}", "people[0].role: is missing")]
     [InlineData("{name: a, role: viewer, password: x}", "people[0].password: unknown key")]
     [InlineData("{name: a, role: viewer, channels: [{}]}", "people[0].channels[0]: is not the name of a channel")]
-    [InlineData("{name: a, role: administrator, channels: [events]}", "people[0].channels: an administrator decides for all channels")]
-    [InlineData("{name: a, role: viewer}, {name: a, role: analyst}", "people[1].name: \"a\" is the name of two people")]
+    [InlineData("{name: a, role: administrator, channels: [events]}", "people[0].channels: an administrator always has all channels")]
+    [InlineData("{name: a, role: viewer}, {name: a, role: analyst}", "people[1].name: \"a\" is a duplicate user name")]
     public void A_mistake_is_told(string people, string message)
     {
         var errors = new ConfigErrors();

@@ -203,8 +203,8 @@ public sealed class AlarmCasesTests : IDisposable
         Assert.Equal(2, _taken.Count);
         var ended = Assert.Single(_cases.After(0).Exceptions).Exception;
         Assert.Equal((At(30), "bob"), (ended.Until, ended.EndedBy));
-        Assert.Equal("there is no exception 1 that still holds", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 1 }));
-        Assert.Equal("there is no exception 2 that still holds", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 2 }));
+        Assert.Equal("there is no active exception 1", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 1 }));
+        Assert.Equal("there is no active exception 2", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 2 }));
     }
 
     [Theory]
@@ -304,7 +304,7 @@ public sealed class AlarmCasesTests : IDisposable
     {
         var id = $"{1:x32}";
         for (var i = 0; i < AlarmCases.ExceptionsMax; i++) Do(20 + i, "ann", Exception(id, until: 10_000));
-        Assert.Equal("there are 500 exceptions already; end some of them", Refusal(600, "ann", Exception(id, until: 10_000)));
+        Assert.Equal("the limit of 500 exceptions is reached; remove some", Refusal(600, "ann", Exception(id, until: 10_000)));
         Do(601, "ann", new(AlarmDeed.Unexcept) { Exception = 7 });
         Do(602, "ann", Exception(id, until: 10_000));
         var numbers = _cases.After(0).Exceptions.Select(one => one.Exception.Number).ToList();

@@ -91,7 +91,7 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         var never = ada.Page.GetByLabel("Never blocked");
         await never.FillAsync("198.51.100.7/24");
         await Button(ada, "Preview").ClickAsync();
-        await ada.Page.GetByText("give either 198.51.100.7 or 198.51.100.0/24").WaitForAsync();
+        await ada.Page.GetByText("use either 198.51.100.7 or 198.51.100.0/24").WaitForAsync();
         await never.FillAsync("198.51.100.0/24");
         await ada.Page.GetByLabel("network blocks").CheckAsync();
         await ada.CheckBothAsync("the form for the policy");

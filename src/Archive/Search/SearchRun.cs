@@ -206,9 +206,9 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
             if (!sum.TryGetValue(key, out var before) && key is string text) characters += text.Length;
             sum[key] = before + count;
             if (characters > CharactersMax)
-                throw new SearchException("the different values are too long to be counted; narrow the condition or the time");
+                throw new SearchException("the distinct values are too long to count; narrow the query or the time range");
             if (sum.Count > ValuesMax)
-                throw new SearchException(string.Create(CultureInfo.InvariantCulture, $"there are more than {ValuesMax} different values"));
+                throw new SearchException(string.Create(CultureInfo.InvariantCulture, $"there are more than {ValuesMax} distinct values"));
         }
 
         return sum;

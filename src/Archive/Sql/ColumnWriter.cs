@@ -112,7 +112,7 @@ internal sealed unsafe class ColumnWriter : IDisposable
     private static void Check(DuckDBState state)
     {
         if (state != DuckDBState.Success)
-            throw new SearchException("the events need too much memory; ask for less time, or for fewer events");
+            throw new SearchException("the events need too much memory; narrow the query or the time range");
     }
 
     private static DuckDBType TypeOf(ColumnType type) => type switch

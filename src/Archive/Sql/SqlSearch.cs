@@ -94,7 +94,7 @@ internal static partial class SqlSearch
         void Check() // One row can have many long values.
         {
             cancel.ThrowIfCancellationRequested();
-            if (isFull()) throw new SearchException("The answer is too long: select fewer or shorter values.");
+            if (isFull()) throw new SearchException("The result is too large: select fewer or shorter values.");
         }
     }
 

@@ -140,7 +140,7 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
         var most = Math.Min(AtOnceMax, WorkBytesMax / (WorkBytes + Encoding.UTF8.GetByteCount(Text ?? "")));
         var why = most < AtOnceMax ? " with such a long comment" : "";
         return alarms <= most ? null : string.Create(
-            CultureInfo.InvariantCulture, $"These are {alarms:N0} alarms; at most {most:N0} are possible at once{why}.");
+            CultureInfo.InvariantCulture, $"{alarms:N0} alarms are selected; the limit is {most:N0} at once{why}.");
     }
 
     /// <summary>Describes the action, in lines for people.</summary>
@@ -218,7 +218,7 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
         foreach (var item in root.List("alarms", 1, most))
         {
             if (item is YamlScalar { Text: var id } && IdForm().IsMatch(id) && !ids.Contains(id)) ids.Add(id);
-            else root.Error(item, "is no id of an alarm, or occurs twice", "32 hex digits");
+            else root.Error(item, "is not an alarm ID, or is a duplicate", "32 hex digits");
         }
 
         return ids;

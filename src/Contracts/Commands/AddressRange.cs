@@ -74,14 +74,14 @@ public readonly partial record struct AddressRange
         if (!IPv4Form().IsMatch(written) && !(written.Contains(':', StringComparison.Ordinal) && IPv6Form().IsMatch(written)))
         {
             mistake = NameForm().IsMatch(written)
-                ? $"\"{text}\" is a name. Whoever controls a name decides to which address it leads; give the address"
-                : $"\"{text}\" is no address or network such as 192.0.2.7, 192.0.2.0/24 or 2001:db8::/48";
+                ? $"\"{text}\" is a host name, which its owner can point anywhere; use the IP address"
+                : $"\"{text}\" is not an address or network such as 192.0.2.7, 192.0.2.0/24 or 2001:db8::/48";
             return null;
         }
 
         if (!IPAddress.TryParse(written, out var address))
         {
-            mistake = $"\"{text}\" is no address or network such as 192.0.2.7, 192.0.2.0/24 or 2001:db8::/48";
+            mistake = $"\"{text}\" is not an address or network such as 192.0.2.7, 192.0.2.0/24 or 2001:db8::/48";
             return null;
         }
 
@@ -91,14 +91,14 @@ public readonly partial record struct AddressRange
         if (!int.TryParse(text[(slash + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var prefix)
             || (isMapped && prefix < MappedBits) || (prefix -= isMapped ? MappedBits : 0) > single.Bits)
         {
-            mistake = $"\"{text}\": the number behind the slash must be 0 to {(single.IsIPv6 ? 128 : 32)}";
+            mistake = $"\"{text}\": the prefix length must be 0 to {(single.IsIPv6 ? 128 : 32)}";
             return null;
         }
 
         var first = Cut(single._first, single.Bits - prefix);
         var range = new AddressRange(first, prefix, single.IsIPv6);
         if (first == single._first) return range;
-        mistake = $"\"{text}\" names one address and a whole network; give either {single} or {range}";
+        mistake = $"\"{text}\" has host bits set; use either {single} or {range}";
         return null;
     }
 

@@ -53,10 +53,10 @@ public static class CommandForecast
     private static List<CommandNote> OfAllow(CommandRequest request, List<(CommandRecord Command, string Where)> denied) =>
     [
         .. request.Addresses.Where(CommandLimits.IsLarge).Select(range => new CommandNote(
-            $"{range} is a large network: no person and no rule can block anything in it meanwhile", IsInVain: false)),
+            $"{range} is a large network: no user or rule can block an address in it meanwhile", IsInVain: false)),
         .. denied.Where(one => AddressRange.Parse(one.Command.Target, out _) is { } range && request.Addresses.Any(range.Overlaps))
             .Select(one => new CommandNote(
-                $"this wins over the block of {one.Command.Target} at {one.Where} (command {one.Command.Id} by {one.Command.By})",
+                $"this overrides the block of {one.Command.Target} at {one.Where} (command {one.Command.Id} by {one.Command.By})",
                 IsInVain: false)),
     ];
 

@@ -34,7 +34,7 @@ public sealed record PastDecision(
     /// <exception cref="JsonException">It is something else.</exception>
     public static PastDecision FromJson(ReadOnlySpan<byte> json) =>
         JsonSerializer.Deserialize(json, DecisionJsonContext.Default.PastDecision)?.Rendered()
-        ?? throw new JsonException("This is no decision.");
+        ?? throw new JsonException("This is not a decision.");
 
     /// <summary>Returns the decision as JSON; equal decisions give equal bytes.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, DecisionJsonContext.Default.PastDecision);

@@ -152,7 +152,7 @@ public sealed class OutputList
         foreach (var map in root.Maps("outputs", 0, OutputsMax))
         {
             var output = Read(map);
-            if (outputs.Exists(other => other.Name == output.Name)) map.Error("name", $"\"{output.Name}\" is the name of two outputs");
+            if (outputs.Exists(other => other.Name == output.Name)) map.Error("name", $"\"{output.Name}\" is a duplicate output name");
             outputs.Add(output);
         }
 

@@ -54,7 +54,7 @@ public sealed class PeopleList
         foreach (var map in root.Maps("people", 0, PeopleMax))
         {
             var person = Read(map);
-            if (people.Exists(other => other.Name == person.Name)) map.Error("name", $"\"{person.Name}\" is the name of two people");
+            if (people.Exists(other => other.Name == person.Name)) map.Error("name", $"\"{person.Name}\" is a duplicate user name");
             people.Add(person);
         }
 
@@ -128,7 +128,7 @@ public sealed class PeopleList
 
         var person = new Person(name, map.Enum<PersonRole>("role")) { Channels = channels };
         if (person is { Role: PersonRole.Administrator, Channels.Count: > 0 })
-            map.Error("channels", "an administrator decides for all channels");
+            map.Error("channels", "an administrator always has all channels");
         map.End();
         return person;
     }

@@ -39,13 +39,13 @@ public static class NextDomain
             yield return ("previous_f", Text($"is {next.PreviousFaults}, and f is {present.Quorums.Faults} now"));
         if (next.FeatureLevel < present.FeatureLevel)
             yield return (FeatureLevels.Key, Text($"cannot be lowered from {present.FeatureLevel} to {next.FeatureLevel}"));
-        if (next.Demo != present.Demo) yield return ("demo", "cannot change in a domain that exists");
+        if (next.Demo != present.Demo) yield return ("demo", "cannot be changed in an existing domain");
         if (!next.Operators.Any(one => one.Role == OperatorRole.Admin))
             yield return ("operators", "no operator would have the role admin, so nothing could be changed any more");
         foreach (var gone in present.Channels.Select(channel => channel.Class).Except(next.Channels.Select(channel => channel.Class)))
             yield return ("channels", $"none would have the class {YamlMap.Word(gone)}, and edges may still have events of it");
         if (next.Nodes.Count < present.Nodes.Count)
-            yield return ("nodes", "a removed node keeps its place, with the role retired");
+            yield return ("nodes", "a removed node must stay in the list, with the role retired");
         for (var i = 0; i < next.Nodes.Count; i++)
         {
             var before = i < present.Nodes.Count ? present.Nodes[i] : null;
@@ -61,7 +61,7 @@ public static class NextDomain
         if (staying < needed)
         {
             yield return ("nodes", Text(
-                $"only {staying} of the present cores would stay, and {needed} are needed. Replace or remove fewer at a time"));
+                $"only {staying} of the current cores would remain, but {needed} are needed. Replace or remove fewer at a time"));
         }
     }
 
@@ -74,7 +74,7 @@ public static class NextDomain
     private static string? Mistake(DomainNode? before, DomainNode after, uint epoch)
     {
         if (before is not null && before.Id != after.Id)
-            return $"\"{after.Id}\" stands in the place of \"{before.Id}\"; places never change";
+            return $"\"{after.Id}\" takes the position of \"{before.Id}\"; positions cannot change";
         if (after.Role == NodeRole.Retired) return before is null ? $"\"{after.Id}\" would begin as retired" : null;
         if (before is not null && before.Role != NodeRole.Retired && before.Role != after.Role)
             return $"the role of \"{after.Id}\" cannot change; remove it and add another";

@@ -128,7 +128,7 @@ public sealed record SignedText(
         if (domain.Operators.FirstOrDefault(known => known.Id == Signer) is not { } signer)
             return new(RejectionCodes.Unauthenticated, $"\"{Signer}\" is not an operator of this domain");
         if (signer.Role == OperatorRole.Console && PersonName is null)
-            return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a console, which decides nothing without a person");
+            return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a console, which can sign only on behalf of a user");
         if (signer.Role != OperatorRole.Console && PersonName is not null)
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is not a console");
         var isLevel1 = domain.FeatureLevel == FeatureLevels.Level1;
@@ -136,7 +136,7 @@ public sealed record SignedText(
             return new(RejectionCodes.Unsupported, "it requires feature level 2; run: massif domain upgrade");
         // An epoch ends before any application sees the decision, so this one role is checked here.
         if (Kind == DecisionKind.Domain ? signer.Role != OperatorRole.Admin : isLevel1 && !Level1Signatures.Allows(signer.Role, Kind))
-            return new(RejectionCodes.Forbidden, $"\"{Operator}\" has the role {YamlMap.Word(signer.Role)}, which may not decide this");
+            return new(RejectionCodes.Forbidden, $"\"{Operator}\" has the role {YamlMap.Word(signer.Role)}, which does not permit this");
         return SignatureAlgorithm.Ed25519.Verify(signer.Key, MessageFor(domain), Signature.Span)
             ? null
             : new(RejectionCodes.Unauthenticated, $"the signature is not that of \"{Operator}\"");

@@ -77,7 +77,7 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
         {
             refused("restart");
             await ApiAnswers.ErrorAsync(
-                context, StatusCodes.Status409Conflict, "the cores can agree, so nothing has to be restarted");
+                context, StatusCodes.Status409Conflict, "the cores have a quorum, so no restart is needed");
             return;
         }
 

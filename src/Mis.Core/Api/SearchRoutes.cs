@@ -129,7 +129,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
     {
         if (find?.Invoke() is { } archive) return archive;
         // Clients must know the difference: an archive that is not open may have events that the others lack.
-        if (find is null) await ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "this replica keeps no archive");
+        if (find is null) await ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "this replica has no archive");
         else await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, "the archive of this replica is not open");
         return null;
     }

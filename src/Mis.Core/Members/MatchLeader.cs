@@ -12,7 +12,7 @@ namespace Massif.Mis.Core.Members;
 /// <remarks>What a member does not answer in time is not asked again: the core finds it by itself.</remarks>
 internal sealed class MatchLeader : IMemberRole
 {
-    private const string NoKey = $"is refused: {MemberList.FileName} does not have its key";
+    private const string NoKey = $"is rejected: its key is not in {MemberList.FileName}";
     private const int WithOneMost = 64; // Batches that wait at one member; beyond that it would be too late anyway.
     private static readonly TimeSpan SilentAfter = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan RulesAgainAfter = TimeSpan.FromSeconds(10); // Thousands take time to compile.
@@ -129,9 +129,9 @@ internal sealed class MatchLeader : IMemberRole
 
         public MemberReport Status(ulong rules, TimeSpan now, bool showsOtherKey)
         {
-            var trouble = IsSilent(now) ? showsOtherKey ? "shows another key than members.yaml has" : "does not answer"
+            var trouble = IsSilent(now) ? showsOtherKey ? "has a key that differs from members.yaml" : "does not answer"
                 : Rules == rules ? null
-                : Refused == rules ? "has another build of the program"
+                : Refused == rules ? "runs a different build"
                 : "reads the rules";
             return new(address.Id, address.Address.ToString(), trouble, trouble is null ? Load : 0, Batches);
         }

@@ -26,7 +26,7 @@ internal static class MatchMessages
     /// <summary>From a member: the matches of the batch with this number.</summary>
     public const byte Matches = 5;
 
-    /// <summary>From a member: it cannot use the rules with this number, because it has another build of the program.</summary>
+    /// <summary>From a member: it cannot use the rules with this number, because it runs a different build.</summary>
     public const byte OtherRules = 6;
 
     /// <summary>How long a core waits for the matches of a batch. Long before, it finds them by itself.</summary>

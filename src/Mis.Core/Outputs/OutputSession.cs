@@ -156,7 +156,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private string? Trouble()
     {
         var gateway = Definition.Gateway;
-        if (_kernel.Parts.Domain[_gateway].Role != NodeRole.Gateway) return $"{gateway} does not belong to the domain any more";
+        if (_kernel.Parts.Domain[_gateway].Role != NodeRole.Gateway) return $"{gateway} is no longer part of the domain";
         if (!_kernel.Parts.Links.IsUp(_gateway)) return $"{gateway} has no link to the cores";
         if (Report is null) return _seen > _reportDue ? $"{gateway} does not report" : null;
         return Report.Trouble.Length > 0 ? Report.Trouble : null;

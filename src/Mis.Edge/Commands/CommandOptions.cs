@@ -86,7 +86,7 @@ public sealed record CommandOptions
                 var options = kind.Read(map);
                 map.End();
                 if (all.Exists(other => other.Name == options.Name))
-                    section.Error(kind.Section, $"\"{options.Name}\" is the name of two enforcers");
+                    section.Error(kind.Section, $"\"{options.Name}\" is a duplicate enforcer name");
                 all.Add(options);
             }
         }

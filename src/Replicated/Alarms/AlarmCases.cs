@@ -133,9 +133,9 @@ public sealed class AlarmCases : IOrderedApplication
             AlarmDeed.Except when SpanMistake(action.Until - decision.Time, AlarmAction.ExceptionMax) is { } mistake => mistake,
             AlarmDeed.Except when KeyMistake(action.Key) is { } mistake => mistake,
             AlarmDeed.Except when _exceptions.Count == ExceptionsMax && _exceptions.TrueForAll(one => one.Exception.HoldsAt(_now)) =>
-                string.Create(CultureInfo.InvariantCulture, $"there are {ExceptionsMax} exceptions already; end some of them"),
+                string.Create(CultureInfo.InvariantCulture, $"the limit of {ExceptionsMax} exceptions is reached; remove some"),
             AlarmDeed.Unexcept when _exceptions.Find(one => one.Exception.Number == action.Exception).Exception?.HoldsAt(_now) != true =>
-                string.Create(CultureInfo.InvariantCulture, $"there is no exception {action.Exception} that still holds"),
+                string.Create(CultureInfo.InvariantCulture, $"there is no active exception {action.Exception}"),
             _ => null,
         };
     }

@@ -26,10 +26,10 @@ public sealed partial class CommandBook
     private string? RefusalOn(string id, CommandDeed deed, SignedText decision)
     {
         if (Find(id) is not { } command) return $"there is no command {id}";
-        if (!command.IsOpen) return $"command {id} has ended already: it is {YamlMap.Word(command.State)}";
+        if (!command.IsOpen) return $"command {id} has already ended: it is {YamlMap.Word(command.State)}";
         if (deed == CommandDeed.Undo) return null;
-        if (command.State != CommandStage.Proposed) return $"command {id} does not wait for anybody: it is {YamlMap.Word(command.State)}";
-        if (command.By == (decision.PersonName ?? decision.Operator)) return "somebody else has to approve it, not who proposed it";
+        if (command.State != CommandStage.Proposed) return $"command {id} is not awaiting approval: it is {YamlMap.Word(command.State)}";
+        if (command.By == (decision.PersonName ?? decision.Operator)) return "it must be approved by a user other than the proposer";
         // The domain and its policy may be others since it was proposed.
         return command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range ? DenyRefusal(range) : null;
     }
@@ -55,7 +55,7 @@ public sealed partial class CommandBook
         var by = decision.PersonName ?? decision.Operator;
         var open = _commands.Values.Count(one => one.Command.State == CommandStage.Proposed && one.Command.By == by);
         return open + request.Addresses.Count > ProposalsMax
-            ? string.Create(CultureInfo.InvariantCulture, $"{open} proposals of \"{by}\" wait already; at most {ProposalsMax} are possible")
+            ? string.Create(CultureInfo.InvariantCulture, $"\"{by}\" already has {open} pending proposals; the limit is {ProposalsMax}")
             : null;
     }
 
@@ -65,11 +65,11 @@ public sealed partial class CommandBook
             return $"the domain has no edge {unknown}";
         if (domain.Edges.Count == 0) return "the domain has no edge";
         if (_ends.Count + Math.Max(1, request.Addresses.Count) > OpenMax)
-            return string.Create(CultureInfo.InvariantCulture, $"there are {_ends.Count} commands; at most {OpenMax} are possible at once");
+            return string.Create(CultureInfo.InvariantCulture, $"{_ends.Count} commands are active; the limit is {OpenMax}");
         if (request.Deed == CommandDeed.Set && request.Length > EdgeSetting.LengthMax) return "a setting can be changed for at most a day";
         if (request.Deed == CommandDeed.Set && ValueRefusal(request.Setting!, request.Value!) is { } wrong) return wrong;
         if (request.Deed == CommandDeed.Query && !EdgeQuestion.Names.Contains(request.Setting))
-            return $"edges do not know the question {request.Setting}";
+            return $"edges do not support the query {request.Setting}";
         if (request.Deed != CommandDeed.Deny) return null;
         return request.Addresses.Select(DenyRefusal).FirstOrDefault(refusal => refusal is not null);
     }

@@ -34,10 +34,10 @@ internal sealed class ReceiptLog : IReplayCheck
     {
         var decision = context.Decision;
         if (_byDigest.TryGetValue(decision.Digest.ToString(), out var known))
-            return new(known.Receipt.Code ?? RejectionCodes.Duplicate, known.Message ?? "it has been processed already");
+            return new(known.Receipt.Code ?? RejectionCodes.Duplicate, known.Message ?? "it has already been processed");
         return CheckAge(context, Receipt.Validity) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSigner
             ? null
-            : new(RejectionCodes.Busy, $"\"{decision.Signer}\" has made too many decisions in the last minutes; try again later"));
+            : new(RejectionCodes.Busy, $"\"{decision.Signer}\" has submitted too many decisions in the last few minutes; try again later"));
     }
 
     public void Record(DecisionContext context, PastDecision? entry, Rejection? rejection)

@@ -12,7 +12,7 @@ internal sealed class EdgeClocks(DomainDescription domain)
     /// <summary>Gets a warning for each of them, in the order of the domain description.</summary>
     public IEnumerable<string> Warnings => domain.Members
         .Where(node => _unsynchronised.Contains(node.Index.Value))
-        .Select(edge => $"the clock of {edge.Id} follows no time source: let chrony or systemd-timesyncd set it");
+        .Select(edge => $"the clock of {edge.Id} follows no time source; enable chrony or systemd-timesyncd");
 
     /// <summary>Notes what a batch of an edge says.</summary>
     /// <param name="edge">The position of the edge.</param>

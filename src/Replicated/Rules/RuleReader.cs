@@ -13,7 +13,7 @@ internal static class RuleReader
     {
         var sequence = map.Maps("sequence", 0, RuleDefinition.StepsMax);
         var all = map.Maps("all_of", 0, RuleDefinition.StepsMax);
-        if (sequence.Count > 0 && all.Count > 0) map.Error("all_of", "stands beside 'sequence'; a rule has one of them");
+        if (sequence.Count > 0 && all.Count > 0) map.Error("all_of", "cannot be combined with 'sequence'");
         var (steps, first) = (sequence.Count > 0 ? sequence : all, map.Text("first_seen", ""));
         var window = first.Length > 0 ? RuleDefinition.MemorySecondsMax : RuleDefinition.WindowSecondsMax;
         var definition = new RuleDefinition
@@ -23,7 +23,7 @@ internal static class RuleReader
             Title = map.Text("title"),
             Description = map.Text("description", ""),
             Severity = map.Enum<AlarmSeverity>("severity", AlarmSeverity.Medium),
-            Attack = TextsOf(map, "attack", 0, AttackMax, "a technique of ATT&CK"),
+            Attack = TextsOf(map, "attack", 0, AttackMax, "an ATT&CK technique"),
             Where = map.Text("where", steps.Count > 0 ? "" : null),
             Key = TextsOf(map, "key", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
             Threshold = map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
@@ -91,7 +91,7 @@ internal static class RuleReader
         if (item is YamlScalar scalar) return new(scalar.Text);
         if (item is not YamlMap map)
         {
-            example.Error(item, $"is {item.Kind}", "a line of a log, or a map with 'line' or 'fields'");
+            example.Error(item, $"is {item.Kind}", "a log line, or a map with 'line' or 'fields'");
             return new("");
         }
 

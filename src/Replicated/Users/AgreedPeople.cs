@@ -57,9 +57,9 @@ public sealed class AgreedPeople : IOrderedApplication
             return;
         }
 
-        if (state.Length < sizeof(long)) throw new FormatException("The people of the domain cannot be read.");
+        if (state.Length < sizeof(long)) throw new FormatException("The domain's user list cannot be read.");
         var list = PeopleList.Parse("people", Encoding.UTF8.GetString(state[sizeof(long)..]), new())
-            ?? throw new FormatException("This version cannot read the people of the domain.");
+            ?? throw new FormatException("This version cannot read the domain's user list.");
         List = list.WithVersion(BinaryPrimitives.ReadInt64LittleEndian(state));
     }
 }

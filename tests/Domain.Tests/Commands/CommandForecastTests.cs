@@ -43,10 +43,10 @@ public sealed class CommandForecastTests
         CommandRecord[] known = [Command(CommandDeed.Deny, Bad, 60, "edge1")];
         IEnumerable<string> Notes(string allowed) =>
             CommandForecast.Of(new(CommandDeed.Allow) { Addresses = [Range(allowed)] }, known, Now).Select(note => note.Text);
-        const string Wins = $"this wins over the block of {Bad} at edge1 (command 00000000000000aa by ann)";
+        const string Wins = $"this overrides the block of {Bad} at edge1 (command 00000000000000aa by ann)";
         Assert.Equal([Wins], Notes("192.0.2.0/24"));
         Assert.Empty(Notes("192.0.3.0/24"));
-        Assert.Equal(["0.0.0.0/0 is a large network: no person and no rule can block anything in it meanwhile", Wins], Notes("0.0.0.0/0"));
+        Assert.Equal(["0.0.0.0/0 is a large network: no user or rule can block an address in it meanwhile", Wins], Notes("0.0.0.0/0"));
     }
 
     private static CommandRequest Deny(int minutes, params string[] edges) =>

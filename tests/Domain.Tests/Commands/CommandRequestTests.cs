@@ -52,7 +52,7 @@ public sealed class CommandRequestTests
     [Theory]
     [InlineData("do: deny", "addresses")]
     [InlineData("do: deny\naddresses: []", "addresses")]
-    [InlineData("do: deny\naddresses: [example.org]", "is a name")]
+    [InlineData("do: deny\naddresses: [example.org]", "is a host name")]
     [InlineData("do: deny\naddresses: [[1]]", "is a list")]
     [InlineData("do: deny\naddresses: [192.0.2.7]\nseconds: 9", "seconds")]
     [InlineData("do: deny\naddresses: [192.0.2.7]\nseconds: 31622401", "seconds")]

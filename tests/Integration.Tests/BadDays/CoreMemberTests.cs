@@ -48,7 +48,7 @@ public sealed class CoreMemberTests : IAsyncLifetime
         await MemberAsync(seen => seen is null, member);
 
         using var removed = new TestProcess(It.At("removed.log"), ["member", "-c", Path.Combine(It.At("m1"), "member.yaml")]);
-        await MemberAsync(seen => seen is { Id: "m1", Trouble: "is refused: members.yaml does not have its key" }, removed);
+        await MemberAsync(seen => seen is { Id: "m1", Trouble: "is rejected: its key is not in members.yaml" }, removed);
         await Wait.UntilAsync(() => removed.LastWords().Contains("core1 rejects m1", StringComparison.Ordinal));
     }
 

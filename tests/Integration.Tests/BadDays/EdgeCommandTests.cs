@@ -208,11 +208,11 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
     [InlineData("127.0.0.1", 1, "loopback")]
     [InlineData("::ffff:127.0.0.1", 1, "loopback")]
     [InlineData("::1", 1, "loopback")]
-    [InlineData("attacker.example", 2, "is a name")]
-    [InlineData("198.51.100.70/24", 2, "give either 198.51.100.70 or 198.51.100.0/24")]
-    [InlineData("198.051.100.070", 2, "is no address")]
-    [InlineData("198.51.25670", 2, "is no address")]
-    [InlineData("3325256774", 2, "is no address")]
+    [InlineData("attacker.example", 2, "is a host name")]
+    [InlineData("198.51.100.70/24", 2, "use either 198.51.100.70 or 198.51.100.0/24")]
+    [InlineData("198.051.100.070", 2, "is not an address")]
+    [InlineData("198.51.25670", 2, "is not an address")]
+    [InlineData("3325256774", 2, "is not an address")]
     public async Task Bad_input_has_its_exit_code_and_nothing_beside_it_is_ordered(string target, int expected, string why)
     {
         const string beside = "198.51.100.71";

@@ -40,7 +40,7 @@ public sealed class MembershipTests : IAsyncLifetime
             Directory.Delete(It.DataOf(id), recursive: true);
             await It.StartHereAsync(id); // Without its votes.
             await ChangeAsync("replace", id);
-            await It.StopHereAsync(id); // It has ended by itself, because it does not belong to the domain any more.
+            await It.StopHereAsync(id); // It has ended by itself, because it is no longer part of the domain.
             await It.StartHereAsync(id);
             await It.ReadyAsync(id);
             await stop.CancelAsync();

@@ -63,7 +63,7 @@ public sealed class PeopleTests : IAsyncLifetime
         var id = proposed.Split(' ')[0];
         var (code, _, error) = await CommandLineTests.Run("command", "approve", id, "--domain", It.Home);
         Assert.NotEqual(0, code);
-        Assert.Contains("somebody else has to approve it", error, StringComparison.Ordinal);
+        Assert.Contains("approved by a user other than the proposer", error, StringComparison.Ordinal);
         (_, var approved, _) = await CommandLineTests.Run("command", "approve", id, "--domain", bob);
         Assert.Contains($"{id}  deny 203.0.113.0/28: sent", approved, StringComparison.Ordinal); // No edge runs here.
 

@@ -56,7 +56,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         Assert.Equal(1_302, ids.Length);
         var (code, _, error) = await DoAsync(["alarm", "close", .. ids, "--text", new string('\u6f22', AlarmAction.TextMax)]);
         Assert.Equal(
-            (2, "These are 1,302 alarms; at most 1,233 are possible at once with such a long comment. Nothing was changed.\n"),
+            (2, "1,302 alarms are selected; the limit is 1,233 at once with such a long comment. Nothing was changed.\n"),
             (code, error));
 
         (code, var output, error) = await DoAsync(["alarm", "close", first, second, first, .. ids.Take(150)]);
@@ -80,7 +80,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         Assert.Contains("  ended by operator  ", (await DoAsync("alarm", "exceptions")).Output, StringComparison.Ordinal);
         (code, _, error) = await DoAsync("alarm", "unexcept", "1");
         Assert.Equal(1, code);
-        Assert.Contains("there is no exception 1 that still holds", error, StringComparison.Ordinal);
+        Assert.Contains("there is no active exception 1", error, StringComparison.Ordinal);
     }
 
     [Fact]

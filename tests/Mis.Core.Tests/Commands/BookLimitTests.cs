@@ -18,7 +18,7 @@ public sealed class BookLimitTests
         Deny(Addresses(0, CommandBook.OpenMax - 1));
         Assert.NotNull(_rig.Deny("ann", $"{OneMore} 192.0.2.8")); // A request counts as a whole, or not at all.
         Assert.Null(_rig.Deny("ann", "192.0.2.8"));
-        Assert.Equal("there are 10000 commands; at most 10000 are possible at once", _rig.Deny("bob", OneMore));
+        Assert.Equal("10000 commands are active; the limit is 10000", _rig.Deny("bob", OneMore));
         var commands = _rig.Commands;
         Assert.Equal((10_000, 10_000), (commands.Count(one => one.State == CommandStage.Sent), _rig.StateOf(0).Commands.Count));
 

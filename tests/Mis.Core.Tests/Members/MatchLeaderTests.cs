@@ -64,7 +64,7 @@ public sealed class MatchLeaderTests : IDisposable
             _member.Address, _ownOfMember, [_core], system => new MatchWorker(system, $"{MatchMessages.Build}-other")))
         {
             await Wait.UntilAsync(() => matches.Members is [{ Trouble: not ("does not answer" or "reads the rules") }]);
-            Assert.Equal("has another build of the program", matches.Members[0].Trouble);
+            Assert.Equal("runs a different build", matches.Members[0].Trouble);
             Assert.Null(matches.Ready);
         }
 

@@ -59,7 +59,7 @@ public sealed class OrderProtocolTests : IDisposable
         Assert.Null(_world.Replicas[0]!.Host.Order!.Trouble);
         _world.Pass(6_000);
         Assert.Equal(
-            "correlation stands still: the replicas do not agree on the order of the batches", _world.Replicas[0]!.Host.Order!.Trouble);
+            "correlation is stalled: the replicas do not agree on the order of the batches", _world.Replicas[0]!.Host.Order!.Trouble);
     }
 
     [Fact]

@@ -11,7 +11,7 @@ internal sealed class OperatorRequests(DomainDescription domain)
     /// <summary>Reads a request. Null if it does not count, with the reason.</summary>
     public OrderRequest? Read(ReadOnlySpan<byte> bytes, out string refusal)
     {
-        refusal = "it is not a signed decision, or longer than 512 KiB";
+        refusal = "it is not a signed decision, or exceeds 512 KiB";
         if (!SignedText.TryParse(bytes, out var decision) || decision.Ends.Count > 0) return null;
         refusal = decision.Refusal(domain) ?? "";
         if (refusal.Length == 0 && decision.Kind == DecisionKind.Domain)

@@ -49,10 +49,10 @@ public sealed partial class OrderProtocol
     {
         if (_requests.Read(decision, out var refusal) is not { } request) return Rejection.Invalid(refusal);
         if (SignedText.TryParse(decision, out var text) && OperatorRequests.RestartOf(text) is not null)
-            return Rejection.Invalid("a restart comes with the state to begin with; massif domain recover sends both");
+            return Rejection.Invalid("a restart requires an initial state; use massif domain recover");
         return Core.OnRequest(request) switch
         {
-            Verdict.Old => new(RejectionCodes.WrongEpoch, "the epoch has just ended; ask for the present description and sign again"),
+            Verdict.Old => new(RejectionCodes.WrongEpoch, "the epoch has just ended; fetch the current description and sign again"),
             Verdict.Refused => new(RejectionCodes.Busy, "too many decisions wait to be ordered; try again later"),
             _ => null,
         };
@@ -143,10 +143,10 @@ public sealed partial class OrderProtocol
     public string? Restart(SignedText decision, ReadOnlyMemory<byte> state, Digest? seen)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        if (_restarts) return decision.Digest == _lastDecision!.Digest ? null : "this core has begun another restart";
+        if (_restarts) return decision.Digest == _lastDecision!.Digest ? null : "this core has started a different restart";
         if (_requests.Read(decision.ToBytes(), out var refusal) is null) return refusal;
-        if (OperatorRequests.RestartOf(decision) != Digest.Of(state.Span)) return "the description names another state";
-        if (StateForRestart()?.State != seen) return "this core has another state by now; give the command again";
+        if (OperatorRequests.RestartOf(decision) != Digest.Of(state.Span)) return "the description refers to a different state";
+        if (StateForRestart()?.State != seen) return "the state of this core has changed; run the command again";
         var rest = state.Span;
         var agreed = AgreedOrder.Read(_kernel.Parts.Domain.Quorums, ref rest); // A restart keeps the number of cores.
         _checkpoints.Make(

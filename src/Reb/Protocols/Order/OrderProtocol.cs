@@ -195,8 +195,8 @@ public sealed partial class OrderProtocol : IProtocol
         var handedOn = Core.BatchesHandedOn;
         if (!Core.HasWork || handedOn != _progress.Batches) _progress = (handedOn, now);
         _trouble = now < _progress.At.PlusMilliseconds(StandstillMs) ? null
-            : Core.IsStranded ? "correlation stands still: it waits for a checkpoint of the other replicas"
-            : "correlation stands still: the replicas do not agree on the order of the batches";
+            : Core.IsStranded ? "correlation is stalled: waiting for a checkpoint from the other replicas"
+            : "correlation is stalled: the replicas do not agree on the order of the batches";
     }
 
     /// <inheritdoc />
