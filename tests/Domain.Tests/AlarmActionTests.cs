@@ -71,7 +71,7 @@ public sealed class AlarmActionTests
     [InlineData("do: comment\nalarms: [" + Id + "]", "text: is missing")]
     [InlineData("do: close", "alarms: is missing")]
     [InlineData("do: close\nalarms: [1db6]", "32 hex digits")]
-    [InlineData("do: close\nalarms: [" + Id + ", " + Id + "]", "occurs twice")]
+    [InlineData("do: close\nalarms: [" + Id + ", " + Id + "]", "is a duplicate")]
     [InlineData("do: close\nalarms: [" + Id + "]\nto: bob", "unknown key")]
     [InlineData("do: snooze\nalarms: [" + Id + "]\nuntil: tomorrow", "a time like")]
     [InlineData("do: except\nalarms: [" + Id + "]\nrule: x\nkey: {}\nuntil: 2027-01-31T12:00:00Z\ntext: x", "has 0 fields")]

@@ -64,7 +64,7 @@ public sealed class CommandBookTests
         var network = Last;
         Assert.Equal(CommandStage.Proposed, network.State);
         var approve = new CommandRequest(CommandDeed.Approve) { Commands = [network.Id, network.Id] };
-        Assert.Contains("somebody else", _rig.Order("ann", approve), StringComparison.Ordinal);
+        Assert.Contains("other than the proposer", _rig.Order("ann", approve), StringComparison.Ordinal);
         Assert.Null(_rig.Order("bob", approve));
         Assert.Equal((CommandStage.Sent, $"{Bad} deny, 203.0.113.0/24 deny"), (Last.State, _rig.At(0)));
     }
