@@ -10,7 +10,7 @@ namespace Massif.Mis.Core.Outputs;
 /// <param name="Recent">The latest records, ascending. Older ones are surely on disk.</param>
 /// <param name="Next">The position of the next entry.</param>
 internal sealed record FeedIndex(
-    SegmentReader Disk, ImmutableList<(long File, ulong First)> Files, ImmutableList<FeedRecord> Recent, ulong Next)
+    SegmentReader Disk, ImmutableList<FeedFile> Files, ImmutableList<FeedRecord> Recent, ulong Next)
 {
     /// <summary>The kind of log records that hold entries.</summary>
     public const byte EntriesKind = 1;
@@ -27,7 +27,7 @@ internal sealed record FeedIndex(
         if (position >= Next) return null;
         if (Recent.Count > 0 && Recent[0].First <= position) return cursor.Record = FindRecent(position);
         var index = Files.FindLastIndex(file => file.First <= position);
-        if (index < 0) return null;
+        if (index < 0 || position >= Files[index].End) return null; // The tail of a file before a hole may not be durable yet.
         var file = Files[index].File;
         var place = cursor.Record is { } before && before.Last < position && cursor.Next.FileIndex == file
             ? cursor.Next
@@ -97,6 +97,12 @@ internal sealed record FeedIndex(
         return body;
     }
 }
+
+/// <summary>A file of the feed.</summary>
+/// <param name="File">Its index in the log.</param>
+/// <param name="First">Its first position.</param>
+/// <param name="End">The position after its last one, if that is known.</param>
+internal readonly record struct FeedFile(long File, ulong First, ulong? End = null);
 
 /// <summary>Where a reader of the feed is.</summary>
 internal sealed class FeedCursor

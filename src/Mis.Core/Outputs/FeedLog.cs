@@ -75,6 +75,7 @@ internal sealed class FeedLog
         if (_mustRoll || _log.NeedsRoll || _log.NewestFile == 0)
         {
             _log.Roll(log => log.Append(MemoryKind, _memory()));
+            if (Index.Files is [.., var last]) Index = Index with { Files = Index.Files.Replace(last, last with { End = Next }) };
             Begin(_log.NewestFile, record.First);
             _mustRoll = false;
             while (_log.TotalBytes > _limitBytes && Index.Files.Count > 1 && _log.DropOldest())
@@ -105,5 +106,5 @@ internal sealed class FeedLog
     private static long BytesOf(FeedRecord record) => record.Entries.Sum(entry => (long)entry.Data.Length);
 
     private void Begin(long file, ulong first) =>
-        Index = Index with { Files = Index.Files.RemoveAll(older => older.First >= first).Add((file, first)) };
+        Index = Index with { Files = Index.Files.RemoveAll(older => older.First >= first).Add(new(file, first)) };
 }
