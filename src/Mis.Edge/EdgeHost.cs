@@ -113,6 +113,9 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Gets the commands of the cores that this edge accepted last.</summary>
     public CommandState AcceptedCommands => _commands.State;
 
+    /// <summary>Gets whether the cores have told this edge their time since it started.</summary>
+    public bool HasAgreedTime => _commands.HasAgreedTime;
+
     /// <summary>Gets whether this machine runs the inputs that must run once.</summary>
     public bool HoldsTurn => _pair?.HoldsTurn != false;
 

@@ -100,7 +100,7 @@ internal sealed class CommandChecker(DomainWorld world)
         var (seen, state) = (Of(edge), edge.Commands!);
         seen.HasJumped |= edge.Clock.Jumped != 0;
         // Until the cores answer, it has no other clock. That can also have been set while the edge was off.
-        if (seen.IsOff) (seen.IsOff, seen.LacksTime) = (false, seen.LacksTime || edge.Clock.Jumped != 0);
+        if (seen.IsOff || !edge.HasAgreedTime) (seen.IsOff, seen.LacksTime) = (false, seen.LacksTime || edge.Clock.Jumped != 0);
         if (state != seen.State)
         {
             var left = state.Commands.Values.Select(IdOf).ToHashSet();

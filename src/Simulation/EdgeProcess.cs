@@ -176,6 +176,9 @@ internal sealed class LineEdge : EdgeProcess
     /// <summary>Gets the commands that the edge accepted last; null while it is down.</summary>
     public CommandState? Commands => _host?.AcceptedCommands;
 
+    /// <summary>Gets whether the edge is running and has the time of the cores.</summary>
+    public bool HasAgreedTime => _host?.HasAgreedTime == true;
+
     public override SourceHost? Source => _host?.Source;
 
     public override bool IsDrained => _host is { } host && _feed.IsDone && _inMemory.Count == 0 && Collectors.Count == 0

@@ -73,6 +73,9 @@ internal sealed class CommandHost : ICommandEffects
     /// <summary>Gets the state that was accepted last.</summary>
     public CommandState State => _follower.State;
 
+    /// <summary>Gets whether the cores have told this edge their time since it started.</summary>
+    public bool HasAgreedTime => _time is not null;
+
     /// <summary>Gets when <see cref="EndTurn"/> is due without an input.</summary>
     public Instant? NextDeadline => _follower.NextDeadline;
 
