@@ -59,6 +59,9 @@ public sealed record ClientOptions(
     /// <summary>Gets the pause before a broken live stream is opened again. Default 500 ms.</summary>
     public TimeSpan RetryPause { get; init; } = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>Gets whether the domain restricts this operator to channels, so that the cores deny requests for other data.</summary>
+    public bool IsRestricted { get; init; }
+
     /// <summary>Gets how many replicas must give the same answer, so that at least one of them is correct: f + 1.</summary>
     public int OneCorrect => Faults + 1;
 

@@ -60,7 +60,7 @@ internal static class StatusVote
         if (wrong.Length > options.Faults)
         {
             var names = wrong.Select(replica => $"{replica.Id} {(replica.State == ReplicaState.Silent ? "silent" : "differs")}");
-            return $"{string.Join(", ", names)}; at most {options.Faults} may be";
+            return $"{string.Join(", ", names)}; the domain tolerates {options.Faults}";
         }
 
         if (replicas.Count(replica => replica.Report?.OrderTrouble is not null) >= options.OneCorrect) return "correlation is stalled";

@@ -41,6 +41,9 @@ public sealed class VotingClient : IDisposable
     private VotingClient(VotingClient client, string user) => (_options, _replicas, _searching, _isView) =
         (client._options, [.. client._replicas.Select(replica => replica.For(user))], client._searching, true);
 
+    /// <summary>Gets the options that the client was created with.</summary>
+    public ClientOptions Options => _options;
+
     /// <summary>Returns a view of this client to which the cores apply the read limits of a console user. It needs no disposal.</summary>
     public VotingClient For(string user) => new(this, user);
 

@@ -24,7 +24,7 @@ public static class FeatureLevels
     internal static int Read(YamlMap map)
     {
         if (!map.Has(Key)) return (int)map.Integer(Key, Level1, Newest, Level1);
-        var level = (int)map.Integer(Key, 0, int.MaxValue);
+        var level = (int)map.Integer(Key, 0, int.MaxValue, Newest); // The fallback avoids a second error for a non-numeric value.
         // Release 0.1.0 rejects the key, so a level-1 description that has it would be valid on some nodes only.
         if (level <= Level1) map.Error(Key, "must be at least 2. Level 1 has no such key, and an upgraded domain cannot return to it");
         if (level > Newest)

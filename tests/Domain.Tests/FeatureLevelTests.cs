@@ -57,7 +57,7 @@ public sealed class FeatureLevelTests : IDisposable
     {
         var (domain, errors) = DomainDescription.Parse($"{DomainText.Of(Level1)}{lines}\n");
         Assert.Null(domain);
-        Assert.Equal(["feature_level"], errors.Select(error => error.Key).Distinct());
+        Assert.Equal(["feature_level"], errors.Select(error => error.Key));
     }
 
     [Fact]

@@ -97,7 +97,7 @@ internal sealed class DomainSession
         var domain = NextDomain.Read(Domain, decision).Domain!;
         if (!IsReadOnly) Directory.Install(decision);
         Domain = domain;
-        _options = ClientOptions.For(domain, _options.Certificate) with { OnSlow = _options.OnSlow };
+        _options = ClientOptions.For(domain, _options.Certificate) with { OnSlow = _options.OnSlow, IsRestricted = _options.IsRestricted };
     }
 
     /// <summary>Prints a line on standard error.</summary>

@@ -16,6 +16,8 @@ internal static class OperatorMembership
     {
         if (channels.Except(session.Domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
             return Refuse(session, $"The domain has no channel {unknown}.");
+        if (channels.Length > 0 && session.Domain.FeatureLevel < FeatureLevels.Level2)
+            return Refuse(session, "--channel requires feature level 2. Run: massif domain upgrade");
         var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
         var made = new List<NewOperator>();
         try

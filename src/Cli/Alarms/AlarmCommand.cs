@@ -11,8 +11,6 @@ namespace Massif.Cli;
 /// <summary><c>massif alarm</c>: alarms that f+1 replicas report identically.</summary>
 internal static class AlarmCommand
 {
-    private const string WorkUnknown = "Fewer than f + 1 replicas agree on the triage state. See: massif status";
-
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
@@ -117,7 +115,7 @@ internal static class AlarmCommand
                 table.Row(
                     alarm.Last,
                     new(alarm.Severity, Output.ColourOf(alarm.Severity)),
-                    YamlMap.Word(work.StateOf(alarm.Id, now)),
+                    Output.StateOf(work, work.StateOf(alarm.Id, now)),
                     work.Cases.GetValueOrDefault(alarm.Id)?.Assignee ?? "",
                     Output.RuleName(alarm.Rule, alarm.Title),
                     Key(alarm),
@@ -137,7 +135,7 @@ internal static class AlarmCommand
         var error = parse.InvocationConfiguration.Error;
         var hidden = wanted.Count - shown.Count;
         if (hidden > 0) await error.WriteLineAsync($"Closed or snoozed alarms that are not listed: {hidden}. List them: --all");
-        if (list.Answered && !work.Answered) await error.WriteLineAsync(WorkUnknown);
+        if (list.Answered && !work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
         if (list.Unconfirmed.Count > 0)
         {
             await error.WriteLineAsync(
@@ -175,7 +173,7 @@ internal static class AlarmCommand
 
         await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule)));
         if (!json) DescribeWork(output, work, id);
-        if (!work.Answered) await error.WriteLineAsync(WorkUnknown);
+        if (!work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
         if (!json && alarm.Edge.Length == 0) await output.WriteLineAsync("  none: the cores observed this themselves");
         foreach (var one in detail.Events)
             await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {EventLine.Of(one, asRulesSeeIt: true)}");
@@ -201,7 +199,7 @@ internal static class AlarmCommand
 
     private static string EdgeOf(AlarmInfo alarm) => alarm.Edge.Length > 0 ? alarm.Edge : "-";
 
-    private static string Finds(RuleFact rule) => rule.Techniques.Count > 0 ? $", finds {string.Join(", ", rule.Techniques)}" : "";
+    private static string Finds(RuleFact rule) => rule.Techniques.Count > 0 ? $", ATT&CK {string.Join(", ", rule.Techniques)}" : "";
 
     private static void DescribeWork(TextWriter output, AlarmWork work, string id)
     {

@@ -120,7 +120,7 @@ internal static class ExceptionCommands
             var work = await client.GetAlarmWorkAsync(null, cancel);
             if (!work.Answered)
             {
-                await parse.InvocationConfiguration.Error.WriteLineAsync("Fewer than f + 1 replicas responded. See: massif status");
+                await parse.InvocationConfiguration.Error.WriteLineAsync(client.Options.WhyUnknown("the exceptions"));
                 return ExitCodes.Failed;
             }
 

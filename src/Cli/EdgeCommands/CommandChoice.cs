@@ -91,7 +91,7 @@ internal static class CommandChoice
     public static async Task<CommandList?> AllAsync(VotingClient client, Action<string> say, CancellationToken cancel)
     {
         if (await client.GetCommandsAsync(null, cancel) is { Answered: true } list) return list;
-        say("Fewer than f + 1 cores returned the list of commands. See: massif status");
+        say(client.Options.WhyUnknown("the list of commands"));
         return null;
     }
 

@@ -52,8 +52,8 @@ internal static class IncidentCommand
                 .Where(one => parse.GetValue(about)?.Holds(one.Incident) != false)
                 .ToList();
             var shown = listed.Where(one => parse.GetValue(all) || one.NeedsWork).ToList();
-            if (parse.GetValue(json)) IncidentView.PrintJson(parse, shown, found.Assets);
-            else IncidentView.PrintList(parse, shown, found.Incidents.Count);
+            if (parse.GetValue(json)) IncidentView.PrintJson(parse, shown, found);
+            else IncidentView.PrintList(parse, shown, found);
             if (listed.Count > shown.Count)
             {
                 await parse.InvocationConfiguration.Error.WriteLineAsync(string.Create(
@@ -89,7 +89,7 @@ internal static class IncidentCommand
             if (IncidentIds.Find(incidents, [parse.GetValue(id)!], parse.InvocationConfiguration.Error.WriteLine) is not [var incident])
                 return ExitCodes.Failed;
             var info = found.Incidents.First(one => one.Incident == incident);
-            if (parse.GetValue(json)) IncidentView.PrintJson(parse, [info], found.Assets);
+            if (parse.GetValue(json)) IncidentView.PrintJson(parse, [info], found);
             else IncidentView.Print(parse, info, found);
             return code;
         });
@@ -127,7 +127,7 @@ internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Ass
             return (ExitCodes.Failed, null);
         }
 
-        if (!work.Answered) await error.WriteLineAsync("Fewer than f + 1 replicas agree on the triage state. See: massif status");
+        if (!work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
         var now = TimeProvider.System.GetUtcNow();
         var incidents = IncidentInfo.Join(list.Alarms, rules, assets).Select(one => IncidentInfo.Of(one, work, now));
         return (ExitCodes.Ok, new([.. incidents], assets, work, rules));

@@ -17,12 +17,12 @@ internal static partial class IncidentView
     /// <summary>Prints a table.</summary>
     /// <param name="parse">The command line.</param>
     /// <param name="incidents">What is shown.</param>
-    /// <param name="all">How many there are.</param>
-    public static void PrintList(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, int all)
+    /// <param name="known">All incidents, with their triage state.</param>
+    public static void PrintList(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, KnownIncidents known)
     {
         if (incidents.Count == 0)
         {
-            parse.InvocationConfiguration.Output.WriteLine(all == 0 ? "No incidents." : "No open incidents.");
+            parse.InvocationConfiguration.Output.WriteLine(known.Incidents.Count == 0 ? "No incidents." : "No open incidents.");
             return;
         }
 
@@ -33,7 +33,7 @@ internal static partial class IncidentView
             table.Row(
                 Text(incident.Risk),
                 new(severity, Output.ColourOf(severity)),
-                YamlMap.Word(state),
+                Output.StateOf(known.Work, state),
                 string.Join(", ", assignees),
                 Time(incident.Last),
                 Text(incident.Alarms.Count),
@@ -55,7 +55,7 @@ internal static partial class IncidentView
         output.WriteLine($"severity  {Word(incident.Severity)}");
         var parts = $"severity {risk.Severity}, rules {risk.Rules}, techniques {risk.Techniques}, assets {risk.Worth}";
         output.WriteLine($"risk      {risk.Sum} of 100: {parts}");
-        output.WriteLine($"state     {YamlMap.Word(state)}");
+        output.WriteLine($"state     {Output.StateOf(known.Work, state)}");
         if (assignees.Count > 0) output.WriteLine($"who       {string.Join(", ", assignees)}");
         output.WriteLine($"first     {Time(incident.First)}");
         output.WriteLine($"last      {Time(incident.Last)}");
@@ -76,7 +76,7 @@ internal static partial class IncidentView
                 Time(alarm.First),
                 Time(alarm.Last),
                 new(severity, Output.ColourOf(severity)),
-                YamlMap.Word(known.Work.StateOf(alarm.Id, now)),
+                Output.StateOf(known.Work, known.Work.StateOf(alarm.Id, now)),
                 Output.RuleName(alarm.Rule, alarm.Title),
                 string.Join(' ', alarm.Key.Select(field => $"{field.Field}={field.Value}")),
                 Text(alarm.Count),
@@ -95,8 +95,9 @@ internal static partial class IncidentView
     }
 
     /// <summary>Prints one JSON object per line.</summary>
-    public static void PrintJson(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, Assets assets)
+    public static void PrintJson(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, KnownIncidents known)
     {
+        var assets = known.Assets;
         foreach (var (incident, state, assignees) in incidents)
         {
             Output.PrintJson(parse, new
@@ -105,7 +106,7 @@ internal static partial class IncidentView
                 title = incident.Title,
                 severity = Word(incident.Severity),
                 risk = incident.Risk,
-                state = YamlMap.Word(state),
+                state = Output.StateOf(known.Work, state),
                 assignees,
                 first = Time(incident.First),
                 last = Time(incident.Last),

@@ -69,9 +69,24 @@ internal static class OperatorAccess
 
         if (OperatorCertificate.Warning(IdIn(certificate), certificate, TimeProvider.System.GetUtcNow()) is { } warning)
             parse.InvocationConfiguration.Error.WriteLine($"WARNING: {warning}");
-        options = ClientOptions.For(domain, certificate) with { OnSlow = parse.InvocationConfiguration.Error.WriteLine };
+        var (id, slow) = (IdIn(certificate), 0);
+        options = ClientOptions.For(domain, certificate) with
+        {
+            IsRestricted = domain.Operators.Any(one => one.Id == id && one.Channels.Count > 0),
+            OnSlow = note =>
+            {
+                if (Interlocked.Exchange(ref slow, 1) == 0) parse.InvocationConfiguration.Error.WriteLine(note);
+            },
+        };
         return true;
     }
+
+    /// <summary>Explains why a request for data that belongs to no single channel has no result.</summary>
+    /// <param name="options">The options of the client.</param>
+    /// <param name="what">The data, such as "the list of users".</param>
+    public static string WhyUnknown(this ClientOptions options, string what) => options.IsRestricted
+        ? $"An operator who is restricted to channels cannot read {what}."
+        : $"Fewer than f + 1 cores agree on {what}. See: massif status";
 
     /// <summary>Opens a directory and updates it to the domain's current epoch. Returns null after printing errors.</summary>
     public static async Task<DomainSession?> OpenSessionAsync(ParseResult parse, string path, CancellationToken cancel)

@@ -3,6 +3,8 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Events;
 using Spectre.Console;
 
@@ -23,6 +25,9 @@ internal static class Output
         foreach (var replica in replicas.Where(replica => replica.State != ReplicaState.Agrees))
             parse.InvocationConfiguration.Error.WriteLine($"{replica.Id}: {Word(replica.State)}: {Printable(replica.Note ?? "")}");
     }
+
+    /// <summary>Returns the name of a triage state, or "unknown" if the cores did not report it.</summary>
+    public static string StateOf(AlarmWork work, AlarmState state) => work.Answered ? YamlMap.Word(state) : "unknown";
 
     /// <summary>Returns the colour of a state or a severity; null if it needs no attention.</summary>
     public static Color? ColourOf(string word) => word switch

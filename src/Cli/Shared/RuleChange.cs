@@ -15,7 +15,7 @@ internal static class RuleChange
     public const int LengthMax = SignedText.BytesMax - 4096;
 
     /// <summary>Makes the option <c>--yes</c>.</summary>
-    public static Option<bool> YesOption() => new("--yes") { Description = "Do not prompt for confirmation." };
+    public static Option<bool> YesOption() => new("--yes", "-y") { Description = "Do not prompt for confirmation." };
 
     /// <summary>Returns the present rules as a file, as f + 1 cores have them. Null if that fails, which is printed.</summary>
     public static async Task<string?> PresentAsync(DomainSession session, CancellationToken cancel)

@@ -90,7 +90,7 @@ internal static class PeopleCommand
     {
         using var client = session.Connect();
         if (await client.GetPeopleAsync(cancel) is { } present) return present;
-        session.Say("Fewer than f + 1 cores returned the same list of users. See: massif status");
+        session.Say(client.Options.WhyUnknown("the list of users"));
         return null;
     }
 

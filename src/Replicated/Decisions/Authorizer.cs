@@ -36,6 +36,9 @@ public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
         var role = RoleOf(decision);
         if (required is null || role >= required.Role) return null;
         var has = role is { } known ? $"has {YamlMap.Word(known)} permissions" : "has no role in this domain";
-        return new(RejectionCodes.Forbidden, $"\"{decision.PersonName ?? decision.Operator}\" {has}: {required.Reason}");
+        var why = decision.PersonName is null && role == PersonRole.Viewer
+            ? "is restricted to channels, and therefore read-only"
+            : $"{has}: {required.Reason}";
+        return new(RejectionCodes.Forbidden, $"\"{decision.PersonName ?? decision.Operator}\" {why}");
     }
 }

@@ -35,6 +35,30 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
     }
 
     [Fact]
+    public async Task An_operator_who_is_restricted_to_channels_sees_the_triage_state_as_unknown()
+    {
+        await TwoAlarmsAsync();
+        foreach (var file in Directory.GetFiles(DomainDirectory, "domain.yaml", SearchOption.AllDirectories))
+            File.WriteAllText(file, RestrictOperator(File.ReadAllText(file)));
+        for (var i = 0; i < Configs.Count; i++) await ReloadAsync(i);
+
+        foreach (var command in new[] { "alarm", "incident" })
+        {
+            var (code, table, error) = await DoAsync(command, "ls");
+            Assert.Equal((0, "An operator who is restricted to channels cannot read the triage state.\n"), (code, error));
+            Assert.Contains("  unknown  ", table, StringComparison.Ordinal);
+            Assert.DoesNotContain("  open  ", table, StringComparison.Ordinal);
+        }
+
+        // A domain needs an admin, so another operator with an unused key takes that role.
+        static string RestrictOperator(string text) => text.Replace(
+            "  - id: operator\n    role: admin\n",
+            "  - id: other\n    role: admin\n    signature_key: MCowBQYDK2VwAyEAhUan3sCg3FMdPFQELVmLa4bKgY+GiiBMnqQNpLm6+dg=\n"
+            + "  - id: operator\n    role: analyst\n    channels: [events]\n",
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Alarms_are_chosen_by_what_they_are_about()
     {
         var (first, second) = await TwoAlarmsAsync();

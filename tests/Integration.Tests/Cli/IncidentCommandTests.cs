@@ -28,7 +28,7 @@ public sealed class IncidentCommandTests : OperatorCommands
         Assert.Contains("what it means, and what to do:\n  logins: Look for a login.\n", shown, StringComparison.Ordinal);
         (_, shown, _) = await DoAsync("alarm", "show", second);
         Assert.StartsWith($"Failed logins\nLook for a login.\nid        {second}\n", shown, StringComparison.Ordinal);
-        Assert.Contains(", finds T1110.001\n", shown, StringComparison.Ordinal);
+        Assert.Contains(", ATT&CK T1110.001\n", shown, StringComparison.Ordinal);
         Assert.Contains($"\nincident  massif incident show {second[..8]}\n", shown, StringComparison.Ordinal);
 
         var (code, output, _) = await DoAsync("incident", "close", second[..8], "--text", "blocked");

@@ -55,7 +55,7 @@ public sealed class OperatorCommandTests : OperatorCommands
         await StopAsync(1);
         var (code, output, _) = await RunAsync("status");
         Assert.Equal(1, code);
-        Assert.Contains("f = 1: NOT AGREED\ncore1 silent, core2 silent; at most 1 may be\n", output, StringComparison.Ordinal);
+        Assert.Contains("f = 1: NOT AGREED\ncore1 silent, core2 silent; the domain tolerates 1\n", output, StringComparison.Ordinal);
         await StopAsync(2);
         Assert.Equal(1, (await RunAsync("alarm", "ls")).Code);
     }

@@ -110,6 +110,17 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
             archive: keepsArchive ? () => ArchiveOf(replica) : null);
     }
 
+    /// <summary>Restarts the API of a replica with the files that are in its directory.</summary>
+    protected async Task ReloadAsync(int replica)
+    {
+        await StopAsync(replica);
+        Configs[replica].Dispose();
+        var (config, errors) = NodeConfig.Load(Path.Combine(DomainDirectory, "nodes", $"core{replica + 1}", "node.yaml"), EdgeOptions.Read);
+        Assert.Empty(errors);
+        Configs[replica] = config!;
+        await StartAsync(replica, keepsArchive: true);
+    }
+
     protected async Task StopAsync(int replica)
     {
         await _apis[replica]!.DisposeAsync();

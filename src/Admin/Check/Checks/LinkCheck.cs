@@ -37,7 +37,7 @@ internal sealed class LinkCheck : IDomainCheck
         if (hidden.Length > 0)
         {
             findings.Add(Finding.NotDone(
-                $"{hidden.Length} cannot be seen from here: {string.Join("; ", ByNode(hidden))}",
+                $"{hidden.Length} cannot be checked from this machine: {string.Join("; ", ByNode(hidden))}",
                 "check massif_link_up in /metrics on the machine of the edge"));
         }
 
