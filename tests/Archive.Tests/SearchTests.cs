@@ -325,7 +325,7 @@ public sealed class SearchTests
         var sql = $"SELECT {string.Join(", ", Enumerable.Repeat("a", 400))} FROM (SELECT string_agg(event_original, '') AS a FROM events)";
         var question = archive.All() with { Result = SearchResult.Rows, Sql = sql };
         var wrong = Assert.Throws<SearchException>(() => archive.Ask(question, bytesMax: 10_000_000));
-        Assert.Contains("too long", wrong.Message, StringComparison.Ordinal);
+        Assert.Contains("too large", wrong.Message, StringComparison.Ordinal);
     }
 
     [Fact]
