@@ -20,6 +20,9 @@ public sealed record ArchiveOptions(string Directory, int Days)
 
     /// <summary>Gets the channels whose events are kept for another time than the others, or have room of their own.</summary>
     public IReadOnlyList<KeptChannel> Channels { get; init; } = [];
+
+    /// <summary>Gets the feature level of the domain, which limits the formats that the archive may write. Default 1.</summary>
+    public int FeatureLevel { get; init; } = 1;
 }
 
 /// <summary>How long the events of a channel are kept.</summary>

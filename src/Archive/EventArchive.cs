@@ -35,7 +35,7 @@ public sealed class EventArchive : IDisposable
     private readonly List<BlockFile> _packed; // Before the fresh ones; those of different channels overlap.
     private readonly List<BlockFile> _fresh;
     private ImmutableArray<ArchiveBlock> _packedBlocks; // Default if it has to be made again.
-    private volatile State _state = new([], new(1, 0, 0, 0));
+    private volatile State _state = new([], new(1, 0, 0, 0), 0);
     private ulong _from; // The first position that the next block covers.
 
     /// <summary>Opens an archive, or makes a new one.</summary>
@@ -63,6 +63,9 @@ public sealed class EventArchive : IDisposable
 
     /// <summary>Gets what it has. For any thread.</summary>
     public ArchiveRange Range => _state.Range;
+
+    /// <summary>Gets the number of full files that are not compacted yet. For any thread.</summary>
+    public int Backlog => _state.Backlog;
 
     /// <summary>Gets its blocks in the order of the feed. For any thread.</summary>
     internal ImmutableArray<ArchiveBlock> Blocks => _state.Blocks;
@@ -145,7 +148,7 @@ public sealed class EventArchive : IDisposable
     public void Search(Utf8JsonWriter json, SearchQuestion question, Func<bool> isFull, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(question);
-        var (blocks, range) = _state;
+        var (blocks, range, _) = _state;
         if (!range.Has(question)) throw new MissingRangeException(range);
         if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, isFull, cancel);
         else new SearchRun(blocks, question).Write(json, isFull, cancel);
@@ -286,8 +289,8 @@ public sealed class EventArchive : IDisposable
         var first = FirstOfShared();
         var bytes = _packed.Concat(_fresh).Sum(file => file.Length);
         var events = blocks.Sum(block => (long)block.Head.Events);
-        _state = new(blocks, new(first, Next - 1, events, bytes) { Channels = _starts.Firsts(first) });
+        _state = new(blocks, new(first, Next - 1, events, bytes) { Channels = _starts.Firsts(first) }, Math.Max(0, _fresh.Count - 1));
     }
 
-    private sealed record State(ImmutableArray<ArchiveBlock> Blocks, ArchiveRange Range);
+    private sealed record State(ImmutableArray<ArchiveBlock> Blocks, ArchiveRange Range, int Backlog);
 }
