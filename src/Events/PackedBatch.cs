@@ -1,13 +1,14 @@
 using System.Buffers.Binary;
 using K4os.Compression.LZ4;
+using Massif.Events.Columns;
 
 namespace Massif.Events;
 
 /// <summary>A batch in the form in which it is sent, agreed on, stored and served.</summary>
 /// <remarks>
-/// The bytes are one LZ4 block, or the batch itself if LZ4 does not make it shorter; then both lengths are equal. The bytes come from
-/// an edge that may be faulty, so no method here throws. Memory is allocated for at most <see cref="BatchBuilder.BytesMax"/> bytes,
-/// whatever length is claimed.
+/// The bytes are one LZ4 block; or the batch itself, if both lengths are equal; or, from feature level 2, a columnar encoding. They come
+/// from an edge that may be faulty, so no method here throws, and memory is bounded by a multiple of
+/// <see cref="BatchBuilder.BytesMax"/>, whatever length is claimed.
 /// </remarks>
 /// <param name="Bytes">The packed bytes.</param>
 /// <param name="UnpackedLength">Length of the unpacked batch in bytes, as claimed by its edge.</param>
@@ -25,6 +26,17 @@ public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int Unpack
         return batch.Length;
     }
 
+    /// <summary>Returns whether packed bytes claim the columnar encoding.</summary>
+    public static bool IsColumnar(ReadOnlySpan<byte> packed, int unpackedLength) =>
+        packed.Length < unpackedLength && packed.Length >= ColumnFormat.HeadBytes && packed[0] == ColumnFormat.Marker;
+
+    /// <summary>
+    /// Returns packed bytes as replicated code may read them. At feature level 1 a columnar batch becomes empty, and so unreadable, as it
+    /// is for cores of release 0.1.0.
+    /// </summary>
+    public static ReadOnlyMemory<byte> ReadableAt(int featureLevel, ReadOnlyMemory<byte> packed, int unpackedLength) =>
+        featureLevel == 1 && IsColumnar(packed.Span, unpackedLength) ? default : packed;
+
     /// <summary>
     /// Gets the number of events as the batch claims it, at most <see cref="BatchBuilder.EventsMax"/>; 0 if it has no head.
     /// </summary>
@@ -32,6 +44,8 @@ public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int Unpack
     {
         get
         {
+            if (IsColumnar(Bytes.Span, UnpackedLength))
+                return Math.Min(ColumnFormat.U16(Bytes.Span, ColumnFormat.EventsAt), BatchBuilder.EventsMax);
             Span<byte> head = stackalloc byte[EventFormat.BatchHead];
             if (UnpackedLength < head.Length) return 0;
             if (Bytes.Length == UnpackedLength) Bytes.Span[..head.Length].CopyTo(head);
@@ -47,12 +61,22 @@ public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int Unpack
         var batch = new BatchUnpacker().Unpack(Bytes.Span, UnpackedLength).ToArray();
         return new(batch, batch.Length);
     }
+
+    /// <summary>Returns the same batch in an encoding of feature level 1. An unreadable batch is returned as it is.</summary>
+    public PackedBatch WithoutColumns()
+    {
+        var batch = IsColumnar(Bytes.Span, UnpackedLength) ? new BatchUnpacker().Unpack(Bytes.Span, UnpackedLength) : default;
+        if (batch.IsEmpty) return this;
+        var packed = new byte[batch.Length];
+        return new(packed.AsMemory(0, Pack(batch, packed)), batch.Length);
+    }
 }
 
 /// <summary>Unpacks batches one after another into the same memory; not thread-safe.</summary>
 public sealed class BatchUnpacker
 {
     private byte[] _buffer = [];
+    private ColumnReader? _columns;
 
     /// <summary>
     /// Returns the batch in its binary form, valid until the next call. Empty if the bytes cannot be unpacked to exactly the claimed
@@ -61,6 +85,8 @@ public sealed class BatchUnpacker
     public ReadOnlySpan<byte> Unpack(ReadOnlySpan<byte> packed, int unpackedLength)
     {
         if (packed.Length == unpackedLength) return packed;
+        if (PackedBatch.IsColumnar(packed, unpackedLength))
+            return (_columns ??= new()).TryLoadBatch(packed, unpackedLength) ? _columns.ReadBatch(0) : default;
         if (!HasRoomFor(packed, unpackedLength)) return default;
         var batch = _buffer.AsSpan(0, unpackedLength);
         return PackedBlock.TryUnpack(packed, batch) ? batch : default;
@@ -68,11 +94,11 @@ public sealed class BatchUnpacker
 
     /// <summary>
     /// Returns the start of the batch before the raw lines, for <see cref="BatchReader.TryOpenStart"/>. Otherwise like
-    /// <see cref="Unpack"/>, except that errors behind the start are not found.
+    /// <see cref="Unpack"/>, except that errors behind the start are not found. A columnar batch is returned whole.
     /// </summary>
     public ReadOnlySpan<byte> UnpackStart(ReadOnlySpan<byte> packed, int unpackedLength)
     {
-        if (packed.Length == unpackedLength) return packed;
+        if (packed.Length == unpackedLength || PackedBatch.IsColumnar(packed, unpackedLength)) return Unpack(packed, unpackedLength);
         if (unpackedLength < EventFormat.BatchHead || !HasRoomFor(packed, unpackedLength)) return default;
         var head = _buffer.AsSpan(0, EventFormat.BatchHead);
         if (!PackedBlock.TryUnpackStart(packed, head)) return default;
@@ -86,6 +112,7 @@ public sealed class BatchUnpacker
     /// </summary>
     public bool HasInternalEvents(ReadOnlySpan<byte> packed, int unpackedLength)
     {
+        if (PackedBatch.IsColumnar(packed, unpackedLength)) return packed[ColumnFormat.HasInternalAt] != 0;
         var head = UnpackStart(packed, unpackedLength, EventFormat.BatchHead);
         if (head.IsEmpty) return false;
         var count = BinaryPrimitives.ReadUInt16LittleEndian(head[EventFormat.BatchHeadersAt..]);

@@ -1,0 +1,33 @@
+using Massif.Events.Columns;
+
+namespace Massif.Events;
+
+/// <summary>Compresses the batches of an edge one after another (see <see cref="PackedBatch"/>). Not thread-safe.</summary>
+public sealed class BatchPacker
+{
+    /// <summary>Smaller batches use LZ4, because the columnar encoding has a fixed cost for each batch.</summary>
+    public const int ColumnEventsMin = 128;
+
+    /// <summary>Its most memory in bytes: a copy of the batch, its words, the sections, the result and zstd's tables.</summary>
+    public const int MemoryBytes = 24 * BatchBuilder.BytesMax;
+
+    private const int Level = 1;
+
+    private byte[] _packed = [];
+    private ColumnEncoder? _columns;
+
+    /// <summary>Returns the packed bytes, never more than the batch has. They are valid until the next call.</summary>
+    /// <param name="batch">The batch in its binary form.</param>
+    /// <param name="allowsColumns">Whether the domain is at feature level 2 or above.</param>
+    public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns)
+    {
+        if (allowsColumns && BatchReader.TryOpen(batch, out var events, out _) && events.Count >= ColumnEventsMin
+            && (_columns ??= new(Level)).TryAdd(batch, events) && _columns.Encode() is var encoded && encoded.Length < batch.Length)
+        {
+            return encoded.Span;
+        }
+
+        if (_packed.Length < batch.Length) _packed = new byte[BatchBuilder.BytesMax];
+        return _packed.AsSpan(0, PackedBatch.Pack(batch, _packed));
+    }
+}
