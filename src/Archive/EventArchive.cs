@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Massif.Archive.Blocks;
+using Massif.Archive.Level1;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
+using Massif.Events;
 
 namespace Massif.Archive;
 
@@ -29,7 +31,7 @@ public sealed class EventArchive : IDisposable
 
     private readonly ArchiveOptions _options;
     private readonly BlockBuilder _block = new();
-    private readonly BlockBuilder _packer = new();
+    private readonly IBlockPacker _packer;
     private readonly ChannelSplitter _splitter;
     private readonly ChannelStarts _starts;
     private readonly List<BlockFile> _packed; // Before the fresh ones; those of different channels overlap.
@@ -44,6 +46,7 @@ public sealed class EventArchive : IDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         _options = options;
+        _packer = options.FeatureLevel > 1 ? new ColumnPacker() : new Level1Packer();
         if (OperatingSystem.IsWindows()) Directory.CreateDirectory(options.Directory);
         else Directory.CreateDirectory(options.Directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         _packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];
@@ -80,7 +83,9 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="IOException">The disk does not take it.</exception>
     public void Add(in PlacedBatch batch)
     {
-        _block.Add(batch);
+        // At level 1 only a faulty edge sends columns. Without a length, the batch stays unreadable for every version and level.
+        var isReadable = !PackedBatch.ReadableAt(_options.FeatureLevel, batch.Batch.Bytes, batch.Batch.UnpackedLength).IsEmpty;
+        _block.Add(isReadable ? batch : batch with { Batch = batch.Batch with { UnpackedLength = 0 } });
         if (_block.IsFull) WriteBlock(batch.Position);
     }
 
@@ -193,11 +198,11 @@ public sealed class EventArchive : IDisposable
             var head = fresh.Blocks[i].Head;
             first ??= head.First;
             foreach (var batch in fresh.Blocks[i].ReadBatches())
-                foreach (var part in _splitter.PartsOf(batch, channel, met)) _packer.AddToIndex(part);
+                foreach (var part in _splitter.PartsOf(batch, channel, met)) _packer.Add(part);
             var goesOn = i + 1 < fresh.Blocks.Count && fresh.Blocks[i + 1].Head.First == head.Last + 1;
             if (goesOn && !_packer.IsFull) continue;
             if (!_packer.IsEmpty || channel == ChannelSplitter.Others)
-                packed.Append(_packer.BuildPacked(first.Value, head.Last, head.Ordered));
+                packed.Append(_packer.Build(first.Value, head.Last, head.Ordered));
             first = null;
         }
     }
@@ -218,10 +223,10 @@ public sealed class EventArchive : IDisposable
             file.CutFrom(last);
             if (last.Head.First > position) continue;
             foreach (var batch in kept)
-                if (file.IsPacked) _packer.AddToIndex(batch);
+                if (file.IsPacked) _packer.Add(batch);
                 else _block.Add(batch);
             file.Append(file.IsPacked
-                ? _packer.BuildPacked(last.Head.First, position, last.Head.Ordered)
+                ? _packer.Build(last.Head.First, position, last.Head.Ordered)
                 : _block.Build(last.Head.First, position, last.Head.Ordered));
         }
 

@@ -4,7 +4,11 @@ using Massif.Events;
 namespace Massif.Archive.Tests;
 
 /// <summary>Channels that are kept for another time than the others, or have room of their own.</summary>
-public sealed class ChannelTests
+public sealed class Level1ChannelTests() : ChannelTests(level: 1);
+
+public sealed class Level2ChannelTests() : ChannelTests(level: 2);
+
+public abstract class ChannelTests(int level)
 {
     private const long Day = 86_400_000_000_000;
 
@@ -20,7 +24,7 @@ public sealed class ChannelTests
     [InlineData(365)]
     public void Each_channel_is_kept_as_long_as_its_settings_say(int days)
     {
-        using var archive = new TestArchive(fileBytes: 1, new KeptChannel("payments", days, null));
+        using var archive = new TestArchive(level, fileBytes: 1, new KeptChannel("payments", days, null));
         Live(archive, 50);
         var range = archive.Open.Range;
         Assert.InRange(range.First, 16UL, 21UL); // 30 days, and up to a tenth more.
@@ -34,7 +38,7 @@ public sealed class ChannelTests
     [Fact]
     public void A_channel_loses_its_oldest_events_at_its_own_limit_and_no_others()
     {
-        using var archive = new TestArchive(fileBytes: 1, new KeptChannel("payments", 30, 100_000));
+        using var archive = new TestArchive(level, fileBytes: 1, new KeptChannel("payments", 30, 100_000));
         Live(archive, 20);
         var range = archive.Open.Range;
         Assert.Equal(1UL, range.First);
@@ -45,7 +49,7 @@ public sealed class ChannelTests
     [Fact]
     public void Others_do_not_take_the_room_that_a_channel_has_for_itself()
     {
-        using var archive = new TestArchive(fileBytes: 1, new KeptChannel("payments", 30, 1_000_000));
+        using var archive = new TestArchive(level, fileBytes: 1, new KeptChannel("payments", 30, 1_000_000));
         Live(archive, 20);
         archive.Open.Tidy(At(archive), archive.Open.Range.Bytes * 3 / 4);
         Assert.True(archive.Open.Range.First > 1);
@@ -59,7 +63,7 @@ public sealed class ChannelTests
     [InlineData(true)]
     public void Pages_have_the_events_of_all_channels_in_order(bool newestFirst)
     {
-        using var archive = new TestArchive(fileBytes: 5_000, new KeptChannel("payments", 30, null), new KeptChannel("none", 30, null));
+        using var archive = new TestArchive(level, 5_000, new KeptChannel("payments", 30, null), new KeptChannel("none", 30, null));
         for (var i = 0; i < 30; i++) archive.With(i % 3 == 0 ? Lines[..1] : Lines);
         archive.Open.Tidy(At(archive), long.MaxValue);
         Assert.Contains(archive.Files, file => file.EndsWith(".payments.events", StringComparison.Ordinal));
@@ -86,8 +90,8 @@ public sealed class ChannelTests
     [InlineData("not message contains another")]
     public void An_archive_that_keeps_more_gives_the_same_answers(string? where)
     {
-        using var some = new TestArchive(fileBytes: 1, new KeptChannel("payments", 3, null));
-        using var all = new TestArchive(fileBytes: 1);
+        using var some = new TestArchive(level, fileBytes: 1, new KeptChannel("payments", 3, null));
+        using var all = new TestArchive(level, fileBytes: 1);
         Live(some, 20);
         Live(all, 20);
         Assert.NotEmpty(some.Open.Range.Channels);
@@ -106,7 +110,7 @@ public sealed class ChannelTests
     [Fact]
     public void Settings_can_come_and_go()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         Live(archive, 10);
         archive.Reopen(new KeptChannel("payments", 3, null));
         Live(archive, 10);
@@ -125,7 +129,7 @@ public sealed class ChannelTests
     [Fact]
     public void After_a_restart_of_the_domain_no_channel_has_events_behind_it()
     {
-        using var archive = new TestArchive(fileBytes: 1_000_000, new KeptChannel("payments", 300, null));
+        using var archive = new TestArchive(level, fileBytes: 1_000_000, new KeptChannel("payments", 300, null));
         for (var i = 0; i < 10; i++) archive.With(Lines);
         archive.Ordered += 10 * Day;
         archive.Open.Tidy(At(archive), long.MaxValue); // One block of each channel.

@@ -8,7 +8,7 @@ public sealed class EarlierVersionTests
     [Fact]
     public void Files_of_version_2_can_be_searched_and_continued()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level: 2, fileBytes: 1);
         archive.Open.Dispose();
         File.Copy(
             Path.Combine(AppContext.BaseDirectory, "Golden", "version-2.events"),

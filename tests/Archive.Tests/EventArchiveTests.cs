@@ -3,7 +3,11 @@ using Massif.Events;
 
 namespace Massif.Archive.Tests;
 
-public sealed class EventArchiveTests
+public sealed class Level1EventArchiveTests() : EventArchiveTests(level: 1);
+
+public sealed class Level2EventArchiveTests() : EventArchiveTests(level: 2);
+
+public abstract class EventArchiveTests(int level)
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddTicks(TestArchive.Received / 100);
 
@@ -12,7 +16,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void Only_what_was_committed_is_there_after_a_new_start()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(["a", "b"], ["c"]);
         var before = archive.Events(archive.All());
         archive.Add(Samples.Batch(TestArchive.Received, [[0x41]]));
@@ -25,7 +29,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void Packed_files_have_the_same_events()
     {
-        using var archive = new TestArchive(fileBytes: 2_000);
+        using var archive = new TestArchive(level, fileBytes: 2_000);
         for (var i = 0; i < 100; i++)
         {
             archive.With([$"<13>Nov 20 12:00:01 h a: {i}", "x", "y"]);
@@ -46,7 +50,7 @@ public sealed class EventArchiveTests
     [InlineData(1_000)]
     public void After_a_crash_while_a_file_was_packed_every_event_is_there_once(int cut)
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(["a", "b"], ["c", "d"]);
         archive.Open.Tidy(Now, long.MaxValue);
         archive.With(["e"], ["f"]);
@@ -68,7 +72,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void An_incomplete_end_is_removed_wherever_it_was_cut()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(["a", "b"]);
         var (file, whole) = (archive.Files.Single(), new FileInfo(archive.Files.Single()).Length);
         archive.With(["c"]);
@@ -84,7 +88,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void Damage_is_an_error_and_not_a_wrong_answer()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(["a", "b"], ["c"]);
         var file = archive.Files.Order(StringComparer.Ordinal).First();
         var bytes = File.ReadAllBytes(file);
@@ -98,7 +102,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void The_oldest_events_are_deleted_when_it_is_too_large()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(["a", "b"], ["c", "d"], ["e", "f"], ["g", "h"]);
         archive.Open.Tidy(Now, archive.Open.Range.Bytes - 1);
         Assert.InRange(archive.Open.Range.First, 2UL, 4UL);
@@ -112,7 +116,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void Events_are_deleted_when_they_are_too_old()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(["a", "b"], ["c", "d"], ["e"]);
         archive.Add(Samples.Batch(1, [[0x41]])); // An edge whose clock is wrong, or that lies, cannot have the others deleted.
         archive.Open.Commit(5);
@@ -125,7 +129,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void It_is_complete_only_from_behind_a_gap()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(["a"]);
         archive.Open.SkipTo(10);
         archive.Open.Commit(10);
@@ -146,7 +150,7 @@ public sealed class EventArchiveTests
     [InlineData(2, 1_000_000)]
     public void After_a_restart_of_the_domain_the_events_behind_it_are_removed(ulong position, long fileBytes)
     {
-        using var archive = new TestArchive(fileBytes);
+        using var archive = new TestArchive(level, fileBytes);
         archive.Add(Samples.Batch(TestArchive.Received, [[0x41], [0x42]]));
         archive.Add(Samples.Batch(TestArchive.Received, [[0x43], [0x44]]));
         archive.Open.Commit(3); // Two positions in one block.
@@ -163,7 +167,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void A_search_that_reads_a_deleted_file_goes_on()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(["a", "b"], ["c", "d"]);
         var blocks = archive.Open.Blocks.ToList();
         archive.Open.Tidy(Now, 0);
@@ -175,7 +179,7 @@ public sealed class EventArchiveTests
     [Fact]
     public void A_search_for_events_that_were_deleted_meanwhile_has_no_answer()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(["a", "b"], ["c", "d"], ["e"]);
         var question = archive.All();
         Assert.Equal(5, archive.Events(question).Count);

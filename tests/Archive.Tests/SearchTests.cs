@@ -5,7 +5,11 @@ using Massif.Events;
 
 namespace Massif.Archive.Tests;
 
-public sealed class SearchTests
+public sealed class Level1SearchTests() : SearchTests(level: 1);
+
+public sealed class Level2SearchTests() : SearchTests(level: 2);
+
+public abstract class SearchTests(int level)
 {
     private static readonly string[] Lines =
     [
@@ -55,7 +59,7 @@ public sealed class SearchTests
     [MemberData(nameof(Conditions))]
     public void A_search_finds_what_a_rule_would(string where)
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With([.. Lines.Select(line => (string[])[line])]);
         Assert.Equal(archive.Expected(where), archive.Events(archive.All(where)));
         archive.Open.Tidy(At(TestArchive.Received), long.MaxValue);
@@ -82,7 +86,7 @@ public sealed class SearchTests
     [Trait(Tier.Name, Tier.Deep)]
     public void Counts_are_right_whether_events_are_read_or_not(string where)
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         string Long(int i) => string.Join(' ', Enumerable.Range(i, 40).Select(n => $"word{n}"));
         var many = Enumerable.Range(0, 60).SelectMany(i => Lines.Append($"<13>Nov 20 12:00:09 host4 app: {Long(i)}: seldom{i % 9}"));
         string[] odd = [$"<13>Nov 20 12:00:09 host5 app: {new string('-', 300)}password", "<13>Nov 20 12:00:09 host5 app: seldompassword"];
@@ -107,14 +111,17 @@ public sealed class SearchTests
     [InlineData("message contains password and not host.name == host2", 60)]
     [InlineData("message contains mimikatz", 0)]
     [InlineData("log.level == informational", 240)]
-    [InlineData("message contains 51022", null)]
+    [InlineData("source.port == 51022", null)]
     [InlineData("exists source.ip", null)]
     public void A_frequent_word_is_counted_without_reading_the_events(string where, int? expected)
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With([.. Enumerable.Range(0, 60).SelectMany(_ => Lines)], ["the file of the last batch stays as it is"]);
         archive.Open.Tidy(At(TestArchive.Received), long.MaxValue);
-        Assert.Equal(expected, new BlockScan(archive.Open.Blocks, archive.All(where)).Count(archive.Open.Blocks[0]));
+        var (scan, block, counted, wasRead) = (new BlockScan(archive.Open.Blocks, archive.All(where)), archive.Open.Blocks[0], 0L, false);
+        if (scan.Count(block) is { } known) counted = known;
+        else scan.Read(block, (in _, in _, _) => wasRead = true, default, (in kind) => (counted += kind.Events) > 0);
+        Assert.Equal(expected, wasRead ? null : counted);
     }
 
     [Theory]
@@ -125,7 +132,7 @@ public sealed class SearchTests
     [InlineData("event.original like \"*MimiKatz*\"")]
     public void The_index_excludes_blocks_without_the_value(string where)
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(Lines, Lines, Lines);
         archive.Open.Tidy(At(TestArchive.Received), long.MaxValue);
         var chance = archive.All(where).Where!.Translate(new ChanceMaker());
@@ -135,7 +142,7 @@ public sealed class SearchTests
     [Fact]
     public void Pages_in_both_orders_have_every_event_once()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(Lines[..3], Lines[3..], Lines);
         archive.Open.Tidy(At(TestArchive.Received), long.MaxValue);
         foreach (var newest in (bool[])[false, true])
@@ -158,7 +165,7 @@ public sealed class SearchTests
     [Fact]
     public void Values_come_with_their_numbers_the_most_frequent_first()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines);
         Assert.Equal(
             """{"values":[{"value":"host1","count":2},{"value":"host2","count":2}],"different":3}""",
@@ -169,7 +176,7 @@ public sealed class SearchTests
     [Fact]
     public void Times_come_in_parts_of_equal_length()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines);
         archive.Add(Samples.Batch(TestArchive.Received + 59_000_000_000, [[0x41]]));
         archive.Add(Samples.Batch(TestArchive.Received + 60_000_000_000, [[0x41]]));
@@ -182,7 +189,7 @@ public sealed class SearchTests
     [Fact]
     public void Only_the_wanted_positions_and_times_are_looked_at()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines, Lines);
         archive.Add(Samples.Batch(TestArchive.Received + 1_000, [[0x41]]));
         archive.Open.Commit(4);
@@ -196,7 +203,7 @@ public sealed class SearchTests
     [Fact]
     public void Sql_reads_the_same_events()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines, Lines);
         string Rows(string sql) => archive.Ask(new(2, 2) { Result = SearchResult.Rows, Sql = sql });
         Assert.Equal(
@@ -215,7 +222,7 @@ public sealed class SearchTests
     [InlineData(EventFlags.NoPri, "no_pri,dmz,pci")]
     public void Sql_has_the_tags_of_a_pipeline_behind_the_flags(EventFlags flags, string tags)
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         var (draft, batch) = (new EventDraft(), new BatchBuilder());
         draft.Reset("line"u8);
         (draft.TimeObserved, draft.Flags) = (TestArchive.Received, flags);
@@ -254,7 +261,7 @@ public sealed class SearchTests
     [InlineData("")]
     public void Sql_cannot_write_nor_read_other_files(string sql)
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines);
         Assert.Throws<SearchException>(() => archive.Ask(archive.All() with { Result = SearchResult.Rows, Sql = sql }));
         Assert.Equal("""{"count":6}""", archive.Ask(archive.All() with { Result = SearchResult.Count }));
@@ -263,7 +270,7 @@ public sealed class SearchTests
     [Fact]
     public async Task A_search_that_takes_too_long_is_ended()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines);
         var endless = $"SELECT count(*) FROM {Copies(16)} WHERE e1.event_id != e9.event_id";
         var question = archive.All() with { Result = SearchResult.Rows, Sql = endless };
@@ -278,7 +285,7 @@ public sealed class SearchTests
     [Fact]
     public void A_search_that_needs_too_much_memory_says_so()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines);
         var wrong = Assert.Throws<SearchException>(() => archive.Ask(archive.All() with
         {
@@ -291,7 +298,7 @@ public sealed class SearchTests
     [Fact]
     public void Long_values_are_counted_only_up_to_a_limit()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         for (var i = 0; i < 42; i++) archive.With([.. Enumerable.Range(1, 400).Select(n => $"{i} {n} {new string('x', 1_100)}")]);
         var question = archive.All() with { Result = SearchResult.Values, Field = EventField.Message };
         var wrong = Assert.Throws<SearchException>(() => archive.Ask(question));
@@ -310,7 +317,7 @@ public sealed class SearchTests
     [InlineData("SELECT (SELECT median(length(event_original)) FROM events)")]
     public void Sql_cannot_make_large_values(string sql)
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines);
         var wrong = Assert.Throws<SearchException>(() => archive.Ask(archive.All() with { Result = SearchResult.Rows, Sql = sql }));
         Assert.Contains("not allowed here", wrong.Message, StringComparison.Ordinal);
@@ -320,7 +327,7 @@ public sealed class SearchTests
     [Fact]
     public void A_row_is_not_longer_than_an_answer_may_be()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With([.. Enumerable.Range(1, 400).Select(n => $"{n} {new string('x', 1_000)}")]);
         var sql = $"SELECT {string.Join(", ", Enumerable.Repeat("a", 400))} FROM (SELECT string_agg(event_original, '') AS a FROM events)";
         var question = archive.All() with { Result = SearchResult.Rows, Sql = sql };
@@ -389,7 +396,7 @@ public sealed class SearchTests
     [InlineData("SELECT e FROM events AS e")]
     public void Sql_that_names_no_column_gets_all(string sql)
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(Lines);
         var rows = archive.Ask(archive.All() with { Result = SearchResult.Rows, Sql = sql });
         Assert.Contains("\"event_original\":", rows, StringComparison.Ordinal);
@@ -401,7 +408,7 @@ public sealed class SearchTests
     [Fact]
     public void A_batch_that_cannot_be_read_hides_no_other()
     {
-        using var archive = new TestArchive(fileBytes: 1);
+        using var archive = new TestArchive(level, fileBytes: 1);
         archive.With(["a"]);
         archive.Open.Add(new(2, TestArchive.Received, "edge1", 7, 2, new(new byte[] { 1, 2, 3 }, 3)));
         archive.Open.Add(new(3, TestArchive.Received, "edge1", 7, 3, new(new byte[] { 1, 2, 3 }, 100_000)));

@@ -3,7 +3,11 @@ using Massif.Events;
 
 namespace Massif.Archive.Tests;
 
-public sealed class StoredEventTests
+public sealed class Level1StoredEventTests() : StoredEventTests(level: 1);
+
+public sealed class Level2StoredEventTests() : StoredEventTests(level: 2);
+
+public abstract class StoredEventTests(int level)
 {
     private static readonly string Samples = Path.Combine(AppContext.BaseDirectory, "samples");
 
@@ -23,7 +27,7 @@ public sealed class StoredEventTests
     [MemberData(nameof(Hard))]
     public void An_event_comes_back_as_it_was(string line)
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With([line]);
         Assert.Equal(archive.Expected(), archive.Events(archive.All()));
     }
@@ -31,7 +35,7 @@ public sealed class StoredEventTests
     [Fact]
     public void Bytes_that_are_no_text_come_back_as_they_were()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         byte[][] lines = [[0x3C, 0x31, 0x33, 0x3E, 0xFF, 0xFE, 0x41], [0xC3], Encoding.Latin1.GetBytes("<13>Nov 20 12:00:01 h a: façade")];
         archive.Add(Archive.Tests.Samples.Batch(TestArchive.Received, lines));
         archive.Open.Commit(2);
@@ -41,7 +45,7 @@ public sealed class StoredEventTests
     [Fact]
     public void Every_line_of_the_samples_comes_back_as_it_was()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         var lines = Directory.EnumerateFiles(Samples).Order(StringComparer.Ordinal).SelectMany(File.ReadLines).ToList();
         Assert.NotEmpty(lines);
         archive.With([.. lines.Chunk(500)]);
@@ -51,7 +55,7 @@ public sealed class StoredEventTests
     [Fact]
     public void An_event_with_every_kind_of_field_comes_back_as_it_was()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         var (draft, batch) = (new EventDraft(), new BatchBuilder());
         draft.Reset("<38>Nov 20 12:00:01 host1 sshd[42]: hello"u8);
         (draft.TimeObserved, draft.Time, draft.TimeOffsetMinutes) = (TestArchive.Received, long.MaxValue - 1, -210);
@@ -83,7 +87,7 @@ public sealed class StoredEventTests
     [Fact]
     public void The_longest_event_comes_back_as_it_was()
     {
-        using var archive = new TestArchive();
+        using var archive = new TestArchive(level);
         archive.With(["<13>Nov 20 12:00:01 h a: " + new string('x', EventDraft.RawBytesMax)]);
         Assert.Equal(archive.Expected(), archive.Events(archive.All()));
     }

@@ -17,12 +17,13 @@ internal sealed class TestArchive : IDisposable
 
     public const long Received = 1_795_177_800_000_000_000; // 2026-11-20T12:30:00Z
 
+    private readonly BatchPacker _packer = new();
     private ArchiveOptions _options;
     private readonly List<(ulong Position, byte[] Batch)> _batches = [];
 
-    public TestArchive(long fileBytes = 64 * 1024 * 1024, params KeptChannel[] channels)
+    public TestArchive(int level, long fileBytes = 64 * 1024 * 1024, params KeptChannel[] channels)
     {
-        _options = new(Directory, Days: 30) { FileBytes = fileBytes, Channels = channels };
+        _options = new(Directory, Days: 30) { FileBytes = fileBytes, Channels = channels, FeatureLevel = level };
         Open = new(_options);
     }
 
@@ -50,7 +51,14 @@ internal sealed class TestArchive : IDisposable
     {
         var position = _batches.Count == 0 ? 1 : _batches[^1].Position + 1;
         _batches.Add((position, batch));
-        Open.Add(new(position, Ordered, "edge1", 7, position, new(batch, batch.Length)));
+        Open.Add(new(position, Ordered, "edge1", 7, position, new(_packer.Pack(batch, _options.FeatureLevel > 1).ToArray(), batch.Length)));
+    }
+
+    /// <summary>Closes the archive, and opens it at another feature level.</summary>
+    public void ReopenAt(int level)
+    {
+        _options = _options with { FeatureLevel = level };
+        Reopen();
     }
 
     /// <summary>Closes the archive as at the end of the process, and opens it again.</summary>

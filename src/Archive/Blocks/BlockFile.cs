@@ -1,50 +1,8 @@
-using System.Buffers;
-using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Globalization;
-using Massif.Events;
-using Massif.Storage;
 using Microsoft.Win32.SafeHandles;
 
 namespace Massif.Archive.Blocks;
-
-/// <summary>A block in a file.</summary>
-/// <param name="File">The file.</param>
-/// <param name="Offset">Where it begins.</param>
-/// <param name="Head">What it has.</param>
-internal sealed record ArchiveBlock(BlockFile File, long Offset, BlockHead Head)
-{
-    /// <summary>Reads the index; null if there is none. It is small, and damage to it would only be seen with the body.</summary>
-    public BlockIndex? ReadIndex() =>
-        Head.IndexLength == 0 ? null : new(File.Read(Offset + BlockHead.Length, Head.IndexLength), Head.Version);
-
-    /// <summary>Returns whether the bytes are what was written.</summary>
-    public bool IsWhole() => Crc32C.Of(File.Read(Offset + BlockHead.Length, Head.IndexLength + Head.BodyLength)) == Head.Check;
-
-    /// <summary>Reads the batches.</summary>
-    /// <exception cref="IOException">The disk cannot be read, or the bytes are not what was written.</exception>
-    public List<PlacedBatch> ReadBatches()
-    {
-        var bytes = File.Read(Offset + BlockHead.Length, Head.IndexLength + Head.BodyLength);
-        if (Crc32C.Of(bytes) != Head.Check)
-            throw new IOException(string.Create(CultureInfo.InvariantCulture, $"{File.Path} is damaged at byte {Offset}."));
-        ReadOnlyMemory<byte> body = bytes.AsMemory(Head.IndexLength);
-        if (Head.UnpackedLength == 0) return PlacedBatch.ReadAll(body, []);
-        var buffer = ArrayPool<byte>.Shared.Rent(Head.UnpackedLength); // New memory of this length takes time each time.
-        try
-        {
-            var unpacked = buffer.AsSpan(0, Head.UnpackedLength);
-            Zstd.Unpack(body.Span, unpacked);
-            if (Head.Version < BlockHead.PresentVersion) return PlacedBatch.ReadAll(unpacked.ToArray(), []);
-            var places = BinaryPrimitives.ReadInt32LittleEndian(unpacked);
-            return PlacedBatch.ReadAll(unpacked.Slice(4, places).ToArray(), ArrangedBatches.Read(unpacked[(4 + places)..]));
-        }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(buffer);
-        }
-    }
-}
 
 /// <summary>A file of blocks. One thread appends, any thread reads.</summary>
 internal sealed class BlockFile : IDisposable
@@ -123,15 +81,21 @@ internal sealed class BlockFile : IDisposable
     /// <exception cref="IOException">They are not there.</exception>
     public byte[] Read(long offset, int length)
     {
-        var bytes = new byte[length];
-        for (var read = 0; read < length;)
+        var bytes = GC.AllocateUninitializedArray<byte>(length);
+        Read(offset, bytes);
+        return bytes;
+    }
+
+    /// <summary>Fills a buffer with bytes of the file.</summary>
+    /// <exception cref="IOException">They are not there.</exception>
+    public void Read(long offset, Span<byte> bytes)
+    {
+        for (var read = 0; read < bytes.Length;)
         {
-            var more = RandomAccess.Read(_file, bytes.AsSpan(read), offset + read);
+            var more = RandomAccess.Read(_file, bytes[read..], offset + read);
             if (more == 0) throw new IOException($"{Path} has been truncated.");
             read += more;
         }
-
-        return bytes;
     }
 
     /// <inheritdoc />

@@ -38,21 +38,34 @@ internal sealed record BlockHead(
     int BodyLength,
     int UnpackedLength,
     uint Check,
-    uint Version = BlockHead.PresentVersion)
+    uint Version = BlockHead.ArrangedVersion)
 {
     public const int Length = 72;
 
     /// <summary>
-    /// The version in which blocks are written: with <see cref="Massif.Events.ArrangedBatches"/> in packed blocks, and with channels in the
-    /// index. No release had version 3.
+    /// The version of new blocks, and of packed blocks at feature level 1: with <see cref="Massif.Events.ArrangedBatches"/>, and with
+    /// channels in the index. No release had version 3.
     /// </summary>
-    public const uint PresentVersion = 4;
+    public const uint ArrangedVersion = 4;
+
+    /// <summary>The version of packed blocks from feature level 2: a <see cref="ColumnIndex"/> and a <see cref="ColumnBody"/>.</summary>
+    public const uint ColumnVersion = 5;
 
     private const uint Magic = 0x4B4C_424D; // "MBLK"
     private const uint EarlierVersion = 2;
 
     /// <summary>Gets the length of the whole block in the file.</summary>
     public long TotalLength => (long)Length + IndexLength + BodyLength;
+
+    /// <summary>Returns a whole block with this head, whose lengths and check value are set from the contents.</summary>
+    public byte[] ToBlock(ReadOnlySpan<byte> index, ReadOnlySpan<byte> body)
+    {
+        var block = GC.AllocateUninitializedArray<byte>(Length + index.Length + body.Length); // Completely written below.
+        index.CopyTo(block.AsSpan(Length));
+        body.CopyTo(block.AsSpan(Length + index.Length));
+        (this with { IndexLength = index.Length, BodyLength = body.Length, Check = Crc32C.Of(block.AsSpan(Length)) }).Write(block);
+        return block;
+    }
 
     public void Write(Span<byte> bytes)
     {
@@ -78,8 +91,12 @@ internal sealed record BlockHead(
         if (bytes.Length < Length || BinaryPrimitives.ReadUInt32LittleEndian(bytes) != Magic) return null;
         if (BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]) != Crc32C.Of(bytes[8..Length])) return null;
         var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[12..]);
-        if (version is not (EarlierVersion or PresentVersion))
-            throw new IOException($"The archive has format {version}, and this program reads {EarlierVersion} and {PresentVersion}.");
+        if (version is not (EarlierVersion or ArrangedVersion or ColumnVersion))
+        {
+            throw new IOException(
+                $"The archive has format {version}, and this program reads {EarlierVersion}, {ArrangedVersion} and {ColumnVersion}.");
+        }
+
         return new(
             BinaryPrimitives.ReadInt32LittleEndian(bytes[8..]),
             BinaryPrimitives.ReadUInt64LittleEndian(bytes[16..]),

@@ -18,7 +18,7 @@ namespace Massif.Archive.Blocks;
 ///  8  packed bytes                     words of the header, process, host, message
 /// </code>
 /// </remarks>
-internal sealed class EventKinds
+internal sealed class EventKinds : IKindSource
 {
     /// <summary>Stands in a text for a part that differs between the events of the kind. No valid UTF-8 has this byte.</summary>
     public const byte Variable = 0xFF;
@@ -72,6 +72,34 @@ internal sealed class EventKinds
         return [.. length, .. few, .. all];
     }
 
+    /// <summary>Starts a part whose kinds have no messages.</summary>
+    public static ArrayBufferWriter<byte> StartWithoutMessages()
+    {
+        var part = new ArrayBufferWriter<byte>();
+        part.GetSpan(VariableText.Length)[..VariableText.Length].Fill(0xFF); // Any text may be where events differ.
+        part.Advance(VariableText.Length);
+        return part;
+    }
+
+    /// <summary>Appends a kind to such a part.</summary>
+    public static void WriteWithoutMessage(
+        IBufferWriter<byte> part, int events, ReadOnlySpan<byte> words, ReadOnlySpan<byte> app, ReadOnlySpan<byte> host)
+    {
+        BinaryPrimitives.WriteInt32LittleEndian(part.GetSpan(4), events);
+        part.Advance(4);
+        Write(words);
+        Write(app);
+        Write(host);
+        Write(Unread);
+
+        void Write(ReadOnlySpan<byte> text)
+        {
+            BinaryPrimitives.WriteUInt16LittleEndian(part.GetSpan(2), (ushort)text.Length);
+            part.Advance(2);
+            part.Write(text);
+        }
+    }
+
     private static byte[] WithoutMessages(ReadOnlySpan<byte> bytes)
     {
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);
@@ -84,9 +112,7 @@ internal sealed class EventKinds
             rest = rest[(end + 2 + BinaryPrimitives.ReadUInt16LittleEndian(rest[end..]))..];
         }
 
-        var few = new ArrayBufferWriter<byte>();
-        few.GetSpan(VariableText.Length)[..VariableText.Length].Fill(0xFF); // Any text may be where events differ.
-        few.Advance(VariableText.Length);
+        var few = StartWithoutMessages();
         foreach (var (key, events) in counts)
         {
             var kind = few.GetSpan(4 + key.Length + 2);
@@ -100,7 +126,8 @@ internal sealed class EventKinds
         return few.WrittenSpan.ToArray();
     }
 
-    private static byte[] PackPart(ReadOnlySpan<byte> bytes, ZstdSharp.Compressor packer)
+    /// <summary>Packs one part.</summary>
+    public static byte[] PackPart(ReadOnlySpan<byte> bytes, ZstdSharp.Compressor packer)
     {
         var packed = packer.Wrap(bytes);
         var all = new byte[HeadBytes + packed.Length];
@@ -110,8 +137,9 @@ internal sealed class EventKinds
         return all;
     }
 
-    /// <summary>Returns whether the text may be, in whole or in part, where the events of a kind differ.</summary>
-    public bool MayVary(ReadOnlySpan<byte> text) => VariableText.MayTouch(_bytes.AsSpan(0, VariableText.Length), text);
+    /// <inheritdoc />
+    public bool MayContain(ReadOnlySpan<byte> template, ReadOnlySpan<byte> wanted) =>
+        VariableText.MayTouch(_bytes.AsSpan(0, VariableText.Length), wanted);
 
     /// <summary>Returns an enumerator over the kinds.</summary>
     public Enumerator GetEnumerator() => new(_bytes.AsSpan(VariableText.Length));
@@ -144,6 +172,16 @@ internal sealed class EventKinds
             return text;
         }
     }
+}
+
+/// <summary>What a block knows about its kinds of events as a whole.</summary>
+internal interface IKindSource
+{
+    /// <summary>Gets the channels of the events; null if they are not known.</summary>
+    IReadOnlyList<string>? Channels { get; }
+
+    /// <summary>Returns whether a text with <see cref="EventKinds.Variable"/> parts may contain another text in some event.</summary>
+    bool MayContain(ReadOnlySpan<byte> template, ReadOnlySpan<byte> wanted);
 }
 
 /// <summary>Events that are alike.</summary>

@@ -24,12 +24,15 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
     /// </summary>
     internal ReadOnlyMemory<ushort> Numbers { get; init; }
 
+    /// <summary>Gets whether its bytes were left empty when it was read, because they are stored elsewhere in the block.</summary>
+    internal bool LacksBytes { get; init; }
+
     /// <summary>Returns the number that an event has in the batch as agreed on.</summary>
     internal int NumberOf(int index) => Numbers.IsEmpty ? index : Numbers.Span[index];
 
     /// <summary>Writes the batch as a part of a block.</summary>
     /// <param name="body">Receives it.</param>
-    /// <param name="isArranged">Whether its bytes are not here, but among the <see cref="ArrangedBatches"/> of the block.</param>
+    /// <param name="isArranged">Whether its bytes are not here, but among the rearranged batches of the block.</param>
     internal void Write(IBufferWriter<byte> body, bool isArranged = false)
     {
         var edge = Encoding.UTF8.GetByteCount(Edge);
@@ -53,8 +56,8 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
 
     /// <summary>Reads the batches of a block, whose check value was right.</summary>
     /// <param name="body">What <see cref="Write"/> has written.</param>
-    /// <param name="arranged">The batches whose bytes are not there.</param>
-    internal static List<PlacedBatch> ReadAll(ReadOnlyMemory<byte> body, IReadOnlyList<ReadOnlyMemory<byte>> arranged)
+    /// <param name="arranged">The batches whose bytes are not there; null to leave their bytes empty.</param>
+    internal static List<PlacedBatch> ReadAll(ReadOnlyMemory<byte> body, IReadOnlyList<ReadOnlyMemory<byte>>? arranged)
     {
         var (batches, edge, restored) = (new List<PlacedBatch>(), "", 0);
         while (!body.IsEmpty)
@@ -62,11 +65,11 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
             var head = body.Span;
             var (length, edgeLength) = (BinaryPrimitives.ReadInt32LittleEndian(head[32..]), head[40] & ~(IsPart | IsArranged));
             var name = head.Slice(HeadBytes, edgeLength);
-            if (!Encoding.UTF8.GetBytes(edge).AsSpan().SequenceEqual(name)) edge = Encoding.UTF8.GetString(name);
+            if (!Ascii.Equals(name, edge)) edge = Encoding.UTF8.GetString(name);
             var batch = new PackedBatch(
                 body.Slice(HeadBytes + edgeLength, length), BinaryPrimitives.ReadInt32LittleEndian(head[36..]));
             body = body[(HeadBytes + edgeLength + length)..];
-            if ((head[40] & IsArranged) != 0) batch = batch with { Bytes = arranged[restored++] };
+            if ((head[40] & IsArranged) != 0 && arranged is not null) batch = batch with { Bytes = arranged[restored++] };
             ushort[] numbers = [];
             if ((head[40] & IsPart) != 0)
             {
@@ -84,6 +87,7 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
                 batch)
             {
                 Numbers = numbers,
+                LacksBytes = (head[40] & IsArranged) != 0 && arranged is null,
             });
         }
 

@@ -1,3 +1,6 @@
+using System.Buffers;
+using System.Collections;
+using System.Collections.Concurrent;
 using System.Text;
 using Massif.Archive.Blocks;
 using Massif.Events;
@@ -18,6 +21,7 @@ internal sealed class BlockScan
     private readonly SearchQuestion _question;
     private readonly Chance? _chance;
     private readonly KindTest? _kinds;
+    private readonly ConcurrentStack<ChunkFilter> _filters = []; // Idle ones, with their buffers.
     private readonly (byte[] Name, ulong First)[] _channels; // Those with a first position of their own.
     private readonly ulong _earliest; // The first of all first positions.
     private readonly ulong _latest; // From here on, events of all channels are looked at.
@@ -101,31 +105,90 @@ internal sealed class BlockScan
     }
 
     /// <summary>Reads a block, and hands on the events that match in the order of the question.</summary>
+    /// <param name="block">The block.</param>
+    /// <param name="take">Takes the events.</param>
+    /// <param name="cancel">Ends the search.</param>
+    /// <param name="takeKind">May take whole kinds of matching events instead, where the block shows them.</param>
     /// <exception cref="IOException">The disk cannot be read, or the block is damaged.</exception>
-    public void Read(ArchiveBlock block, TakeEvent take, CancellationToken cancel)
+    public void Read(ArchiveBlock block, TakeEvent take, CancellationToken cancel, TakeKind? takeKind = null)
     {
-        if ((_chance is not null || block.Head.First < _latest) && block.ReadIndex() is { } index
-            && (_chance?.In(index) is false || HasNothingAsked(block.Head, index))) return;
-        var (batches, unpacker, found) = (block.ReadBatches(), new BatchUnpacker(), new List<int>());
+        var hasColumns = block.Head.Version == BlockHead.ColumnVersion;
+        var index = hasColumns || _chance is not null || block.Head.First < _latest ? block.ReadIndex() : null;
+        if (index is not null && (_chance?.In(index) is false || HasNothingAsked(block.Head, index))) return;
+        if (index is ColumnIndex columns)
+        {
+            ReadColumns(block, columns, take, IsWhole(block.Head) && HasOnlyAsked(block.Head, index) ? takeKind : null, cancel);
+            return;
+        }
+
+        var (batches, unpacker) = (block.ReadBatches(), new BatchUnpacker());
         if (_isBackwards) batches.Reverse();
         foreach (var placed in batches)
         {
             cancel.ThrowIfCancellationRequested();
-            if (placed.Position < _earliest || placed.Position > _question.Last) continue;
-            var bytes = unpacker.Unpack(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength);
-            if (_chance?.In(bytes) is false || !BatchReader.TryOpen(bytes, out var batch, out _)) continue;
-            if (!(_isBackwards ? ReadBackwards(placed, batch, found, take) : ReadForwards(placed, batch, take))) return;
+            if (IsAsked(placed) && !ReadBatch(placed, unpacker, take)) return;
         }
     }
+
+    private void ReadColumns(ArchiveBlock block, ColumnIndex index, TakeEvent take, TakeKind? takeKind, CancellationToken cancel)
+    {
+        if (!_filters.TryPop(out var filter)) filter = new(_kinds, _chance);
+        var buffer = ArrayPool<byte>.Shared.Rent(block.ContentLength);
+        try
+        {
+            var batches = new ColumnBody(block.ReadBody(buffer), block.Head.UnpackedLength).Batches;
+            if (_isBackwards) batches.Reverse();
+            var (unpacker, selected, rows) = (new BatchUnpacker(), default(ColumnChunk), default(BitArray));
+            foreach (var (placed, chunk, number) in batches)
+            {
+                cancel.ThrowIfCancellationRequested();
+                if (!IsAsked(placed)) continue;
+                if (chunk is not null && !ReferenceEquals(chunk, selected))
+                    (selected, rows) = (chunk, filter.Select(chunk, index, takeKind));
+                var goesOn = chunk is null
+                    ? ReadBatch(placed, unpacker, take)
+                    : rows is null || ReadRows(placed, number, filter, rows, take);
+                if (!goesOn) return;
+            }
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(buffer);
+            _filters.Push(filter);
+        }
+    }
+
+    private bool ReadRows(in PlacedBatch placed, int number, ChunkFilter filter, BitArray wanted, TakeEvent take)
+    {
+        var (first, count) = filter.Reader.EventsOf(number);
+        var rows = filter.Reader.Rows.Slice(first, count);
+        var (index, step) = _isBackwards ? (count - 1, -1) : (0, 1);
+        for (; (uint)index < (uint)rows.Length; index += step)
+        {
+            if (!wanted[rows[index]] || !filter.Reader.TryRead(filter.Reader.ShapeOf(first + index), rows[index], out var view)) continue;
+            if (Matches(placed, view) && !take(view, placed, placed.NumberOf(index))) return false;
+        }
+
+        return true;
+    }
+
+    private bool ReadBatch(in PlacedBatch placed, BatchUnpacker unpacker, TakeEvent take)
+    {
+        var bytes = unpacker.Unpack(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength);
+        if (_chance?.In(bytes) is false || !BatchReader.TryOpen(bytes, out var batch, out _)) return true;
+        return _isBackwards ? ReadBackwards(placed, batch, take) : ReadForwards(placed, batch, take);
+    }
+
+    private bool IsAsked(in PlacedBatch placed) => placed.Position >= _earliest && placed.Position <= _question.Last;
 
     /// <summary>Returns whether the question is about the positions and times of all events of a block, but for their channels.</summary>
     private bool IsWhole(BlockHead head) => head.First >= _earliest && head.Last <= _question.Last
         && head.FirstTime >= _question.Since && head.LastTime < _question.Until;
 
-    private bool HasOnlyAsked(BlockHead head, BlockIndex index) =>
+    private bool HasOnlyAsked(BlockHead head, IBlockIndex index) =>
         head.First >= _latest || index.Channels?.All(channel => head.First >= _question.FirstOf(channel)) == true;
 
-    private bool HasNothingAsked(BlockHead head, BlockIndex index) =>
+    private bool HasNothingAsked(BlockHead head, IBlockIndex index) =>
         index.Channels?.All(channel => head.Last < _question.FirstOf(channel)) == true;
 
     private bool MayHave(BlockHead head) => head.Events > 0 && head.Last >= _earliest && head.First <= _question.Last
@@ -144,9 +207,9 @@ internal sealed class BlockScan
     }
 
     // A batch can only be read forwards.
-    private bool ReadBackwards(in PlacedBatch placed, BatchReader batch, List<int> found, TakeEvent take)
+    private bool ReadBackwards(in PlacedBatch placed, BatchReader batch, TakeEvent take)
     {
-        found.Clear();
+        var found = new List<int>();
         var index = 0;
         foreach (var view in batch)
         {

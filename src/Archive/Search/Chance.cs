@@ -1,7 +1,9 @@
+using System.Collections;
 using System.Text;
 using Massif.Archive.Blocks;
 using Massif.Cep;
 using Massif.Events;
+using Massif.Events.Columns;
 
 namespace Massif.Archive.Search;
 
@@ -11,15 +13,20 @@ namespace Massif.Archive.Search;
 internal abstract class Chance
 {
     /// <summary>Returns whether an event of the block may match.</summary>
-    public virtual bool In(BlockIndex block) => true;
+    public virtual bool In(IBlockIndex block) => true;
 
     /// <summary>Returns whether an event of the unpacked batch may match.</summary>
     public virtual bool In(ReadOnlySpan<byte> batch) => true;
+
+    /// <summary>Returns the rows of a columnar chunk that may match; null for all.</summary>
+    public virtual BitArray? In(ColumnFinder chunk) => null;
 }
 
 /// <summary>Translates a condition into what is known before events are read.</summary>
 internal sealed class ChanceMaker : IFilterTranslator<Chance>
 {
+    private const int ScansMax = 16; // To scan a chunk for more alternatives costs more than to test each event.
+
     private static readonly Chance Always = new AllOf([]);
 
     public Chance All(IReadOnlyList<Chance> parts) => new AllOf(parts);
@@ -48,7 +55,7 @@ internal sealed class ChanceMaker : IFilterTranslator<Chance>
         FieldNames.IsInHeader(field) || field == EventField.Channel ? Always : new AnyOf([.. parts.Select(part => new CaselessPart(part))]);
 
     public Chance AddressIn(EventField field, IReadOnlyList<IpAddress> values) =>
-        new AnyOf([.. values.Select(value => new Value(field, value.ToString()))]);
+        new AnyOf([.. values.Select(value => new Address(field, value))]);
 
     public Chance NumberIn(EventField field, IReadOnlyList<long> values) => Always;
 
@@ -60,12 +67,12 @@ internal sealed class ChanceMaker : IFilterTranslator<Chance>
     {
         if (field == EventField.Channel) return new InChannel(value);
         var part = FieldNames.IsInHeader(field) ? Always : new Part(value);
-        return BlockIndex.Has(field) ? new AllOf([new Value(field, value), part]) : part;
+        return IBlockIndex.Has(field) ? new AllOf([new Value(field, value), part]) : part;
     }
 
     private sealed class AllOf(IReadOnlyList<Chance> parts) : Chance
     {
-        public override bool In(BlockIndex block) => parts.All(part => part.In(block));
+        public override bool In(IBlockIndex block) => parts.All(part => part.In(block));
 
         public override bool In(ReadOnlySpan<byte> batch)
         {
@@ -73,11 +80,19 @@ internal sealed class ChanceMaker : IFilterTranslator<Chance>
                 if (!part.In(batch)) return false;
             return true;
         }
+
+        public override BitArray? In(ColumnFinder chunk)
+        {
+            BitArray? rows = null;
+            for (var i = 0; i < parts.Count && rows?.HasAnySet() is not false; i++)
+                if (parts[i].In(chunk) is { } some) rows = rows?.And(some) ?? some;
+            return rows;
+        }
     }
 
     private sealed class AnyOf(IReadOnlyList<Chance> parts) : Chance
     {
-        public override bool In(BlockIndex block) => parts.Any(part => part.In(block));
+        public override bool In(IBlockIndex block) => parts.Any(part => part.In(block));
 
         public override bool In(ReadOnlySpan<byte> batch)
         {
@@ -85,28 +100,56 @@ internal sealed class ChanceMaker : IFilterTranslator<Chance>
                 if (part.In(batch)) return true;
             return false;
         }
+
+        public override BitArray? In(ColumnFinder chunk)
+        {
+            if (parts.Count > ScansMax) return null;
+            BitArray? rows = null;
+            foreach (var part in parts)
+            {
+                if (part.In(chunk) is not { } some) return null;
+                rows = rows?.Or(some) ?? some;
+            }
+
+            return rows;
+        }
     }
 
     private sealed class Value(EventField field, string value) : Chance
     {
         private readonly byte[] _value = Encoding.UTF8.GetBytes(value);
 
-        public override bool In(BlockIndex block) => block.MayHave(field, _value);
+        public override bool In(IBlockIndex block) => block.MayHave(field, _value);
+    }
+
+    private sealed class Address(EventField field, IpAddress value) : Chance
+    {
+        public override bool In(IBlockIndex block) => block.MayHave(field, value);
+
+        public override BitArray In(ColumnFinder chunk)
+        {
+            Span<byte> bytes = stackalloc byte[16];
+            return chunk.WithValue(bytes[..value.Write(bytes)]);
+        }
     }
 
     private sealed class InChannel(string name) : Chance
     {
         private readonly Chance _part = name == EventChannel.DefaultName ? Always : new Part(name); // No event stores the default one.
 
-        public override bool In(BlockIndex block) => block.Channels?.Contains(name) ?? _part.In(block);
+        public override bool In(IBlockIndex block) => block.Channels?.Contains(name) ?? _part.In(block);
 
         public override bool In(ReadOnlySpan<byte> batch) => _part.In(batch);
+
+        public override BitArray? In(ColumnFinder chunk) => _part.In(chunk);
     }
 
     /// <summary>A text that must occur in the bytes of the event, in upper or lower case.</summary>
     private sealed class CaselessPart(byte[] value) : Chance
     {
-        public override bool In(BlockIndex block) => block.MayHaveInAnyCase(value);
+        public override bool In(IBlockIndex block) => block.MayHaveInAnyCase(value);
+
+        public override BitArray? In(ColumnFinder chunk) => chunk.WithText(value, ignoresCase: true);
     }
 
     /// <summary>A text that must occur in the bytes of the event.</summary>
@@ -114,8 +157,10 @@ internal sealed class ChanceMaker : IFilterTranslator<Chance>
     {
         private readonly byte[] _value = Encoding.UTF8.GetBytes(value);
 
-        public override bool In(BlockIndex block) => block.MayHave(_value);
+        public override bool In(IBlockIndex block) => block.MayHave(_value);
 
         public override bool In(ReadOnlySpan<byte> batch) => batch.IndexOf(_value) >= 0;
+
+        public override BitArray? In(ColumnFinder chunk) => chunk.WithText(_value, ignoresCase: false);
     }
 }

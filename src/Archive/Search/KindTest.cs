@@ -11,7 +11,7 @@ namespace Massif.Archive.Search;
 internal abstract class KindTest
 {
     /// <summary>Returns true, false, or null if it is unknown.</summary>
-    public abstract bool? Holds(in EventKind kind, EventKinds all);
+    public abstract bool? Holds(in EventKind kind, IKindSource all);
 }
 
 /// <summary>Translates a condition into a test of kinds.</summary>
@@ -56,13 +56,13 @@ internal sealed class KindTestMaker : IFilterTranslator<KindTest>
 
     private sealed class Unsure : KindTest
     {
-        public override bool? Holds(in EventKind kind, EventKinds all) => null;
+        public override bool? Holds(in EventKind kind, IKindSource all) => null;
     }
 
     /// <summary>All or any of some conditions: one that is <paramref name="decisive"/> decides.</summary>
     private sealed class Parts(IReadOnlyList<KindTest> parts, bool decisive) : KindTest
     {
-        public override bool? Holds(in EventKind kind, EventKinds all)
+        public override bool? Holds(in EventKind kind, IKindSource all)
         {
             bool? result = !decisive;
             foreach (var part in parts)
@@ -78,24 +78,24 @@ internal sealed class KindTestMaker : IFilterTranslator<KindTest>
 
     private sealed class Opposite(KindTest part) : KindTest
     {
-        public override bool? Holds(in EventKind kind, EventKinds all) => !part.Holds(kind, all);
+        public override bool? Holds(in EventKind kind, IKindSource all) => !part.Holds(kind, all);
     }
 
     private sealed class HasText(EventField field) : KindTest
     {
-        public override bool? Holds(in EventKind kind, EventKinds all) =>
+        public override bool? Holds(in EventKind kind, IKindSource all) =>
             kind.Text(field).SequenceEqual(EventKinds.Unread) ? null : !kind.Text(field).IsEmpty;
     }
 
     private sealed class SeverityTest(Func<long, bool> isTrue) : KindTest
     {
-        public override bool? Holds(in EventKind kind, EventKinds all) => isTrue(kind.Severity);
+        public override bool? Holds(in EventKind kind, IKindSource all) => isTrue(kind.Severity);
     }
 
     /// <summary>A block may have the events of one channel only. Then it is the same for all kinds.</summary>
     private sealed class ChannelTest(byte[] wanted, TextComparison isTrue) : KindTest
     {
-        public override bool? Holds(in EventKind kind, EventKinds all)
+        public override bool? Holds(in EventKind kind, IKindSource all)
         {
             if (all.Channels is not { Count: > 0 } channels) return null;
             var count = channels.Count(channel => isTrue(Encoding.UTF8.GetBytes(channel), wanted));
@@ -105,13 +105,13 @@ internal sealed class KindTestMaker : IFilterTranslator<KindTest>
 
     private sealed class TextTest(EventField field, byte[] wanted, TextComparison isTrue) : KindTest
     {
-        public override bool? Holds(in EventKind kind, EventKinds all)
+        public override bool? Holds(in EventKind kind, IKindSource all)
         {
             var text = kind.Text(field);
             if (text.IsEmpty) return false;
             if (text.IndexOf(EventKinds.Unknown) >= 0) return null;
             if (isTrue(text, wanted)) return true;
-            return text.Contains(EventKinds.Variable) && all.MayVary(wanted) ? null : false;
+            return text.Contains(EventKinds.Variable) && all.MayContain(text, wanted) ? null : false;
         }
     }
 }

@@ -103,7 +103,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         if (_scan.Count(block) is { } known) return known;
         var count = 0L;
         bool Take(in EventView view, in PlacedBatch batch, int index) => ++count > 0;
-        _scan.Read(block, Take, cancel);
+        _scan.Read(block, Take, cancel, (in kind) => (count += kind.Events) > 0);
         return count;
     }
 
@@ -140,7 +140,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         bool TakeKind(in EventKind kind)
         {
             var value = kind.Text(question.Field);
-            if (value.Contains(EventKinds.Variable)) return false;
+            if (value.Contains(EventKinds.Variable) || value.Length > ValueCharactersMax) return false;
             if (!value.IsEmpty) Add(value, kind.Events);
             return true;
         }
@@ -152,10 +152,11 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
             known[value] = count + events;
         }
 
-        if (EventKind.Has(question.Field) && question.Field != EventField.Message && _scan.TakeKinds(block, TakeKind)) return values;
+        var hasKinds = EventKind.Has(question.Field) && question.Field != EventField.Message;
+        if (hasKinds && _scan.TakeKinds(block, TakeKind)) return values;
         values.Clear();
         characters = 0;
-        _scan.Read(block, Take, cancel);
+        _scan.Read(block, Take, cancel, hasKinds ? TakeKind : null);
         return values;
     }
 
@@ -184,13 +185,9 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         }
 
         var start = StartOf(block.Head.FirstTime);
-        if (start == StartOf(block.Head.LastTime) && _scan.Count(block) is { } known)
-        {
-            if (known > 0) times.Add(start, known);
-            return times;
-        }
-
-        _scan.Read(block, Take, cancel);
+        var isOnePart = block.Head.IndexLength > 0 && start == StartOf(block.Head.LastTime);
+        if (!isOnePart) _scan.Read(block, Take, cancel);
+        else if (Count(block, cancel) is > 0 and var count) times.Add(start, count);
         return times;
     }
 

@@ -1,0 +1,62 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Globalization;
+using Massif.Archive.Level1;
+using Massif.Events;
+using Massif.Storage;
+
+namespace Massif.Archive.Blocks;
+
+/// <summary>A block in a file.</summary>
+/// <param name="File">The file.</param>
+/// <param name="Offset">Where it begins.</param>
+/// <param name="Head">What it has.</param>
+internal sealed record ArchiveBlock(BlockFile File, long Offset, BlockHead Head)
+{
+    /// <summary>Gets the length of index and body together.</summary>
+    public int ContentLength => Head.IndexLength + Head.BodyLength;
+
+    /// <summary>Reads the index; null if there is none. It is small, and damage to it would only be seen with the body.</summary>
+    public IBlockIndex? ReadIndex()
+    {
+        if (Head.IndexLength == 0) return null;
+        var bytes = File.Read(Offset + BlockHead.Length, Head.IndexLength);
+        return Head.Version == BlockHead.ColumnVersion ? ColumnIndex.Read(bytes) ?? throw Damaged() : new Level1Index(bytes, Head.Version);
+    }
+
+    /// <summary>Returns whether the bytes are what was written.</summary>
+    public bool IsWhole() => Crc32C.Of(File.Read(Offset + BlockHead.Length, ContentLength)) == Head.Check;
+
+    /// <summary>Reads the block into a buffer of at least <see cref="ContentLength"/> bytes, and returns the body.</summary>
+    /// <exception cref="IOException">The disk cannot be read, or the bytes are not what was written.</exception>
+    public ReadOnlyMemory<byte> ReadBody(byte[] buffer)
+    {
+        File.Read(Offset + BlockHead.Length, buffer.AsSpan(0, ContentLength));
+        if (Crc32C.Of(buffer.AsSpan(0, ContentLength)) != Head.Check) throw Damaged();
+        return buffer.AsMemory(Head.IndexLength..ContentLength);
+    }
+
+    /// <summary>Reads the batches.</summary>
+    /// <exception cref="IOException">The disk cannot be read, or the bytes are not what was written.</exception>
+    public List<PlacedBatch> ReadBatches()
+    {
+        var body = ReadBody(GC.AllocateUninitializedArray<byte>(ContentLength));
+        if (Head.UnpackedLength == 0) return PlacedBatch.ReadAll(body, []);
+        if (Head.Version == BlockHead.ColumnVersion) return new ColumnBody(body, Head.UnpackedLength).Restore();
+        var buffer = ArrayPool<byte>.Shared.Rent(Head.UnpackedLength); // New memory of this length takes time each time.
+        try
+        {
+            var unpacked = buffer.AsSpan(0, Head.UnpackedLength);
+            Zstd.Unpack(body.Span, unpacked);
+            if (Head.Version < BlockHead.ArrangedVersion) return PlacedBatch.ReadAll(unpacked.ToArray(), []);
+            var places = BinaryPrimitives.ReadInt32LittleEndian(unpacked);
+            return PlacedBatch.ReadAll(unpacked.Slice(4, places).ToArray(), ArrangedBatches.Read(unpacked[(4 + places)..]));
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+    }
+
+    private IOException Damaged() => new(string.Create(CultureInfo.InvariantCulture, $"{File.Path} is damaged at byte {Offset}."));
+}
