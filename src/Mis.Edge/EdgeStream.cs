@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
@@ -11,7 +12,7 @@ internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in Cl
 {
     private readonly BatchBuilder _batch = new();
     private readonly byte[] _written = new byte[BatchBuilder.BytesMax];
-    private readonly byte[] _packed = new byte[BatchBuilder.BytesMax];
+    private readonly BatchPacker _packer = new();
     private Instant? _due; // Null while the batch is empty.
 
     /// <summary>Gets the source of the bus.</summary>
@@ -26,7 +27,7 @@ internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in Cl
     /// <summary>Adds the memory limits.</summary>
     public void AddTo(MemoryBound bound)
     {
-        bound.Add("the open batch", BatchBuilder.MemoryBytes + (2 * BatchBuilder.BytesMax));
+        bound.Add("the open batch", BatchBuilder.MemoryBytes + BatchBuilder.BytesMax + BatchPacker.MemoryBytes);
         Source.AddTo(bound);
     }
 
@@ -59,8 +60,8 @@ internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in Cl
         _due = null;
         if (_batch.Count == 0) return;
         _batch.Write(_written);
-        var length = PackedBatch.Pack(_written.AsSpan(0, _batch.Bytes), _packed);
-        Source.Publish(_packed.AsSpan(0, length), _batch.Bytes, now with { WallNanoseconds = trusted });
+        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns: Source.FeatureLevel >= FeatureLevels.Level2);
+        Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
         _batch.Reset();
     }
 

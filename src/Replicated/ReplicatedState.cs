@@ -30,7 +30,8 @@ public sealed class ReplicatedState
     public ReplicatedState(DomainDescription domain, RuleSet rules, AgreedFeed feed, Counters counters)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        (_domain, Feed) = (domain, feed);
+        ArgumentNullException.ThrowIfNull(feed);
+        (_domain, Feed, feed.FeatureLevel) = (domain, feed, domain.FeatureLevel);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters, domain);

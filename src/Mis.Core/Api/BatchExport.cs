@@ -3,7 +3,7 @@ using Massif.Contracts;
 
 namespace Massif.Mis.Core.Api;
 
-/// <summary>Returns whole batches as they were delivered, for an archive or an audit, without a cost per event.</summary>
+/// <summary>Returns whole batches in their binary form, for an archive or an audit.</summary>
 /// <remarks>
 /// <c>/v1/batches/EDGE/INCARNATION?after=SEQ</c> answers with application/octet-stream. For each batch from SEQ + 1 on, it has the
 /// seq (8 bytes), the length of the packed batch and its unpacked length (4 bytes each), and the packed bytes. Numbers are
@@ -23,11 +23,12 @@ internal sealed class BatchExport(ICoreReadModel model, CoreApiLimits limits)
         var head = new byte[HeadBytes];
         for (var seq = after + 1; await model.FindBatchAsync(edge, incarnation, seq, cancel) is { } found; seq++)
         {
+            var batch = found.Batch.WithoutColumns(); // Clients of this route know only LZ4.
             BinaryPrimitives.WriteUInt64LittleEndian(head, seq);
-            BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(8), found.Batch.Bytes.Length);
-            BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(12), found.Batch.UnpackedLength);
+            BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(8), batch.Bytes.Length);
+            BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(12), batch.UnpackedLength);
             await SlowClient.WriteAsync(context.Response, head, limits.ReadTimeout);
-            await SlowClient.WriteAsync(context.Response, found.Batch.Bytes, limits.ReadTimeout); // Waits while the client does not read.
+            await SlowClient.WriteAsync(context.Response, batch.Bytes, limits.ReadTimeout); // Waits while the client does not read.
         }
     }
 }

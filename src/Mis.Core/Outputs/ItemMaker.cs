@@ -19,7 +19,8 @@ internal readonly record struct OutputItem(OutputItemHead Head, ReadOnlyMemory<b
 /// </summary>
 /// <param name="definition">The output.</param>
 /// <param name="read">Returns the packed payload of a batch; null when it is not here any more.</param>
-internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read)
+/// <param name="featureLevel">The feature level of the domain.</param>
+internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
 {
     private readonly OutputCondition _condition = OutputCondition.Of(definition);
     private readonly BatchUnpacker _unpacker = new();
@@ -54,7 +55,7 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
 
     private OutputItem? Select(in OutputItemHead head, ReadOnlyMemory<byte> payload, EventFilter filter)
     {
-        var batch = _unpacker.Unpack(payload.Span, head.UnpackedLength);
+        var batch = _unpacker.Unpack(PackedBatch.ReadableAt(featureLevel, payload, head.UnpackedLength).Span, head.UnpackedLength);
         if (!BatchReader.TryOpen(batch, out var reader, out _)) return null; // A faulty edge made it; nobody can read it.
         _builder ??= new();
         _builder.Reset();

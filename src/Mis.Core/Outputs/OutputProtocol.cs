@@ -160,7 +160,8 @@ public sealed class OutputProtocol : IProtocol
                 continue;
             }
 
-            var session = new OutputSession(_kernel, _feed, definition, key, start, new(definition, _read));
+            var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel);
+            var session = new OutputSession(_kernel, _feed, definition, key, start, maker);
             // A gateway that was replaced with this epoch begins with a life of its own, whatever the old one had said.
             var isNew = _kernel.Parts.Domain.Find(definition.Gateway)?.Since == _kernel.Parts.Domain.Epoch;
             if (_feed.Gateways[key.Number] is var (life, position)) session.Sender.Restore(isNew ? 0 : life, position);

@@ -145,6 +145,9 @@ public sealed partial class SourceHost
     /// <summary>Gets the number of the channel of the stream.</summary>
     public byte Channel => _parts.Channel;
 
+    /// <summary>Gets the feature level of the domain in the current epoch.</summary>
+    public int FeatureLevel => _domain.FeatureLevel;
+
     /// <summary>Gets the stream and the incarnation of its spool.</summary>
     public StreamIncarnation Incarnation => _core.Incarnation;
 

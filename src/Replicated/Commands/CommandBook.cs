@@ -113,6 +113,7 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         if (_hasUrgent && header.Instance.Stream.Class != StreamClass.Urgent) return;
+        payload = PackedBatch.ReadableAt(domain.FeatureLevel, payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         var batch = _unpacker.Unpack(payload.Span, header.UnpackedLength);
         if (batch.IndexOf("command_state"u8) < 0 || !BatchReader.TryOpen(batch, out var events, out _)) return;

@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Massif.Cep;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
 using Massif.Replicated.Alarms;
@@ -119,7 +120,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        Ahead?.Ask(header, payload);
+        Ahead?.Ask(header, PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength));
         _inTime.Add(header, payload, Correlate);
     }
 
@@ -190,6 +191,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private void Correlate(BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         var stream = StreamNames.Of(_domain, header.Instance.Incarnation);
+        payload = PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength);
         var matches = Ahead?.Take(header) ?? _engine.Find(payload.Span, header.UnpackedLength);
         Clocks.Take(header.Instance.Stream.Source, matches.Quality);
         if (_engine.OnBatch(stream, header.Instance.Seq, matches, this) == BatchOutcome.Unreadable) _unreadable.Add();

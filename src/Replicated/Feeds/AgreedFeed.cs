@@ -29,6 +29,9 @@ public abstract class AgreedFeed : IOrderedApplication
     /// <param name="restartedIn">The present epoch if an operator restarted the domain with it; else 0.</param>
     protected AgreedFeed(uint restartedIn) => (_restartedIn, Outputs) = (restartedIn, OutputList.Empty);
 
+    /// <summary>Gets or sets the feature level of the domain.</summary>
+    internal int FeatureLevel { get; set; } = FeatureLevels.Newest;
+
     /// <summary>Gets the position of the last entry; 0 if there is none.</summary>
     public ulong Head => _state.Next - 1;
 
@@ -78,6 +81,7 @@ public abstract class AgreedFeed : IOrderedApplication
     {
         var (source, seq) = (header.Instance.Incarnation, header.Instance.Seq);
         var head = new OutputItemHead(OutputItemKind.Batch, _state.Time, source, seq, header.UnpackedLength, header.PayloadHash);
+        payload = PackedBatch.ReadableAt(FeatureLevel, payload, header.UnpackedLength);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
     }
 
