@@ -21,82 +21,82 @@ tables:
     '==': {event.outcome: failure}
 messages:
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
         authenticator failed for
         <optional><source.domain word without => </optional>(<labels.helo without ) [>) [<source.ip word>]<_ without ) [>: 535 Incorrect authentication
         data<optional> (set_id=<user.name without ) [>)</optional>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
         authenticator failed for
         <optional><source.domain word without ( without => </optional>[<source.ip word>]<_>: 535 Incorrect authentication data<optional>
         (set_id=<user.name>)</optional>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
         authenticator failed for
         H=<optional><source.domain word without => </optional>(<labels.helo without ) [>) [<source.ip word>]<_ without ) [>: 535 Incorrect authentication
         data<optional> (set_id=<user.name without ) [>)</optional>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
         authenticator failed for
         H=<optional><source.domain word without ( without => </optional>[<source.ip word>]<_>: 535 Incorrect authentication data<optional>
         (set_id=<user.name>)</optional>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.method word without " without = without :>
         authenticator failed for <_>: 535
         Incorrect authentication data<_>'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   # A message from an authenticated client.
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
         <email.from.address word without " without \> H=<optional><source.domain word without => </optional>(<labels.helo word>)
         [<source.ip word>]<_ without P= without ) [> P=<table authenticated word>
         <_ without S= without ) [>A=<labels.method word without :>:<user.name word> S=<network.bytes word><optional>
         <_ without ) [></optional>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
         <email.from.address word without " without \> H=<optional><source.domain word without ( without =>
         </optional>[<source.ip word>]<_ without P=> P=<table authenticated word>
         <_ without S=>A=<labels.method word without :>:<user.name word> S=<network.bytes word><optional> <_></optional>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
         <email.from.address word without " without \> H=<optional><source.domain word without => </optional>(<labels.helo word>)
         [<source.ip word>]<_ without ) [> S=<network.bytes word><optional> <_ without ) [></optional>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :> <<=
         <email.from.address word without " without \> H=<optional><source.domain word without ( without => </optional>[<source.ip word>]<_>
         S=<network.bytes word><optional> <_></optional>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :>
         <<= <email.from.address>
         <optional>R=<_ word> </optional>U=<user.name word> P=local<_>'
     set: {event.action: mail_received}
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional><labels.queue_id word without " without = without :>
         <table delivery word>
         <email.to.address word> <_>R=<labels.router word> <event.reason>'
     set: {event.action: mail_delivery}
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without =>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without =>
         </optional>(<labels.helo word>) [<source.ip word>]<_ without ) [> F=<<<email.from.address without ) [>> <_ without ) [>rejected
         RCPT <<<email.to.address without ) [>>: <event.reason without ) [>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without ( without =>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without ( without =>
         </optional>[<source.ip word>]<_> F=<<<email.from.address>> <_>rejected RCPT <<<email.to.address>>: <event.reason>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>]
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>]
         </optional><optional>1<_ word without " without .>-<_ word>-<_ word> </optional>H=<optional><source.domain word without =>
         </optional>(<labels.helo word>) [<source.ip word>]<_ without ) [> rejected
         <event.reason without ) [>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>]
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>]
         </optional><optional>1<_ word without " without .>-<_ word>-<_ word>
         </optional>H=<optional><source.domain word without ( without => </optional>[<source.ip word>]<_> rejected <event.reason>'
     set: {event.action: denied, event.outcome: failure}
   # The rejection follows in a line of its own.
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without =>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without =>
         </optional>(<labels.helo word>) [<source.ip word>]<_ without ) [> sender verify <event.reason without ) [>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without ( without =>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional>H=<optional><source.domain word without ( without =>
         </optional>[<source.ip word>]<_> sender verify <event.reason>'
   - text:
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional>SMTP call from <optional><source.domain word without =>
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional>SMTP call from <optional><source.domain word without =>
         </optional>(<labels.helo word>) [<source.ip word>]<_ without ) [> dropped: <event.reason without ) [>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional>SMTP call from
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional>SMTP call from
         <optional><source.domain word without ( without => </optional>[<source.ip word>]<_> dropped: <event.reason>'
-      - '<optional><@timestamp auto without => </optional><optional>[<process.pid>] </optional>SMTP protocol <event.reason>'
+      - '<optional><@timestamp auto> </optional><optional>[<process.pid>] </optional>SMTP protocol <event.reason>'
     set: {event.category: network, event.action: protocol_error}
 examples:
   - line: '2026-12-01 10:00:00 login authenticator failed for ([192.0.2.99]) [203.0.113.9]:40022: 535 Incorrect authentication data (set_id=kim@example.org)'

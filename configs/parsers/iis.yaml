@@ -1,6 +1,6 @@
 # Microsoft IIS: the W3C log with the default fields of IIS 6 to 10 or with all fields, and the same values as an event in XML.
 # IIS writes "+" for a space, so a client cannot add columns. Times are in UTC and have no offset: do not set another time zone for the input.
-# The limits on the time and the method keep the columns from shifting: a time would take a short address for the name of a zone.
+# The limits on the method keep the columns from shifting if the line has the name of the server before its address.
 parser: iis
 version: 1
 dataset: iis
@@ -23,27 +23,27 @@ tables:
     '*': {}
 messages:
   - text:
-      - '<optional><@timestamp iso without . without ::> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
+      - '<optional><@timestamp iso> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
         <http.request.method word without / without : without .> <uri word> <url.query word> <destination.port word> <user.name word> <source.ip word>
         <user_agent.original word> <http.response.status_code word> <labels.substatus word>
         <labels.win32_status, table win32 word><optional> <labels.duration_ms word></optional>'
-      - '<optional><@timestamp iso without . without ::> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
+      - '<optional><@timestamp iso> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
         <http.request.method word without / without : without .> <uri word> <url.query word> <destination.port word> <user.name word> <source.ip word>
         <user_agent.original word> <http.request.referrer word> <http.response.status_code word> <labels.substatus word>
         <labels.win32_status, table win32 word> <labels.duration_ms word><optional> <labels.forwarded_for word></optional>'
-      - '<optional><@timestamp iso without . without ::> </optional>W3SVC<labels.site word> <host.name word> <destination.ip word> <http.request.method word without / without : without .>
+      - '<optional><@timestamp iso> </optional>W3SVC<labels.site word> <host.name word> <destination.ip word> <http.request.method word without / without : without .>
         <uri word> <url.query word> <destination.port word> <user.name word> <source.ip word> <_ word> <user_agent.original word> <_ word>
         <http.request.referrer word> <url.domain word> <http.response.status_code word> <labels.substatus word>
         <labels.win32_status, table win32 word> <network.bytes word> <_ word> <labels.duration_ms word><optional>
         <labels.forwarded_for word></optional>'
   # Other selections of fields. Without the header of the file, the position of the status is unknown.
   - text:
-      - '<optional><@timestamp iso without . without ::> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
+      - '<optional><@timestamp iso> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
         <http.request.method word without / without : without .> <uri word> <url.query word> <destination.port word> <user.name word> <source.ip word>
         <user_agent.original word> <_ without "> <_ word> <_ word> <_ word>'
   # A method with a period resembles an address, so the slash of the path fixes the columns.
   - text:
-      - '<optional><@timestamp iso without . without ::> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
+      - '<optional><@timestamp iso> </optional><optional>W3SVC<labels.site word> </optional><destination.ip word>
         <http.request.method word without / without :> /<_ word> <url.query word> <destination.port word> <user.name word> <source.ip word>
         <user_agent.original word> <http.request.referrer word> <http.response.status_code word> <labels.substatus word>
         <labels.win32_status, table win32 word> <labels.duration_ms word>'

@@ -14,15 +14,15 @@ tables:
     Backup: {}
 messages:
   - text:
-      - '<optional><@timestamp auto without spid without Backup> </optional>Logon       Login failed for user ''<user.name last>''.<event.reason>[CLIENT:
+      - '<optional><@timestamp auto> </optional>Logon       Login failed for user ''<user.name last>''.<event.reason>[CLIENT:
         <source.ip word>]'
-      - '<optional><@timestamp auto without spid without Backup> </optional>Logon       Login failed for user ''<user.name>''.<event.reason>'
-      - '<optional><@timestamp auto without spid without Backup> </optional>Logon       Login failed. <event.reason>[CLIENT: <source.ip word>]'
+      - '<optional><@timestamp auto> </optional>Logon       Login failed for user ''<user.name>''.<event.reason>'
+      - '<optional><@timestamp auto> </optional>Logon       Login failed. <event.reason>[CLIENT: <source.ip word>]'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '<optional><@timestamp auto without spid without Backup> </optional>Logon       Login succeeded for user ''<user.name last>''.<_>[CLIENT:
+      - '<optional><@timestamp auto> </optional>Logon       Login succeeded for user ''<user.name last>''.<_>[CLIENT:
         <source.ip word>]'
-      - '<optional><@timestamp auto without spid without Backup> </optional>Logon       Login succeeded for user ''<user.name>''.<_>'
+      - '<optional><@timestamp auto> </optional>Logon       Login succeeded for user ''<user.name>''.<_>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   - text:
       - '<optional><@timestamp auto> </optional>spid<labels.session word> Configuration option ''<labels.option>'' changed

@@ -14,6 +14,9 @@ public abstract class FieldTarget
     /// <summary>Gets the names of the fields that can get a value.</summary>
     public virtual IEnumerable<string> Fields => [];
 
+    /// <summary>Gets the length in bytes above which <see cref="Accepts"/> rejects every value.</summary>
+    public virtual int LengthMax => int.MaxValue;
+
     /// <summary>Returns whether a value can go there, for example an address into <c>source.ip</c>.</summary>
     public virtual bool Accepts(ReadOnlySpan<byte> value) => true;
 

@@ -157,6 +157,7 @@ public sealed class TextPattern
         return new([])
         {
             Targets = [.. targets],
+            LengthMax = targets.Min(target => target.LengthMax),
             IsValue = true,
             IsLast = isLast,
             IsWord = isWord,
@@ -239,6 +240,7 @@ public sealed class TextPattern
             found[at] = (place, end);
             if (part.Accepts(message[place..end], ref left) && Matches(message, at + 2, end + next.Length, found, ref left)) return true;
             if (part.IsLast) to = end + next.Length - 1;
+            else if (end - place > part.LengthMax && Trim(message[place..end]).Length > part.LengthMax) return false;
             else from = end + 1;
         }
 
@@ -251,6 +253,8 @@ public sealed class TextPattern
         public byte[] Text { get; } = text;
 
         public FieldTarget[] Targets { get; init; } = [];
+
+        public int LengthMax { get; init; } = int.MaxValue;
 
         public bool IsValue { get; init; }
 

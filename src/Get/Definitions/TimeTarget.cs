@@ -11,8 +11,8 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
 
     private const string Forms = "auto, mdy, dmy, iso, bsd, clf, unix, unix_ms, fortinet";
     private const int LengthMin = 9;
-    private const int LengthMax = 48;
-    private const int UnknownZoneMax = 10; // Such as " +0100 CET" or " ACWST".
+
+    public override int LengthMax => 48;
 
     public static FieldTarget? Parse(string form, out string? error)
     {
@@ -37,8 +37,8 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
 
     // Otherwise a pattern that begins with a time would fit any line in which an attacker has placed the rest of it.
     public override bool Accepts(ReadOnlySpan<byte> value) =>
-        value.Length is >= LengthMin and <= LengthMax && read(value, default).Length is > 0 and var length
-        && value.Length - length <= UnknownZoneMax;
+        value.Length >= LengthMin && value.Length <= LengthMax && read(value, default).Length is > 0 and var length
+        && (length == value.Length || ZoneNames.IsOnlyZone(value[length..]));
 
     public override void SetPair(ReadOnlySpan<byte> value, scoped in ReceiveContext context, EventDraft draft)
     {
@@ -85,13 +85,14 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
             Second = Digits.Two(text, 18),
         };
         if (time is { Day: < 0 } or { Hour: < 0 } or { Minute: < 0 } or { Second: < 0 }) return default;
-        var hasOffset = text.Length > End + 1 && NumericOffset.TryRead(text[(End + 1)..], out _, out _);
-        var offset = (short)defaultOffsetMinutes;
-        if (hasOffset) NumericOffset.TryRead(text[(End + 1)..], out _, out offset);
-        var flags = hasOffset ? EventFlags.None : EventFlags.TimeZoneAssumed;
-        return time.ToNanoseconds(offset) is { } instant
-            ? new(text.Length, instant, hasOffset ? offset : null, flags)
-            : ClaimedTime.Bad(text.Length);
+        var end = End;
+        if (text[end..] is [(byte)'.' or (byte)',', ..]) end += 1 + Digits.Run(text, end + 1);
+        short? offset = null;
+        if (end < text.Length && NumericOffset.TryRead(text[(end + 1)..], out var length, out var minutes))
+            (end, offset) = (end + 1 + length, minutes);
+        return time.ToNanoseconds(offset ?? defaultOffsetMinutes) is { } instant
+            ? new(end, instant, offset, offset is null ? EventFlags.TimeZoneAssumed : EventFlags.None)
+            : ClaimedTime.Bad(end);
     }
 
     private static ClaimedTime ReadMilliseconds(ReadOnlySpan<byte> text)

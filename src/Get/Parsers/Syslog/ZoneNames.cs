@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 
 namespace Massif.Get.Parsers.Syslog;
@@ -10,7 +11,9 @@ internal static class ZoneNames
 {
     private const int NameMax = 5;
 
-    // The key is the name as a number. Ambiguous names such as IST are not included.
+    private static readonly SearchValues<byte> Letters = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"u8);
+
+    // The key is the name as a number. See AmbiguousZones for the other meanings of some names.
     private static readonly Dictionary<ulong, short> Offsets = Table(
         ("UTC", 0), ("GMT", 0), ("WET", 0), ("Z", 0), ("WEST", 60), ("BST", 60), ("CET", 60), ("MEZ", 60),
         ("CEST", 120), ("MESZ", 120), ("EET", 120), ("SAST", 120), ("EEST", 180), ("MSK", 180), ("SGT", 480),
@@ -18,6 +21,31 @@ internal static class ZoneNames
         ("NZST", 720), ("NZDT", 780), ("NST", -210), ("AST", -240), ("ADT", -180), ("EST", -300), ("EDT", -240),
         ("CST", -360), ("CDT", -300), ("MST", -420), ("MDT", -360), ("PST", -480), ("PDT", -420), ("AKST", -540),
         ("AKDT", -480), ("HST", -600));
+
+    // The other abbreviations of the IANA database. They are part of the timestamp, but the configured zone gives the offset.
+    private static readonly HashSet<ulong> Others = [.. "ACDT CAT CHST EAT HDT IDT IST MEST MET NDT PKT SST WAT WIB WIT WITA"
+        .Split(' ').Select(name => Key(Encoding.ASCII.GetBytes(name)))];
+
+    /// <summary>Returns whether a word is the abbreviation of a time zone, whether or not its offset is known.</summary>
+    public static bool IsName(ReadOnlySpan<byte> word)
+    {
+        if (word.Length is 0 or > NameMax || word.ContainsAnyExcept(Letters)) return false;
+        return Offsets.ContainsKey(Key(word)) || Others.Contains(Key(word));
+    }
+
+    /// <summary>
+    /// Returns whether the text after a time is nothing but a zone, such as <c>ACWST</c>, <c>+0100 (CET)</c> or <c>IST 2026</c>.
+    /// </summary>
+    /// <remarks>Anything else may be the next column. If a timestamp could include it, all later columns would shift.</remarks>
+    public static bool IsOnlyZone(ReadOnlySpan<byte> text)
+    {
+        var at = 0;
+        Read(text, ref at, anyName: false);
+        text = text[at..].TrimStart((byte)' ');
+        if (text is [(byte)'(', .. var inner, (byte)')']) text = inner;
+        else if (text.Length > 5 && text[^5] == ' ' && Digits.Four(text, text.Length - 4) >= 1970) text = text[..^5];
+        return text.IsEmpty || IsName(text) || ResemblesName(text);
+    }
 
     /// <summary>
     /// Reads a time zone after a time, with or without a space before a number, and moves after it. Does not move if there is none.
@@ -66,6 +94,11 @@ internal static class ZoneNames
     /// </summary>
     public static bool Ends(ReadOnlySpan<byte> text, int at) =>
         at >= text.Length || text[at] == ' ' || (text[at] == ':' && (at + 1 == text.Length || text[at + 1] == ' '));
+
+    // Java and older systems write many more abbreviations, such as BRT. HTTP methods often follow a time, too.
+    private static bool ResemblesName(ReadOnlySpan<byte> word) =>
+        word is [_, _, .., (byte)'T'] && word.Length <= NameMax && !word.ContainsAnyExceptInRange((byte)'A', (byte)'Z')
+        && !word.SequenceEqual("GET"u8) && !word.SequenceEqual("PUT"u8) && !word.SequenceEqual("POST"u8);
 
     // What follows the name in "UTC+1", "GMT+5:30" and "GMT+02:00".
     private static bool TryReadDifference(ReadOnlySpan<byte> text, out int length, out short minutes)
