@@ -49,106 +49,64 @@ messages:
       message: event.reason
       statement: labels.statement
       application_name: labels.application
-  # csvlog. A header parser that takes the time leaves the name of the time zone.
+  # csvlog. The header parser takes the time of a line without a program name.
   - text:
-      - '<@timestamp auto>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,LOG,00000,"connection
+      - '<optional><@timestamp auto></optional>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,LOG,00000,"connection
         authorized: <_>'
-      - '<_ word without , without " without = without :>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,LOG,00000,"connection
-        authorized: <_>'
-      - '<@timestamp auto>,"<user.name without ">","<labels.database without ">",<process.pid>,"[local]",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,LOG,00000,"connection
-        authorized: <_>'
-      - '<_ word without , without " without = without :>,"<user.name without ">","<labels.database without ">",<process.pid>,"[local]",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,LOG,00000,"connection
+      - '<optional><@timestamp auto></optional>,"<user.name without ">","<labels.database without ">",<process.pid>,"[local]",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,LOG,00000,"connection
         authorized: <_>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   - text:
-      - '<@timestamp auto>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>"<optional>,<_></optional>'
-      - '<_ word without , without " without = without :>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>"<optional>,<_></optional>'
-      - '<@timestamp auto>,"<user.name without ">","<labels.database without ">",<process.pid>,"[local]",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>"<optional>,<_></optional>'
-      - '<_ word without , without " without = without :>,"<user.name without ">","<labels.database without ">",<process.pid>,"[local]",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>"<optional>,<_></optional>'
-      - '<@timestamp auto>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>'
-      - '<_ word without , without " without = without :>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>'
-      - '<@timestamp auto>,,,<process.pid>,<optional>"<source.ip word>:<source.port>"</optional>,<labels.session word>,<_>,<table level word>,<event.code word>,"<event.reason>'
-      - '<_ word without , without " without = without :>,,,<process.pid>,<optional>"<source.ip word>:<source.port>"</optional>,<labels.session word>,<_>,<table level word>,<event.code word>,"<event.reason>'
-  # A pattern that begins with a discarded word is for an unknown time zone, which the header parser leaves in the message.
+      - '<optional><@timestamp auto></optional>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>"<optional>,<_></optional>'
+      - '<optional><@timestamp auto></optional>,"<user.name without ">","<labels.database without ">",<process.pid>,"[local]",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>"<optional>,<_></optional>'
+      - '<optional><@timestamp auto></optional>,"<user.name without ">","<labels.database without ">",<process.pid>,"<source.ip word>:<source.port>",<labels.session word>,<_ word>,"<_ without ">",<_ without ,>,<_ without ,>,<_ word>,<table level word>,<event.code, table state word>,"<event.reason>'
+      - '<optional><@timestamp auto></optional>,,,<process.pid>,<optional>"<source.ip word>:<source.port>"</optional>,<labels.session word>,<_>,<table level word>,<event.code word>,"<event.reason>'
   # stderr and syslog. A user name with a space could imitate the address before it, so such a line gets no address.
   - text:
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
         user=<_ word>,db=<labels.database word>,<optional>app=<_ without client=>,</optional>client=<source.ip word>
         FATAL:  <labels.method word> authentication failed for user "<user.name word without ">"'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<optional>: [<_ word>-1]</optional>
-        user=<_ word>,db=<labels.database word>,<optional>app=<_ without client=>,</optional>client=<source.ip word>
-        FATAL:  <labels.method word> authentication failed for user "<user.name word without ">"'
-      - '<_ word without [ without " without = without : without .>T:<source.ip word>(<source.port>):<_ word>@<labels.database word>:[<process.pid>]:FATAL:  <labels.method word>
-        authentication failed for user "<user.name word without ">"'
       - '<optional><@timestamp auto>:</optional><source.ip word>(<source.port>):<_ word>@<labels.database word>:[<process.pid>]:FATAL:  <labels.method word>
         authentication failed for user "<user.name word without ">"'
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]
-        <source.ip word><optional>(<source.port>)</optional> <_ word>@<labels.database word> FATAL:  <labels.method word> authentication
-        failed for user "<user.name word without ">"'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]
         <source.ip word><optional>(<source.port>)</optional> <_ word>@<labels.database word> FATAL:  <labels.method word> authentication
         failed for user "<user.name word without ">"'
       - '<source.ip word> <@timestamp auto> [<process.pid>] <_ word>@<labels.database word> FATAL:  <labels.method word> authentication
         failed for user "<user.name word without ">"'
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
         <optional><_ without :>@<labels.database without :> </optional>FATAL:  <labels.method word> authentication failed for user
         "<user.name>"'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<optional>: [<_ word>-1]</optional>
-        <optional><_ without :>@<labels.database without :> </optional>FATAL:  <labels.method word> authentication failed for user
-        "<user.name>"'
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
-        <optional><_ without :>@<labels.database without :> </optional>FATAL:  no pg_hba.conf entry for host "<source.ip word>", user
-        "<user.name without ">", <_ without host ">'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<optional>: [<_ word>-1]</optional>
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
         <optional><_ without :>@<labels.database without :> </optional>FATAL:  no pg_hba.conf entry for host "<source.ip word>", user
         "<user.name without ">", <_ without host ">'
     set: {event.category: authentication, event.action: login, event.outcome: failure}
   - text:
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
         user=<_ word>,db=<labels.database word>,<optional>app=<_ without client=>,</optional>client=<source.ip word> LOG:  connection
-        authorized: user=<user.name word> <_ without :>'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<optional>: [<_ word>-1]</optional>
-        user=<_ word>,db=<labels.database word>,<optional>app=<_ without client=>,</optional>client=<source.ip word> LOG:  connection
-        authorized: user=<user.name word> <_ without :>'
-      - '<_ word without [ without " without = without : without .>T:<source.ip word>(<source.port>):<_ word>@<labels.database word>:[<process.pid>]:LOG:  connection
         authorized: user=<user.name word> <_ without :>'
       - '<optional><@timestamp auto>:</optional><source.ip word>(<source.port>):<_ word>@<labels.database word>:[<process.pid>]:LOG:  connection
         authorized: user=<user.name word> <_ without :>'
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]
-        <source.ip word><optional>(<source.port>)</optional> <_ word>@<labels.database word> LOG:  connection authorized:
-        user=<user.name word> <_ without :>'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]
         <source.ip word><optional>(<source.port>)</optional> <_ word>@<labels.database word> LOG:  connection authorized:
         user=<user.name word> <_ without :>'
       - '<source.ip word> <@timestamp auto> [<process.pid>] <_ word>@<labels.database word> LOG:  connection authorized:
         user=<user.name word> <_ without :>'
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
-        <optional><_ word>@<labels.database without :> </optional>LOG:  connection authorized: user=<user.name word> <_ without :>'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<optional>: [<_ word>-1]</optional>
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
         <optional><_ word>@<labels.database without :> </optional>LOG:  connection authorized: user=<user.name word> <_ without :>'
     set: {event.category: authentication, event.action: login, event.outcome: success}
   - text:
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
-        <optional>[unknown]@[unknown] </optional>LOG:  connection received: host=<source.ip word> port=<source.port>'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<optional>: [<_ word>-1]</optional>
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
         <optional>[unknown]@[unknown] </optional>LOG:  connection received: host=<source.ip word> port=<source.port>'
     set: {event.category: network, event.action: connected}
   - text:
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]<optional>: [<_ word>-1]</optional>
         user=<user.name word unless [unknown]>,db=<labels.database word>,<optional>app=<_ without client=>,</optional>client=<source.ip word>
         <table level word>:  <event.reason without ,client=>'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<optional>: [<_ word>-1]</optional>
-        user=<user.name word unless [unknown]>,db=<labels.database word>,<optional>app=<_ without client=>,</optional>client=<source.ip word>
-        <table level word>:  <event.reason without ,client=>'
-      - '<_ word without [ without " without = without : without .>T:<source.ip word>(<source.port>):<user.name word unless [unknown]>@<labels.database word>:[<process.pid>]:<table level word>:  <event.reason without ,client=>'
       - '<optional><@timestamp auto>:</optional><source.ip word>(<source.port>):<user.name word unless [unknown]>@<labels.database word>:[<process.pid>]:<table level word>:  <event.reason without ,client=>'
-      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto without [> </optional>[<process.pid>]
-        <user.name word unless [unknown]>@<labels.database word> <table level word>:  <event.reason without ,client=>'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]
+      - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional>[<process.pid>]
         <user.name word unless [unknown]>@<labels.database word> <table level word>:  <event.reason without ,client=>'
       - '<optional>[<_ word>-<_ word>] </optional><optional><@timestamp auto> </optional><optional><_ word> <@timestamp auto>
         </optional>[<process.pid>]<_> <table level word>:  <event.reason without ,client=>'
-      - '<_ word without [ without " without = without : without .> [<process.pid>]<_> <table level word>:  <event.reason without ,client=>'
       - '[<_ word>-<_ word>] <table level word>:  <event.reason without ,client=>'
 examples:
   - line: '{"timestamp":"2026-12-01 10:00:00.250 UTC","user":"kim","dbname":"shop","pid":812,"remote_host":"192.0.2.7","remote_port":40022,"session_id":"6b30e23c.32c","line_num":3,"ps":"authentication","txid":0,"error_severity":"LOG","message":"connection authorized: user=kim database=shop","backend_type":"client backend"}'
@@ -175,3 +133,7 @@ examples:
     fields: {event.action: login, event.outcome: failure, user.name: kim, source.ip: 203.0.113.9}
   - line: '2026-12-01 10:00:00 IST:203.0.113.9(40022):kim@shop:[812]:FATAL:  password authentication failed for user "kim"'
     fields: {event.action: login, source.ip: 203.0.113.9}
+  - line: '2026-12-01 10:00:00.250 IST [812]: [2-1] user=kim,db=shop,app=psql,client=192.0.2.7 FATAL:  password authentication failed for user "kim"'
+    fields: {event.action: login, event.outcome: failure, user.name: kim, source.ip: 192.0.2.7}
+  - line: '2026-12-01 10:00:00.250 CET,"kim","shop",812,"[local]",6b30e23c.32c,3,"idle",2026-12-01 10:00:00 CET,3/2,0,LOG,00000,"statement: COMMIT",,,,,,,,,"psql"'
+    fields: {'@timestamp': '2026-12-01T09:00:00.250000000Z', user.name: kim, event.reason: 'statement: COMMIT'}

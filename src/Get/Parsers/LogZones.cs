@@ -51,6 +51,17 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
         return new(ZoneOf(peer, host: []), _senders.Where(sender => sender.OccursIn(header)).Take(ForwardedHostsMax));
     }
 
+    /// <summary>Returns the zone of a sender; null if the context's fixed offset applies.</summary>
+    internal TimeZoneInfo? ZoneOf(IpAddress? peer, ReadOnlySpan<byte> host)
+    {
+        foreach (var sender in _senders)
+        {
+            if (sender.Matches(peer, host)) return sender.TimeZone;
+        }
+
+        return zone;
+    }
+
     /// <summary>Corrects the time of a finished event, which the parsers have read with the context's fixed offset.</summary>
     internal void Apply(EventDraft draft, in ReceiveContext context)
     {
@@ -76,15 +87,5 @@ public sealed class LogZones(TimeZoneInfo? zone, IEnumerable<SenderZone>? sender
         var (early, late) = (local - (before * Minute), local - (after * Minute));
         if (before == after || OffsetMinutes(zone, late) != after) return (early, early);
         return (OffsetMinutes(zone, early) == before ? early : late, late);
-    }
-
-    private TimeZoneInfo? ZoneOf(IpAddress? peer, ReadOnlySpan<byte> host)
-    {
-        foreach (var sender in _senders)
-        {
-            if (sender.Matches(peer, host)) return sender.TimeZone;
-        }
-
-        return zone;
     }
 }

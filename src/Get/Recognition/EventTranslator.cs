@@ -66,6 +66,7 @@ public sealed class EventTranslator(ParserList parsers)
         if (context.Known is not null) draft.RenameAttributesLikeFields();
         context.Audit?.Complete(draft, context.PeerAddress);
         context.Zones?.Apply(draft, context);
+        if ((draft.Flags & EventFlags.TimeZoneName) != 0) AmbiguousZones.Apply(draft, context);
         context.Years?.Take(draft);
         if (context.Replay) FutureTime.Limit(draft);
     }

@@ -43,6 +43,22 @@ public sealed class TimeZoneTests
     }
 
     [Theory]
+    [InlineData("default_timezone: Asia/Shanghai", "2023-07-15 12:00:00.123 CST [7]: x", "04:00")]
+    [InlineData("default_timezone: '+08:00'", "<13>Jul 15 12:00:00 CST 2023 web app: x", "04:00")]
+    [InlineData("default_timezone: America/Chicago, timezones: {web: Asia/Taipei}", "<13>Jul 15 2023 12:00:00 CST web app: x", "04:00")]
+    [InlineData("default_timezone: America/New_York", "2023-01-15 12:00:00 CST [7]: x", "18:00")]
+    [InlineData("default_timezone: America/Havana", "2023-01-15 12:00:00 CST [7]: x", "17:00")]
+    [InlineData("default_timezone: Asia/Shanghai", "2023-01-15 12:00:00 PST [7]: x", "20:00")]
+    [InlineData("default_timezone: Asia/Shanghai", "2023-07-15 12:00:00 MDT [7]: x", "18:00")]
+    [InlineData("default_timezone: Asia/Dhaka", "2023-07-15 12:00:00 BST [7]: x", "06:00")]
+    [InlineData("default_timezone: Europe/Berlin", "2023-07-15 12:00:00 BST [7]: x", "11:00")]
+    [InlineData("default_timezone: Asia/Kolkata", "2023-07-15 12:00:00 IST [7]: x", "06:30")]
+    [InlineData("default_timezone: Europe/Dublin", "2023-07-15 12:00:00 IST [7]: x", "11:00")]
+    [InlineData("default_timezone: Asia/Jerusalem", "2023-01-15 12:00:00 IST [7]: x", "10:00")]
+    public void An_ambiguous_abbreviation_has_its_meaning_in_the_configured_zone(string zones, string line, string expected) =>
+        Assert.Equal(expected, TimeOf(line, ContextOf(null, zones))[11..]);
+
+    [Theory]
     [InlineData("2023-10-29T00:30:02Z")]
     [InlineData("2023-10-29T01:30:02Z")]
     public void In_the_repeated_hour_a_live_message_is_from_the_time_of_its_receipt(string received)
@@ -85,9 +101,9 @@ public sealed class TimeZoneTests
         Assert.Equal(key, Assert.Single(errors.Items).Key);
     }
 
-    private static ReceiveContext ContextOf(IPEndPoint? peer)
+    private static ReceiveContext ContextOf(IPEndPoint? peer, string zones = Zones)
     {
-        var messages = MessageOptions.Read(YamlDocument.Parse("node.yaml", $"{{{Zones}}}", new())!);
+        var messages = MessageOptions.Read(YamlDocument.Parse("node.yaml", $"{{{zones}}}", new())!);
         return new InputState(new StandardInputOptions("in") { Messages = messages }, 0, new()).ContextOf(peer);
     }
 

@@ -21,8 +21,9 @@ internal static class ProgramLog
     {
         if ((time.Flags & EventFlags.TimeZoneAssumed) == 0 || time.Nanoseconds is not { } nanoseconds) return time;
         var end = time.Length;
-        var zone = ZoneNames.Read(text, ref end, anyName: false);
-        if (zone.OffsetMinutes is not { } minutes) return time;
+        var name = NameAt(text, end);
+        var zone = ZoneNames.Read(name > 0 ? text[..(end + name)] : text, ref end, anyName: false);
+        if (zone.OffsetMinutes is not { } minutes) return time with { Length = time.Length + name };
         var flags = time.Flags & ~EventFlags.TimeZoneAssumed;
         return new(
             end,
@@ -59,6 +60,15 @@ internal static class ProgramLog
         var isLikeHost = word.ContainsAnyInRange((byte)'0', (byte)'9') || word.IndexOfAny(".-"u8) > 0;
         var hasOffset = stamp[^3] == ':' && stamp[^6] is (byte)'+' or (byte)'-';
         return hasOffset ? isLikeHost || isData || IsDefaultOfRsyslog(stamp, word) : isLikeHost && isData;
+    }
+
+    // Returns the length of a space and a zone abbreviation, or 0. In csvlog and on Amazon RDS, the next value follows without a space.
+    private static int NameAt(ReadOnlySpan<byte> text, int at)
+    {
+        if (text[at..] is not [(byte)' ', >= (byte)'A' and <= (byte)'Z', _, ..]) return 0;
+        var word = text[(at + 1)..];
+        if (word.IndexOfAny(" ,:"u8) is >= 0 and var end) word = word[..end];
+        return char.IsAsciiLetterUpper((char)word[^1]) && ZoneNames.IsName(word) ? 1 + word.Length : 0;
     }
 
     // Microseconds and a name in lower case. After whole seconds, as scripts write them, such a word usually begins a sentence.
