@@ -8,7 +8,7 @@ namespace Massif.Configuration;
 /// <param name="AllowedRange">The allowed values, such as <c>1 to 64</c>; null if they cannot be listed.</param>
 public sealed record ConfigError(string File, int Line, string Key, string Message, string? AllowedRange = null)
 {
-    /// <summary>Gets the known key that resembles an unknown one; null if there is none.</summary>
+    /// <summary>Gets the key or value that was probably meant; null if there is none.</summary>
     public string? Suggestion { get; init; }
 
     /// <summary>Returns the text for a user: like <see cref="ToString"/>, but a suggestion replaces the list of allowed keys.</summary>

@@ -107,11 +107,16 @@ public sealed partial record YamlMap : YamlNode
         if (Scalar(key, fallback is not null) is not { } scalar) return fallback ?? min;
         var allowed = $"{DurationText(min)} to {DurationText(max)}";
         if ((isLocal ? TypedTime.ParseDuration(scalar.Text) : ParseDuration(scalar.Text)) is not { } value)
-            Error(key, $"is {Shown(scalar)}, not a duration such as 250ms, 5s or 10m", allowed);
-        else if (value < min || value > max)
-            Error(key, $"is {scalar.Text}", allowed);
-        else
-            return value;
+        {
+            var error = new ConfigError(
+                File, LineOf(key), PathOf(key), $"is {Shown(scalar)}, not a duration such as 250ms, 5s or 10m", allowed);
+            var meant = TypedTime.ParseDuration(scalar.Text) is { } typed && typed >= min && typed <= max ? DurationText(typed) : "";
+            _errors.Add(error with { Suggestion = ParseDuration(meant) is null ? null : meant });
+            return fallback ?? min;
+        }
+
+        if (value >= min && value <= max) return value;
+        Error(key, $"is {scalar.Text}", allowed);
         return fallback ?? min;
     }
 

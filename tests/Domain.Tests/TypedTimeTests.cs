@@ -38,4 +38,20 @@ public sealed class TypedTimeTests
         var map = YamlDocument.Parse("f.yaml", "for: 1h30m", new())!;
         Assert.Equal(TimeSpan.FromMinutes(minutes), map.Duration("for", TimeSpan.Zero, TimeSpan.FromDays(1), isLocal: isLocal));
     }
+
+    [Theory]
+    [InlineData("1h30m", "90m")]
+    [InlineData("1.5s", "1500ms")]
+    [InlineData("24 hours", "1d")]
+    [InlineData("1d1h", null)] // Out of range.
+    [InlineData("0.5ms", null)]
+    [InlineData("soon", null)]
+    public void A_rejected_duration_gets_its_equivalent_as_a_suggestion_that_replicas_do_not_see(string text, string? meant)
+    {
+        var errors = new ConfigErrors();
+        YamlDocument.Parse("f.yaml", $"for: {text}", errors)!.Duration("for", TimeSpan.Zero, TimeSpan.FromDays(1));
+        var error = Assert.Single(errors.Items);
+        Assert.Equal(meant, error.Suggestion);
+        Assert.Equal((error with { Suggestion = null }).ToString(), error.ToString());
+    }
 }

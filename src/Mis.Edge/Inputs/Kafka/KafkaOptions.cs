@@ -79,7 +79,7 @@ public sealed partial record KafkaOptions(string Name, IReadOnlyList<HostPort> S
             User = entry.Value("user", static text => text.Length is > 0 and <= 255 ? text : null, "1 to 255 characters", required: false),
             PasswordFile = FileOf(entry, "password_file"),
             Sasl = entry.Enum<KafkaAuthentication>("sasl", KafkaAuthentication.ScramSha512),
-            Timeout = entry.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(30)),
+            Timeout = entry.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(30), isLocal: true),
         };
         options.Check(entry);
         return options;
