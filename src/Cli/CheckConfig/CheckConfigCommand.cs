@@ -46,7 +46,7 @@ internal static partial class CheckConfigCommand
                 parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
                 if (AddressWarning.OfFile(path) is { } warning) warnings.Add(warning);
                 if (Kind(path) == "parser" && ParserFile.Load(path, new()) is { } parser)
-                    warnings.UnionWith(UnreachedMessages.Of(parser).Select(unreached => unreached.ToString()));
+                    warnings.UnionWith(parser.Warnings.Concat(UnreachedMessages.Of(parser)).Select(one => one.Explain()));
             }
 
             foreach (var warning in warnings) parse.InvocationConfiguration.Error.WriteLine(warning);

@@ -89,14 +89,23 @@ internal static class GetCommand
 
             if (Load(parse, parse.GetValue(parsers)) is not { } set) return ExitCodes.Usage;
             ParserTable.Print(parse, set, parse.GetValue(json));
-            foreach (var warning in set.Files.Except(ParserSet.Standard.Files).SelectMany(UnreachedMessages.Of))
-                await parse.InvocationConfiguration.Error.WriteLineAsync(warning.ToString());
-            return ExitCodes.Ok;
+            return RunExamples(set, parse.InvocationConfiguration.Error);
         });
         return command.WithExamples(
             "massif get parsers",
             "massif get parsers --parsers ./my-parsers",
             "massif get parsers -c /etc/massif/nodes/edge1/node.yaml");
+    }
+
+    // Loading has already run the examples of custom parsers. They may take over the lines of a shipped parser on purpose.
+    private static int RunExamples(ParserSet set, TextWriter error)
+    {
+        foreach (var file in set.Files.Except(ParserSet.Standard.Files))
+            foreach (var warning in file.Warnings.Concat(UnreachedMessages.Of(file))) error.WriteLine(warning.Explain());
+        var failures = ShippedExamples.FailuresIn(set);
+        var isCustom = set.Directory is not null;
+        foreach (var failure in failures) error.WriteLine(isCustom ? failure with { Message = $"warning: {failure.Message}" } : failure);
+        return failures.Count == 0 || isCustom ? ExitCodes.Ok : ExitCodes.Usage;
     }
 
     private static Option<string?> DirectoryOption() => new("--parsers")

@@ -28,6 +28,9 @@ public sealed record ParserOfFile(string File, Versioned<IMessageParser> Parser,
     /// <summary>Gets whether the file only says that the parser of the program with this name is not used.</summary>
     public bool IsWithdrawal { get; init; }
 
+    /// <summary>Gets the warnings about keys that were ignored.</summary>
+    public IReadOnlyList<ConfigError> Warnings { get; init; } = [];
+
     /// <summary>Gets the plug-in of OSSIM that the file is; null if it is a parser of Massif.</summary>
     public OssimPlugin? Plugin => Parser.Parser as OssimPlugin;
 }
@@ -40,6 +43,7 @@ public static class ParserFile
     private const int ApplicationsMax = 64;
 
     private static readonly string[] KeysOfCode = ["applications", "programs", "device", "contains", "set", "utc", "exclusive"];
+    private static readonly string[] KeysOfMessage = ["fields", "has", "if", "keep_others", "lacks", "min_bytes", "pairs", "set", "text"];
 
     /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
     /// <param name="file">The name of the text in messages.</param>
@@ -80,7 +84,8 @@ public static class ParserFile
             : [];
         var (isUtc, tables) = (root.Flag("utc", false), TablesOf(root));
         var values = ValuesOf(root, "set");
-        var forms = root.Maps("messages", root.Has("builtin") ? 0 : 1, FormsMax).SelectMany(map => FormsOf(map, tables)).ToList();
+        var messages = root.Maps("messages", root.Has("builtin") ? 0 : 1, FormsMax);
+        var forms = messages.SelectMany(map => FormsOf(map, tables)).ToList();
         var examples = root.Maps("examples", 1, ExamplesMax).Select(ExampleOf).ToList();
         root.End();
         if (errors.Count > before || name is null || dataset is null) return null;
@@ -92,6 +97,7 @@ public static class ParserFile
         {
             Dataset = dataset,
             Builtin = builtin,
+            Warnings = [.. messages.SelectMany(UnknownKeysOf)],
             Fields = [.. builtin is null ? parser.Fields : BuiltinParsers.Fields.Union(parser.Fields)],
         };
     }
@@ -158,13 +164,19 @@ public static class ParserFile
         var bytesMin = (int)map.Integer("min_bytes", 0, EventDraft.RawBytesMax, 0);
         var isInHeader = form is not null && form == PairForm.All.GetValueOrDefault("structured_data");
         var texts = map.Has("text") || !hasPairs ? TextsOrOne(map, "text") : [isInHeader ? "<_>" : "<pairs>"];
-        map.End();
         foreach (var pattern in texts.SelectMany(text => PatternsOf(map, text, tables)))
         {
             if (pattern.HasPairs != (hasPairs && !isInHeader)) map.Error("text", "<pairs> and the key 'pairs' must be used together");
             else yield return new(pattern, form, targets, values) { Conditions = conditions, BytesMin = bytesMin, Line = map.Line };
         }
     }
+
+    // These are not errors, because release 0.1.0 accepted such files.
+    private static IEnumerable<ConfigError> UnknownKeysOf(YamlMap map) => map.Entries.Keys.Except(KeysOfMessage).Select(key =>
+        new ConfigError(map.File, map.LineOf(key), $"{map.Path}.{key}", "warning: unknown key is ignored", string.Join(", ", KeysOfMessage))
+        {
+            Suggestion = Spelling.Closest(key, KeysOfMessage.Except(map.Entries.Keys)),
+        });
 
     private static List<TextPattern> PatternsOf(YamlMap map, string text, Dictionary<string, ValueTable> tables)
     {

@@ -33,6 +33,31 @@ public sealed class ParserFileTests
         ParserFile.Check(parser, ParserSet.Standard.Translator, errors);
         Assert.Empty(errors.Items);
         Assert.Empty(UnreachedMessages.Of(parser));
+        Assert.Empty(parser.Warnings);
+    }
+
+    [Theory]
+    [InlineData("sets", "set")]
+    [InlineData("comment", null)]
+    public void An_unknown_key_in_a_message_is_a_warning(string key, string? suggestion)
+    {
+        var errors = new ConfigErrors();
+        var parser = ParserFile.Parse("door.yaml", Good.Replace(" set:", $" {key}:", StringComparison.Ordinal), errors);
+        Assert.Empty(errors.Items);
+        var warning = Assert.Single(parser!.Warnings);
+        Assert.Equal((11, $"messages[0].{key}", suggestion), (warning.Line, warning.Key, warning.Suggestion));
+    }
+
+    [Fact]
+    public void The_examples_of_shipped_parsers_run_with_the_parsers_of_a_set()
+    {
+        var cron = ParserSet.Standard.Files.Single(one => one.File == "parsers/cron.yaml");
+        Assert.Empty(ShippedExamples.FailuresIn(ParserSet.Of([cron])));
+        var greedy = ParserFile.Parse("all.yaml", """
+            {parser: all, version: 1, dataset: all, applications: [CRON, cron, crond, CROND], messages: [{text: <event.reason>}],
+             examples: [{line: x, fields: {event.reason: y}}]}
+            """, new());
+        Assert.Equal([cron.File], ShippedExamples.FailuresIn(ParserSet.Of([greedy!, cron])).Select(error => error.File).Distinct());
     }
 
     [Fact]
