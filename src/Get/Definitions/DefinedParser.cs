@@ -86,6 +86,9 @@ public sealed class DefinedParser : IMessageParser
     public IReadOnlyList<string> Applications { get; }
 
     /// <inheritdoc />
+    public IReadOnlyList<byte[]> Keywords => _contains;
+
+    /// <inheritdoc />
     public bool MayBegin(byte first) => _byFirst[first].Length > 0;
 
     /// <inheritdoc />
@@ -105,10 +108,12 @@ public sealed class DefinedParser : IMessageParser
         var left = TextPattern.LimitFor(message.Length);
         var givenUp = 0UL; // One bit for each form. Those after the 64th share bits with earlier ones.
         var firstBytes = FormStart.FirstBytes(message);
+        var check = new RequiredText.Check(message);
         foreach (var (i, bytes, mask) in _byFirst[message.IsEmpty ? 0 : message[0]])
         {
             if ((firstBytes & mask) != bytes) continue;
             if (!message.StartsWith(_forms[i].Text.Start) || message.Length < _forms[i].BytesMin) continue;
+            if (!check.Allows(_forms[i].Text.Required)) continue;
             // So that no message can use up what the later forms need.
             var share = Math.Max(left / (_forms.Length - i), TextPattern.LimitMin);
             var rest = share;

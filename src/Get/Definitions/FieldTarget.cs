@@ -130,6 +130,12 @@ internal sealed class AddressTarget(EventField field, EventField host, EventFiel
 
     public override void SetPair(ReadOnlySpan<byte> value, scoped in ReceiveContext context, EventDraft draft)
     {
+        if (!value.Contains((byte)':'))
+        {
+            Set(value, context, draft);
+            return;
+        }
+
         value = WithoutInterface(value);
         var colon = value.LastIndexOf((byte)':');
         if (!Accepts(value) && colon > 0 && Utf8Parser.TryParse(value[(colon + 1)..], out ushort number, out var digits)

@@ -146,35 +146,3 @@ public sealed class ValueTable
     /// <summary>Returns what a value means; null if nothing is known about it.</summary>
     public FieldValues? Find(ReadOnlySpan<byte> value) => _values.Find(value) ?? Others;
 }
-
-/// <summary>Finds things by short texts in UTF-8, without an object for each question.</summary>
-internal sealed class ByteMap<T>
-    where T : class
-{
-    private readonly Dictionary<int, List<(byte[] Key, T Value)>> _entries = [];
-    private int _longest;
-
-    public void Add(byte[] key, T value)
-    {
-        var hash = HashOf(key);
-        if (!_entries.TryGetValue(hash, out var same)) _entries.Add(hash, same = []);
-        same.Add((key, value));
-        _longest = Math.Max(_longest, key.Length);
-    }
-
-    public T? Find(ReadOnlySpan<byte> key)
-    {
-        if (key.Length > _longest || !_entries.TryGetValue(HashOf(key), out var same)) return null;
-        foreach (var (known, value) in same)
-            if (key.SequenceEqual(known)) return value;
-        return null;
-    }
-
-    // FNV-1a.
-    private static int HashOf(ReadOnlySpan<byte> key)
-    {
-        var hash = 2166136261u;
-        foreach (var one in key) hash = (hash ^ one) * 16777619;
-        return (int)hash;
-    }
-}

@@ -11,12 +11,13 @@ internal sealed class KeyValueForm : PairForm
 
     internal override void Read(scoped ReadOnlySpan<byte> text, ref PairTaker taker)
     {
-        var pairs = 0;
-        while (pairs < PairsMax && !(text = text.TrimStart(" ,;\t"u8)).IsEmpty)
+        for (var pairs = 0; pairs < PairsMax && !taker.IsDone;)
         {
-            var end = text.IndexOfAny(" =\t"u8);
-            if (end < 0) break;
-            var name = text[..end];
+            var from = 0;
+            while (from < text.Length && text[from] is (byte)' ' or (byte)',' or (byte)';' or (byte)'\t') from++;
+            var end = NearbySearch.EndAt(text, from, (byte)' ', (byte)'=', (byte)'\t');
+            if (end == text.Length) break;
+            var name = text[from..end];
             var isPair = text[end] == '=';
             text = text[(end + 1)..];
             if (!isPair) continue;
@@ -38,10 +39,10 @@ internal sealed class KeyValueForm : PairForm
         }
 
         if (text[0] == '"') return Quoted(ref text);
-        var end = text.IndexOfAny((byte)' ', (byte)'\t');
-        var value = end < 0 ? text : text[..end];
+        var value = text[..NearbySearch.EndAt(text, 0, (byte)' ', (byte)'\t', (byte)'\t')];
         text = text[value.Length..];
-        return value.TrimEnd(",;'"u8);
+        while (value is [.., (byte)',' or (byte)';' or (byte)'\'']) value = value[..^1];
+        return value;
     }
 
     internal static ReadOnlySpan<byte> Quoted(scoped ref ReadOnlySpan<byte> text)

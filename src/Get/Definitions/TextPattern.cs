@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
@@ -38,6 +39,9 @@ public sealed class TextPattern
 
     /// <summary>Gets the text with which every such message begins; empty if it begins with a value.</summary>
     internal ReadOnlySpan<byte> Start => _parts[0].Text;
+
+    /// <summary>Gets what every such message contains after its <see cref="Start"/>.</summary>
+    internal RequiredText Required => field ??= RequiredText.Of(_parts.Skip(1).Select(part => part.Text));
 
     /// <summary>Gets whether the first value is a timestamp.</summary>
     internal bool BeginsWithTime => Start.Length <= 1 && Array.Find(_parts, part => part.IsValue)?.Targets is [TimeTarget, ..];
@@ -98,7 +102,7 @@ public sealed class TextPattern
     /// <param name="found">Gets the places of the values.</param>
     /// <param name="left">How many bytes it may look at; goes down by those it has looked at.</param>
     internal bool Matches(ReadOnlySpan<byte> message, Span<(int From, int To)> found, ref int left) =>
-        message.StartsWith(Start) && Matches(message, 0, 0, found, ref left);
+        message.StartsWith(Start) && Matches(message, _parts[0].IsValue ? 0 : 1, Start.Length, found, ref left);
 
     /// <summary>Returns whether a message has all texts of this form in their order. It reads the message once.</summary>
     internal bool HasTexts(ReadOnlySpan<byte> message)
@@ -119,10 +123,11 @@ public sealed class TextPattern
     {
         for (var i = 0; i < _parts.Length; i++)
         {
-            if (_parts[i].Targets.Length == 0) continue;
+            var part = _parts[i];
+            if (part.Targets.Length == 0) continue;
             var value = Trim(message[found[i].From..found[i].To]);
-            if (IsMissing(value) || value.SequenceEqual(_parts[i].Unless)) continue;
-            foreach (var target in _parts[i].Targets) target.Set(value, context, draft);
+            if (IsMissing(value) || value.SequenceEqual(part.Unless)) continue;
+            foreach (var target in part.Targets) target.Set(value, context, draft);
         }
     }
 
@@ -157,6 +162,7 @@ public sealed class TextPattern
         return new([])
         {
             Targets = [.. targets],
+            Checked = [.. targets.Where(target => target is not (NoTarget or TextTarget or LabelTarget or UriTarget or RequestTarget))],
             LengthMax = targets.Min(target => target.LengthMax),
             IsValue = true,
             IsLast = isLast,
@@ -167,55 +173,61 @@ public sealed class TextPattern
         };
     }
 
-    private static ReadOnlySpan<byte> Trim(ReadOnlySpan<byte> value)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ReadOnlySpan<byte> Trim(ReadOnlySpan<byte> value) =>
+        value.IsEmpty || (value[0] > ' ' && value[^1] > ' ') ? value : TrimBlanks(value);
+
+    private static ReadOnlySpan<byte> TrimBlanks(ReadOnlySpan<byte> value)
     {
-        value = value[BlanksBefore(value)..];
+        value = value[AfterBlanks(value, 0)..];
         return value[..(value.LastIndexOfAnyExcept((byte)' ', (byte)'\t') + 1)];
     }
 
-    private static int BlanksBefore(ReadOnlySpan<byte> text) =>
-        text.IndexOfAnyExcept((byte)' ', (byte)'\t') is >= 0 and var count ? count : text.Length;
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int AfterBlanks(ReadOnlySpan<byte> text, int at) =>
+        at == text.Length || text[at] > ' ' ? at
+        : text[at..].IndexOfAnyExcept((byte)' ', (byte)'\t') is >= 0 and var count ? at + count : text.Length;
 
     /// <summary>Returns the last place where a value of one word can end: before the next word.</summary>
     private static int EndOfWord(ReadOnlySpan<byte> message, int place)
     {
-        place += BlanksBefore(message[place..]);
-        var length = message[place..].IndexOf((byte)' ');
-        return length < 0 ? message.Length : place + length + BlanksBefore(message[(place + length)..]);
+        var space = NearbySearch.EndAt(message, AfterBlanks(message, place), (byte)' ', (byte)' ', (byte)' ');
+        return space == message.Length ? space : AfterBlanks(message, space + 1);
     }
 
     /// <summary>Returns the first place of a text that is not behind a backslash; the end of the message if there is none.</summary>
     private static int PlaceOfUnescaped(ReadOnlySpan<byte> message, int place, ReadOnlySpan<byte> text)
     {
-        while (place < message.Length && !message[place..].StartsWith(text)) place += message[place] == '\\' ? 2 : 1;
-        return Math.Min(place, message.Length);
-    }
-
-    private bool Matches(ReadOnlySpan<byte> message, int at, int place, Span<(int From, int To)> found, ref int left)
-    {
-        for (; at < _parts.Length; at++)
+        while (place < message.Length && !message[place..].StartsWith(text))
         {
-            var part = _parts[at];
-            if (part.IsValue) return MatchesValue(message, at, place, found, ref left);
-            if (!message[place..].StartsWith(part.Text)) return false;
-            place += part.Text.Length;
+            place = Math.Min(message.Length, place + (message[place] == '\\' ? 2 : 1));
+            if (place < message.Length && message[place] != '\\' && message[place] != text[0])
+                place = NearbySearch.EndAt(message, place, (byte)'\\', text[0], text[0]);
         }
 
-        var blanks = BlanksBefore(message[place..]);
-        left -= blanks;
-        return place + blanks == message.Length;
+        return place;
     }
 
-    private bool MatchesValue(ReadOnlySpan<byte> message, int at, int place, Span<(int From, int To)> found, ref int left)
+    /// <summary>Matches the parts from a value on. Values and literal texts alternate.</summary>
+    private bool Matches(ReadOnlySpan<byte> message, int at, int place, Span<(int From, int To)> found, ref int left)
     {
+        if (at == _parts.Length)
+        {
+            var end = AfterBlanks(message, place);
+            left -= end - place;
+            return end == message.Length;
+        }
+
         var part = _parts[at];
         if (at == _parts.Length - 1)
         {
             found[at] = (place, message.Length);
-            return part.Longest(message[place..], ref left) == message.Length - place && part.Accepts(message[place..], ref left);
+            var value = message[place..];
+            return part.Longest(value, ref left) == value.Length && part.Accepts(value, ref left)
+                && !(part.IsWord && Trim(value).Contains((byte)' '));
         }
 
-        var next = _parts[at + 1].Text;
+        ReadOnlySpan<byte> next = _parts[at + 1].Text;
         var (from, to) = (place, message.Length);
         if (part.IsWord)
         {
@@ -232,11 +244,9 @@ public sealed class TextPattern
         if (part.Without.Length > 0) to = Math.Min(to, place + part.Longest(message[place..to], ref left) + next.Length);
         while (left > 0 && from <= to)
         {
-            var rest = message[from..to];
-            var end = part.IsLast ? rest.LastIndexOf(next) : rest.IndexOf(next);
-            left -= TryBytes + (end < 0 ? rest.Length : part.IsLast ? rest.Length - end : end);
+            var end = part.IsLast ? LastIndexOf(message, from, to, next) : NearbySearch.IndexOf(message, from, to, next);
+            left -= TryBytes + (end < 0 ? to - from : part.IsLast ? to - end : end - from);
             if (end < 0) return false;
-            end += from;
             found[at] = (place, end);
             if (part.Accepts(message[place..end], ref left) && Matches(message, at + 2, end + next.Length, found, ref left)) return true;
             if (part.IsLast) to = end + next.Length - 1;
@@ -247,12 +257,18 @@ public sealed class TextPattern
         return false;
     }
 
+    private static int LastIndexOf(ReadOnlySpan<byte> message, int from, int to, ReadOnlySpan<byte> text) =>
+        message[from..to].LastIndexOf(text) is >= 0 and var at ? from + at : -1;
+
     /// <summary>A text, or the place of a value.</summary>
     private sealed class Part(byte[] text)
     {
         public byte[] Text { get; } = text;
 
         public FieldTarget[] Targets { get; init; } = [];
+
+        /// <summary>Gets the targets that can reject a value.</summary>
+        public FieldTarget[] Checked { get; init; } = [];
 
         public int LengthMax { get; init; } = int.MaxValue;
 
@@ -282,14 +298,14 @@ public sealed class TextPattern
             return text.Length;
         }
 
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public bool Accepts(ReadOnlySpan<byte> value, ref int left)
         {
             var whole = value.Length;
             value = Trim(value);
             left -= IsWord ? whole : whole - Math.Max(0, value.Length - FieldTarget.CheckedBytesMax);
             if (IsMissing(value)) return !IsWord || !value.IsEmpty;
-            if (IsWord && value.Contains((byte)' ')) return false;
-            foreach (var target in Targets)
+            foreach (var target in Checked)
                 if (!target.Accepts(value)) return false;
             return true;
         }

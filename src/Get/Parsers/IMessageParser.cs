@@ -11,6 +11,9 @@ public interface IMessageParser
     /// </summary>
     IReadOnlyList<string> Applications { get; }
 
+    /// <summary>Gets texts of which every message that it knows contains one; empty if there are none.</summary>
+    IReadOnlyList<byte[]> Keywords => [];
+
     /// <summary>Returns whether a message that it knows may begin with this byte. Most parsers are ruled out by it.</summary>
     bool MayBegin(byte first) => true;
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Massif.Events;
 using Massif.Get.Parsers;
 
@@ -15,14 +14,14 @@ internal sealed class Candidates
 {
     private readonly NamedParser[] _all;
     private readonly NamedParser[] _own;
-    private readonly ConcurrentDictionary<string, PunctuationFilter> _filters;
+    private readonly SharedFilters _filters;
     private readonly Selection?[] _byFirst = new Selection?[256]; // Filled on demand. Threads that race compute equal values.
 
     /// <summary>Creates the list.</summary>
     /// <param name="all">The parsers in order.</param>
     /// <param name="own">Those of them that name the program.</param>
     /// <param name="filters">The filters of all programs, most of which are equal.</param>
-    public Candidates(NamedParser[] all, NamedParser[] own, ConcurrentDictionary<string, PunctuationFilter> filters)
+    public Candidates(NamedParser[] all, NamedParser[] own, SharedFilters filters)
     {
         (_all, _own, _filters) = (all, own, filters);
         ReadsOwnTime = Array.Exists(own, one => one.Parser.ReadsOwnTime);
@@ -47,8 +46,10 @@ internal sealed class Candidates
     internal sealed class Selection
     {
         private readonly PunctuationFilter _filter;
+        private readonly SharedFilters _filters;
+        private KeywordFilter? _keywords; // Few selections need one.
 
-        public Selection(NamedParser[] all, NamedParser[] own, byte first, ConcurrentDictionary<string, PunctuationFilter> filters)
+        public Selection(NamedParser[] all, NamedParser[] own, byte first, SharedFilters filters)
         {
             Parsers = Array.FindAll(all, one => one.Parser.MayBegin(first));
             Bits = new ulong[Parsers.Length];
@@ -64,7 +65,7 @@ internal sealed class Candidates
                 }
             }
 
-            _filter = filters.GetOrAdd(string.Concat(sets.Select(set => (char)set)), _ => new(sets));
+            (_filter, _filters) = (filters.For(sets), filters);
         }
 
         public NamedParser[] Parsers { get; }
@@ -75,14 +76,21 @@ internal sealed class Candidates
         public int Unfiltered { get; }
 
         public ulong BitsOf(ReadOnlySpan<byte> message) => _filter.BitsOf(message);
+
+        /// <summary>Returns a bit for each parser from <see cref="Unfiltered"/> on whose keywords the message may have.</summary>
+        public ulong KeywordBitsOf(ReadOnlySpan<byte> message) => (_keywords ??= _filters.For(Parsers[Unfiltered..])).BitsOf(message);
     }
 
     /// <summary>Walks through a selection.</summary>
     internal ref struct Enumerator(Selection selection, ReadOnlySpan<byte> message)
     {
+        private const int TriesBeforeKeywords = 3; // A few searches for keywords are cheaper than the filter.
+
         private readonly ReadOnlySpan<byte> _message = message;
         private int _next;
+        private int _tries;
         private ulong _bits;
+        private ulong _keywords = ulong.MaxValue;
 
         public bool MoveNext(out NamedParser parser)
         {
@@ -90,7 +98,13 @@ internal sealed class Candidates
             {
                 var at = _next++;
                 if (at == selection.Unfiltered && (_bits = selection.BitsOf(_message)) == 0) break;
-                if (at >= selection.Unfiltered && (selection.Bits[at] & _bits) == 0) continue;
+                if (at >= selection.Unfiltered)
+                {
+                    if ((selection.Bits[at] & _bits) == 0) continue;
+                    if (_tries++ == TriesBeforeKeywords) _keywords = selection.KeywordBitsOf(_message);
+                    if (((_keywords >> (at - selection.Unfiltered)) & 1) == 0) continue;
+                }
+
                 parser = selection.Parsers[at];
                 return true;
             }

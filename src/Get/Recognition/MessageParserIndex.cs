@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Collections.Concurrent;
 using System.Numerics;
 using System.Text;
 using Massif.Get.Parsers;
@@ -13,7 +12,7 @@ internal sealed class MessageParserIndex
 
     private static readonly SearchValues<byte> InstanceMarks = SearchValues.Create("-_(@."u8);
 
-    private readonly ConcurrentDictionary<string, PunctuationFilter> _filters = new(StringComparer.Ordinal);
+    private readonly SharedFilters _filters = new();
     private readonly Entry?[] _byName; // At the hash of the name, or in the next free place.
     private readonly Candidates _forAll;
     private readonly Candidates _forProcesses;

@@ -14,7 +14,8 @@ internal sealed class JsonLogParser : IMessageParser
 {
     private const int Informational = 6;
 
-    private static readonly string[] TextNames =
+    /// <summary>Gets the names of the field with the message, in the order of precedence.</summary>
+    internal static string[] TextNames { get; } =
         ["msg", "message", "event", "Message", "@m", "@message", "RenderedMessage", "@mt", "MessageTemplate"];
 
     /// <inheritdoc />
@@ -31,6 +32,23 @@ internal sealed class JsonLogParser : IMessageParser
             || (QuoteNonNumbers(message) is { } valid && TryParse(valid, message, context, draft));
     }
 
+    /// <summary>Sets a time that was read as UTC. If its text names no zone, that of the input applies.</summary>
+    internal static void SetTime(long utc, ReadOnlySpan<byte> text, scoped in ReceiveContext context, EventDraft draft)
+    {
+        (draft.Time, draft.Flags) = (utc, draft.Flags & ~EventFlags.NoTimestamp);
+        var time = IsoTimestamp.Read(text, context.DefaultOffsetMinutes);
+        if ((time.Flags & EventFlags.TimeZoneAssumed) != 0) time.Set(text, draft);
+    }
+
+    /// <summary>Sets the host, program and process ID that the header lacks.</summary>
+    internal static void SetOrigin(ReadOnlySpan<byte> host, ReadOnlySpan<byte> app, ReadOnlySpan<byte> procId, EventDraft draft)
+    {
+        if (!draft.Has(EventField.Host) && !host.IsEmpty) draft.Flags &= ~EventFlags.NoHost;
+        SetIfMissing(EventField.Host, host, draft);
+        SetIfMissing(EventField.App, app, draft);
+        SetIfMissing(EventField.ProcId, procId, draft);
+    }
+
     private static bool MayHaveLevel(ReadOnlySpan<byte> json) =>
         json.IndexOf("evel"u8) >= 0 || json.IndexOf("everity\""u8) >= 0 || json.IndexOf("\"lvl\""u8) >= 0 || json.IndexOf("\"@t\""u8) >= 0;
 
@@ -39,6 +57,7 @@ internal sealed class JsonLogParser : IMessageParser
         var reader = new Utf8JsonReader(json);
         try
         {
+            if (json == message && FlatJsonLog.TryRead(json, context, draft)) return true;
             using var document = JsonDocument.ParseValue(ref reader);
             return json[(int)reader.BytesConsumed..].TrimStart((byte)' ').IsEmpty && TryRead(document.RootElement, message, context, draft);
         }
@@ -91,36 +110,22 @@ internal sealed class JsonLogParser : IMessageParser
         else draft.SetText(EventField.Message, at < 0 ? text : message.Slice(at, text.Length));
         ControlCharacters.Mark(text, draft);
         draft.Severity = severity;
-        if (draft.Time is null && facts.Time is not null)
-        {
-            (draft.Time, draft.Flags) = (facts.Time, draft.Flags & ~EventFlags.NoTimestamp);
-            UseDefaultZone(record, context, draft);
-        }
-
-        if (!draft.Has(EventField.Host) && !facts.Host.IsEmpty) draft.Flags &= ~EventFlags.NoHost;
-        SetIfMissing(EventField.Host, facts.Host, draft);
-        SetIfMissing(EventField.App, facts.App, draft);
-        SetIfMissing(EventField.ProcId, facts.ProcId, draft);
+        if (draft.Time is null && facts.Time is { } time) SetTime(time, FirstTimeOf(record), context, draft);
+        SetOrigin(facts.Host.Span, facts.App.Span, facts.ProcId.Span, draft);
         foreach (var label in facts.Labels) draft.AddAttribute(label.Name.Span, label.Value.Span);
         return true;
     }
 
-    /// <summary>The time was read as UTC. If it names no zone, that of the input applies.</summary>
-    private static void UseDefaultZone(JsonElement record, scoped in ReceiveContext context, EventDraft draft)
+    private static ReadOnlySpan<byte> FirstTimeOf(JsonElement record)
     {
         foreach (var field in record.EnumerateObject())
-        {
-            if (FactNames.Of(JsonMarshal.GetRawUtf8PropertyName(field)) != Fact.Time) continue;
-            var text = JsonParts.TextOf(field.Value);
-            var time = IsoTimestamp.Read(text, context.DefaultOffsetMinutes);
-            if ((time.Flags & EventFlags.TimeZoneAssumed) != 0) time.Set(text, draft);
-            return;
-        }
+            if (FactNames.Of(JsonMarshal.GetRawUtf8PropertyName(field)) == Fact.Time) return JsonParts.TextOf(field.Value);
+        return [];
     }
 
-    private static void SetIfMissing(EventField field, ReadOnlyMemory<byte> value, EventDraft draft)
+    private static void SetIfMissing(EventField field, ReadOnlySpan<byte> value, EventDraft draft)
     {
-        if (!draft.Has(field) && !value.IsEmpty) draft.SetText(field, value.Span);
+        if (!draft.Has(field) && !value.IsEmpty) draft.SetText(field, value);
     }
 
     private static JsonElement? TextOf(JsonElement record)

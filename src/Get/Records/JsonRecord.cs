@@ -60,8 +60,8 @@ internal static class JsonRecord
                 continue;
             }
 
-            var name = path.IsEmpty ? own.ToArray() : [.. path, (byte)'.', .. own];
-            var fact = isOfShipper || !name.AsSpan().SequenceEqual("host"u8) ? FactNames.Of(name) : Fact.None;
+            var name = path.IsEmpty ? own : (byte[])[.. path, (byte)'.', .. own];
+            var fact = isOfShipper || !name.SequenceEqual("host"u8) ? FactNames.Of(name) : Fact.None;
             if (field.Value.ValueKind == JsonValueKind.Object) Take(field.Value, message, isOfShipper, name, fields);
             else fields.Take(fact, name, JsonParts.TextOf(field.Value));
         }

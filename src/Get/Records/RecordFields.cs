@@ -56,6 +56,7 @@ internal sealed class RecordFields(MessageFacts given, int labelBytesMax = Recor
     /// <summary>Sets what a field says; false if it is already known, or has no such value.</summary>
     public bool TrySet(Fact fact, ReadOnlySpan<byte> value)
     {
+        if (fact == Fact.None) return false;
         var before = _facts;
         _facts = fact switch
         {

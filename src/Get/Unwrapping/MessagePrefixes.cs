@@ -29,6 +29,7 @@ internal static class MessagePrefixes
         stamp = inBrackets ? message[1..Math.Max(1, message.IndexOf((byte)']'))] : message;
         rest = [];
         if (stamp.Length < "Dec 1 1:00:00".Length) return default;
+        if (!stamp.Contains((byte)':')) return default; // Every format has one.
         var time = WrittenDate.Read(stamp, context.DefaultOffsetMinutes);
         if (time.Length == 0) time = BsdTimestamp.Read(stamp, context.NearestNanoseconds, context.DefaultOffsetMinutes);
         if (time.Nanoseconds is null || (inBrackets && time.Length != stamp.Length)) return default;

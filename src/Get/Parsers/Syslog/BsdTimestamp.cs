@@ -18,7 +18,29 @@ internal static class BsdTimestamp
     {
         var time = default(CivilTime);
         var flags = EventFlags.None;
-        var at = 0;
+        var at = UsualHeader.TimeLength;
+        if (UsualHeader.TryReadTime(text, ref time))
+        {
+            // A word in lower case is neither a year nor a zone.
+            if (!anyZone && text.Length > at + 1 && text[at + 1] >= 'a')
+                return Finish(at, time, default, flags, nearestNanoseconds, defaultOffsetMinutes);
+        }
+        else if (!TryDateAndTime(text, out at, ref time, ref flags))
+        {
+            return default;
+        }
+
+        // "Aug 24 05:34:00 CST 1987" (RFC 3164 section 5.4) has the year at the end, like the output of date(1).
+        if (time.Year == 0) TryYear(text, ref at, ref time, before: false);
+        var zone = ZoneNames.Read(text, ref at, anyZone);
+        if (time.Year == 0) TryYear(text, ref at, ref time, before: false);
+        if (at < text.Length && text[at] is not ((byte)' ' or (byte)':' or (byte)'\t')) return default;
+        return Finish(at, time, zone, flags, nearestNanoseconds, defaultOffsetMinutes);
+    }
+
+    private static bool TryDateAndTime(ReadOnlySpan<byte> text, out int at, ref CivilTime time, ref EventFlags flags)
+    {
+        at = 0;
         if (text.Length > 0 && text[0] is (byte)'*' or (byte)'.')
         {
             flags = EventFlags.ClockUnsynced;
@@ -27,16 +49,9 @@ internal static class BsdTimestamp
 
         SkipWeekday(text, ref at);
         TryYear(text, ref at, ref time, before: true);
-        if (!TryMonth(text, ref at, ref time, ref flags) || !TryDay(text, ref at, ref time, ref flags)) return default;
+        if (!TryMonth(text, ref at, ref time, ref flags) || !TryDay(text, ref at, ref time, ref flags)) return false;
         if (time.Year == 0) TryYear(text, ref at, ref time, before: true);
-        if (!TryTime(text, ref at, ref time, ref flags)) return default;
-
-        // "Aug 24 05:34:00 CST 1987" (RFC 3164 section 5.4) has the year at the end, like the output of date(1).
-        if (time.Year == 0) TryYear(text, ref at, ref time, before: false);
-        var zone = ZoneNames.Read(text, ref at, anyZone);
-        if (time.Year == 0) TryYear(text, ref at, ref time, before: false);
-        if (at < text.Length && text[at] is not ((byte)' ' or (byte)':' or (byte)'\t')) return default;
-        return Finish(at, time, zone, flags, nearestNanoseconds, defaultOffsetMinutes);
+        return TryTime(text, ref at, ref time, ref flags);
     }
 
     private static ClaimedTime Finish(
@@ -47,8 +62,7 @@ internal static class BsdTimestamp
         else if (zone.IsName) flags |= EventFlags.TimeZoneName;
 
         flags |= time.Year == 0 ? EventFlags.YearAssumed : EventFlags.YearInTimestamp;
-        if (time.Year == 0 && !time.AssumeYear(nearestNanoseconds, offset)) return ClaimedTime.Bad(length);
-        var instant = time.ToNanoseconds(offset);
+        var instant = time.Year == 0 ? time.AssumeYear(nearestNanoseconds, offset) : time.ToNanoseconds(offset);
         return instant is null ? ClaimedTime.Bad(length) : new(length, instant, zone.OffsetMinutes, flags);
     }
 

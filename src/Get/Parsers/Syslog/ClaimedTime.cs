@@ -57,28 +57,25 @@ internal struct CivilTime
     }
 
     /// <summary>
-    /// Sets the year for which this time is nearest to another one; false if this day does not exist in any near year.
+    /// Returns the time in the year in which it is nearest to another one; null if this day does not exist in any near year.
     /// </summary>
-    public bool AssumeYear(long nearestNanoseconds, int offsetMinutes)
+    public long? AssumeYear(long nearestNanoseconds, int offsetMinutes)
     {
         var local = nearestNanoseconds + (offsetMinutes * 60_000_000_000L);
         var near = DateTime.UnixEpoch.AddTicks(local / 100).Year;
         Year = near;
         // The same day in another year is at least 365 days away, so no other year can be nearer.
-        if (ToNanoseconds(offsetMinutes) is { } likely && Math.Abs(likely - nearestNanoseconds) < HalfYearNanoseconds) return true;
+        if (ToNanoseconds(offsetMinutes) is { } likely && Math.Abs(likely - nearestNanoseconds) < HalfYearNanoseconds) return likely;
 
         long? best = null;
-        var bestYear = 0;
         for (var year = near - 1; year <= near + 1; year++)
         {
             Year = year;
             if (ToNanoseconds(offsetMinutes) is not { } instant) continue;
-            var distance = Math.Abs(instant - nearestNanoseconds);
-            if (best is null || distance < best) (best, bestYear) = (distance, year);
+            if (best is null || Math.Abs(instant - nearestNanoseconds) < Math.Abs(best.Value - nearestNanoseconds)) best = instant;
         }
 
-        Year = bestYear;
-        return best is not null;
+        return best;
     }
 
     // Number of days for a civil date. The year begins in March, so that the leap day is its last day (Hinnant, "chrono-Compatible

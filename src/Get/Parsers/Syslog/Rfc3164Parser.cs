@@ -115,6 +115,7 @@ internal sealed class Rfc3164Parser : IHeaderParser
 
     private static ReadOnlySpan<byte> ReadHostAndTag(ReadOnlySpan<byte> text, EventDraft draft)
     {
+        if (UsualHeader.TryTakeHostAndTag(ref text, draft)) return text;
         if (TryTakeForwarded(ref text, draft)) return SyslogTag.TakeFrom(text, draft);
 
         var end = text.IndexOfAny((byte)' ', (byte)'\t');

@@ -67,8 +67,8 @@ internal readonly record struct SyslogTag(int NameLength, int ProcIdLength, int 
         return text[Length..];
     }
 
-    // The words before CEF, LEEF and CEE bodies look like tags.
-    private static bool IsBodyMark(ReadOnlySpan<byte> name) =>
+    /// <summary>Returns whether a word begins a CEF, LEEF or CEE body, although it looks like a tag.</summary>
+    public static bool IsBodyMark(ReadOnlySpan<byte> name) =>
         name.SequenceEqual("CEF"u8) || name.SequenceEqual("LEEF"u8) || name.SequenceEqual("@cee"u8);
 
     // The brackets end where a colon or a space follows: "[[7]]:" is unusual, but has a process id. If there is a space inside, the
