@@ -18,6 +18,15 @@ public sealed record OrderOptions
     /// </summary>
     public int BetweenCutsMs { get; init; } = 25;
 
+    /// <summary>Gets the least time between two cuts under heavy load, while only bulk batches wait for one (T1).</summary>
+    public int BetweenBulkCutsMs { get; init; } = 50;
+
+    /// <summary>
+    /// Gets how far an unsynchronized clock may be ahead of the derived time and still be used (T9). It is below
+    /// <see cref="WithoutQuorumMs"/>, so that a replica that sees a deadline too early does not change views alone.
+    /// </summary>
+    public int ClockLeadMaxMs { get; init; } = 5_000;
+
     /// <summary>Gets after what time everything for the cut under way is said again (T7).</summary>
     public int RepeatMs { get; init; } = 300;
 

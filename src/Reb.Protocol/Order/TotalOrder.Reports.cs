@@ -23,6 +23,9 @@ public sealed partial class TotalOrder
     /// <summary>Gets whether batches are delivered here that are not handed on in order yet.</summary>
     public bool HasWork => _open.Count > 0 || WaitingCuts > 0;
 
+    /// <summary>Gets or sets whether the last cut ordered so many bytes that fewer cuts are worth their delay (T1).</summary>
+    public bool IsUnderLoad { get; set; }
+
     /// <summary>Gets whether a batch that comes next in the order cannot be had any more: only a checkpoint helps (T11).</summary>
     public bool IsStranded { get; private set; }
 
@@ -134,7 +137,7 @@ public sealed partial class TotalOrder
     {
         if (IsFarBehind) return;
         var isFirst = OwnReport is null && _view == 0;
-        if (isFirst && (now < _firstReport.PlusMilliseconds(_options.BetweenCutsMs) || !HasReason(now, wall, effects))) return;
+        if (isFirst && (FirstReportDue(now, wall, effects) is not { } due || now < due)) return;
         if (!isFirst && OwnReport?.At.View == _view && now < _repeat) return;
         if (isFirst) _firstReport = now;
         _viewBegan ??= now;
@@ -148,8 +151,17 @@ public sealed partial class TotalOrder
         effects.SendReport(_others, report);
     }
 
-    private bool HasReason(Instant now, WallTime wall, IOrderEffects effects) =>
-        _open.Count > 0 || _requests.Count > 0 || DeadlineOf(effects) <= Read(now, wall).Nanoseconds
+    /// <summary>Returns from when this replica may report for the next cut; null while it has no reason to (T1).</summary>
+    private Instant? FirstReportDue(Instant now, WallTime wall, IOrderEffects effects)
+    {
+        if (HasUrgentReason(now, wall, effects)) return _firstReport.PlusMilliseconds(_options.BetweenCutsMs);
+        if (_open.Count == 0) return null;
+        return _firstReport.PlusMilliseconds(IsUnderLoad ? _options.BetweenBulkCutsMs : _options.BetweenCutsMs);
+    }
+
+    private bool HasUrgentReason(Instant now, WallTime wall, IOrderEffects effects) =>
+        _open.Any(open => open.Stream.Class == StreamClass.Urgent)
+        || _requests.Count > 0 || DeadlineOf(effects) <= Read(now, wall).Nanoseconds
         || _statements.NeedsCut(Position.Height)
         || _reports.Count(report => report is not null && report.Replica != _self) >= _quorums.OneCorrect;
 
@@ -170,9 +182,17 @@ public sealed partial class TotalOrder
     /// Returns the clock if it is synchronised; else the highest agreed time seen here with the time since then, or the clock before the
     /// first cut since the start (T9).
     /// </summary>
-    private WallTime Read(Instant now, WallTime wall) => wall.IsSynchronised || _derived is not { } known
-        ? wall
-        : new(known.Agreed + (now.Nanoseconds - known.At.Nanoseconds), IsSynchronised: false);
+    /// <remarks>
+    /// The derived time lags by the duration of a cut and never catches up by itself, which delays every deadline. A clock that is
+    /// slightly ahead of it is therefore the better reading.
+    /// </remarks>
+    private WallTime Read(Instant now, WallTime wall)
+    {
+        if (wall.IsSynchronised || _derived is not { } known) return wall;
+        var derived = known.Agreed + (now.Nanoseconds - known.At.Nanoseconds);
+        var lead = wall.Nanoseconds - derived;
+        return lead > 0 && lead <= _options.ClockLeadMaxMs * 1_000_000L ? wall : new(derived, IsSynchronised: false);
+    }
 
     /// <summary>
     /// Says again what this replica has said for the cut under way, and asks one replica whether it has the decision (T7).
@@ -195,9 +215,9 @@ public sealed partial class TotalOrder
         if (_batchesLeft < 0) return now; // More is here to be handed on.
         var due = Instant.Earlier(_repeat, ViewDeadline);
         if (OwnReport is not null || _view > 0 || IsFarBehind) return due;
-        if (HasReason(now, wall, effects)) return Instant.Earlier(due, _firstReport.PlusMilliseconds(_options.BetweenCutsMs));
-        if (DeadlineOf(effects) is not { } agreed) return due;
-        return Instant.Earlier(due, now.PlusMilliseconds(((agreed - Read(now, wall).Nanoseconds) / 1_000_000) + 1));
+        due = Instant.Earlier(due, FirstReportDue(now, wall, effects));
+        var left = DeadlineOf(effects) - Read(now, wall).Nanoseconds;
+        return left > 0 ? Instant.Earlier(due, now.PlusMilliseconds((left.Value / 1_000_000) + 1)) : due;
     }
 
     private void SayAgain(ReplicaSet to, IOrderEffects effects)

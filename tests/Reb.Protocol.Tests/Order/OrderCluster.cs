@@ -29,14 +29,19 @@ internal sealed class OrderCluster
     /// <summary>Gets or sets whether a message gets lost; its content, from, to.</summary>
     public Func<object, int, int, bool> IsLost { get; set; } = static (_, _, _) => false;
 
-    /// <summary>Gets a replica whose messages take longer, and by how many milliseconds.</summary>
-    public (int Replica, int Milliseconds) Slow { get; init; }
+    /// <summary>Gets or sets a replica whose messages take longer, and by how many milliseconds.</summary>
+    public (int Replica, int Milliseconds) Slow { get; set; }
+
+    public bool IsSynchronized { get; init; } = true;
+
+    /// <summary>Gets or sets how far all wall clocks are ahead, in nanoseconds.</summary>
+    public long ClockError { get; set; }
 
     public Random Random => _random;
 
     public Instant Now => new(_now - Start);
 
-    public WallTime Wall => new(_now, IsSynchronised: true);
+    public WallTime Wall => new(_now + ClockError, IsSynchronized);
 
     /// <summary>Batches up to this seq are delivered at every replica, at different times.</summary>
     public void Publish(StreamIncarnation incarnation, ulong seq)
@@ -247,7 +252,7 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
         });
     }
 
-    public long? AgreedDeadline => null;
+    public long? AgreedDeadline { get; set; }
 
     /// <summary>Gets or sets a batch that retention has taken.</summary>
     public (StreamIncarnation, ulong)? Lacks { get; set; }

@@ -63,7 +63,7 @@ public sealed partial class OrderProtocol : IOrderEffects
 
     void IOrderEffects.BeginCut(Cut cut)
     {
-        _isNewCut = cut.Height > _heightAtStart;
+        (_isNewCut, _cutBytes) = (cut.Height > _heightAtStart, 0);
         _kernel.Applications.BeginCut(cut.Time);
         foreach (var fault in cut.Faults) _kernel.Applications.Accuse(Named(fault, cut.Time));
         foreach (var statement in cut.Statements) _kernel.Applications.Confirm(statement, cut.Time);
@@ -77,12 +77,14 @@ public sealed partial class OrderProtocol : IOrderEffects
         _kernel.Applications.Order(header, batch.Payload);
         _broadcast.Ordered(incarnation, seq);
         _ordered.Add();
+        _cutBytes += header.UnpackedLength;
         if (_isNewCut && header.WallNanoseconds > 0) _delay.Add(_wall - header.WallNanoseconds);
         return true;
     }
 
     void IOrderEffects.EndCut(Cut cut, AgreedOrder state)
     {
+        Core.IsUnderLoad = _cutBytes >= LoadBytes;
         Decide(cut, state);
         _kernel.Applications.EndCut();
         if (state.HasEnded) EndEpoch(state);

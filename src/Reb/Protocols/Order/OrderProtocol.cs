@@ -22,6 +22,7 @@ public sealed partial class OrderProtocol : IProtocol
     private readonly BroadcastProtocol _broadcast;
     private readonly OrderSignatures _signatures;
     private const int StandstillMs = 5_000;
+    private const int LoadBytes = 256 * 1024; // Unpacked bytes in one cut that count as heavy load (T1).
 
     private readonly List<StreamTip> _tips = [];
     private ulong _notedHeight; // Of the cut whose tips the broadcast knows.
@@ -33,6 +34,7 @@ public sealed partial class OrderProtocol : IProtocol
     private readonly Histogram _delay;
     private ulong _heightAtStart; // Up to this cut the journal had everything, and it is only handed on again.
     private bool _isNewCut;
+    private long _cutBytes; // Unpacked, of the cut that is being applied.
     private long _wall; // Of the turn, nanoseconds since 1970 UTC.
 
     /// <summary>Makes the protocol for one replica.</summary>
@@ -51,6 +53,7 @@ public sealed partial class OrderProtocol : IProtocol
         past.PresentStart = () => _checkpoints.Newest(PastEpoch.StartKey) is { } start ? _checkpoints.Read(start) : null;
         _signatures = new(kernel.Parts, _requests);
         var options = new OrderOptions { Epoch = domain.Epoch, Nodes = domain.Nodes.Count, HasStatements = HasStatements };
+        if (domain.FeatureLevel == FeatureLevels.Level1) options = Level1OrderOptions.Of(options);
         Core = new(kernel.Self, domain.Quorums, options, _signatures);
         if (HasStatements) _onNotice = kernel.VerdictsOn("order_notice");
         _transfer = new(kernel.Self, domain.Quorums) { IsTrue = IsTrue };

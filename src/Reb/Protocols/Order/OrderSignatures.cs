@@ -16,7 +16,12 @@ internal sealed class OrderSignatures(ReplicaParts parts, OperatorRequests reque
     private readonly HashSet<Digest> _true = [];
     private readonly Queue<Digest> _oldest = new();
 
-    public ImmutableArray<byte> Sign(ReadOnlySpan<byte> statement) => ImmutableArray.Create(parts.Signer.Sign(statement));
+    public ImmutableArray<byte> Sign(ReadOnlySpan<byte> statement)
+    {
+        var signature = ImmutableArray.Create(parts.Signer.Sign(statement));
+        if (parts.Domain.ReplicaOf(parts.Self) is { } self) Remember(ClaimOf(self, statement, signature)); // It comes back in a proposal.
+        return signature;
+    }
 
     public bool Verify(OrderReport report) => Verify(report.Replica, OrderStatements.Of(report), report.Signature);
 
@@ -38,12 +43,20 @@ internal sealed class OrderSignatures(ReplicaParts parts, OperatorRequests reque
     private bool Verify(ReplicaId replica, byte[] statement, ImmutableArray<byte> signature)
     {
         if (replica.Index >= parts.Domain.Replicas.Count) return false;
-        var claim = Digest.Of([replica.Index, .. statement, .. signature]);
+        var claim = ClaimOf(replica, statement, signature);
         if (_true.Contains(claim)) return true;
         if (!parts.Verifier.Verify(parts.Domain.NodeOf(replica), statement, signature.AsSpan())) return false;
-        _true.Add(claim);
+        Remember(claim);
+        return true;
+    }
+
+    private static Digest ClaimOf(ReplicaId replica, ReadOnlySpan<byte> statement, ImmutableArray<byte> signature) =>
+        Digest.Of([replica.Index, .. statement, .. signature]);
+
+    private void Remember(Digest claim)
+    {
+        if (!_true.Add(claim)) return;
         _oldest.Enqueue(claim);
         if (_oldest.Count > Remembered) _true.Remove(_oldest.Dequeue());
-        return true;
     }
 }

@@ -1,0 +1,68 @@
+namespace Massif.Reb.Protocol.Tests.Order;
+
+/// <summary>When replicas begin a cut (T1), and which time they report (T9).</summary>
+public sealed class CutTimingTests
+{
+    private const long Millisecond = 1_000_000;
+
+    [Theory]
+    [InlineData(false, false, false, 40)]
+    [InlineData(true, false, false, 20)]
+    [InlineData(true, true, false, 40)]
+    [InlineData(true, false, true, 40)]
+    public void Heavy_load_halves_the_cut_rate_unless_something_urgent_waits(bool isUnderLoad, bool isUrgent, bool hasDeadline, int cuts)
+    {
+        var cluster = new OrderCluster(4, 1);
+        var stream = new StreamIncarnation(new(4, isUrgent ? StreamClass.Urgent : StreamClass.Bulk), 1);
+        foreach (var replica in cluster.Replicas) (replica.Core.IsUnderLoad, replica.AgreedDeadline) = (isUnderLoad, hasDeadline ? 0 : null);
+        for (ulong seq = 1; seq <= 200; seq++)
+        {
+            foreach (var replica in cluster.Replicas) replica.Deliver(stream, seq);
+            cluster.Run(5);
+        }
+
+        Assert.InRange((int)cluster.Replicas[0].Core.Agreed.Height, cuts - 2, cuts);
+    }
+
+    [Fact]
+    public void A_deadline_is_met_under_load_while_bulk_batches_wait()
+    {
+        var cluster = new OrderCluster(4, 1);
+        cluster.Run(100);
+        var deadline = cluster.Wall.Nanoseconds + (30 * Millisecond);
+        foreach (var replica in cluster.Replicas) (replica.Core.IsUnderLoad, replica.AgreedDeadline) = (true, deadline);
+        Deliver(cluster, 1);
+        cluster.Run(25);
+        Deliver(cluster, 2);
+        cluster.Run(30);
+        Assert.InRange(cluster.Replicas[0].States[2].Time, deadline, deadline + (2 * Millisecond));
+    }
+
+    [Fact]
+    public void Agreed_time_catches_up_with_unsynchronized_clocks_after_a_slow_cut() => Assert.InRange(LeadAfterStep(0), 0, 5);
+
+    [Theory]
+    [InlineData(6_000)]
+    [InlineData(-1_000)]
+    public void Agreed_time_ignores_unsynchronized_clocks_that_step_back_or_far_ahead(int milliseconds) =>
+        Assert.InRange(LeadAfterStep(milliseconds), -300, -100);
+
+    /// <summary>Returns by how many milliseconds agreed time is ahead of true time, after a slow cut and a step of all clocks.</summary>
+    private static long LeadAfterStep(int milliseconds)
+    {
+        var cluster = new OrderCluster(4, 1) { Slow = (0, 150), IsSynchronized = false };
+        Deliver(cluster, 1);
+        cluster.Run(2_000);
+        var now = cluster.Wall.Nanoseconds;
+        cluster.ClockError = milliseconds * Millisecond;
+        cluster.Slow = default;
+        Deliver(cluster, 2);
+        cluster.Run(1_000);
+        return (cluster.Replicas[1].States[2].Time - now) / Millisecond;
+    }
+
+    private static void Deliver(OrderCluster cluster, ulong seq)
+    {
+        foreach (var replica in cluster.Replicas) replica.Deliver(new(new(4, StreamClass.Bulk), 1), seq);
+    }
+}
