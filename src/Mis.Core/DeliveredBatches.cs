@@ -30,6 +30,9 @@ public sealed class DeliveredBatches : IApplication
     /// <inheritdoc />
     public byte Version => 1;
 
+    /// <summary>Gets or sets an observer of the delivered batches.</summary>
+    internal Action<BatchHeader, ReadOnlyMemory<byte>>? Delivered { get; set; }
+
     /// <summary>Returns the highest seq delivered of an incarnation; 0 when none is.</summary>
     public ulong Applied(StreamIncarnation incarnation) => _incarnations.TryGetValue(incarnation, out var progress) ? progress.Seq : 0;
 
@@ -45,6 +48,7 @@ public sealed class DeliveredBatches : IApplication
     {
         var (incarnation, seq) = (header.Instance.Incarnation, header.Instance.Seq);
         ProgressOf(incarnation).Advance(seq, digest);
+        Delivered?.Invoke(header, payload);
     }
 
     /// <inheritdoc />

@@ -18,8 +18,9 @@ public sealed class Replica
 {
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
-    public Replica(ReplicaParts parts, IApplication deliveries, ReplicatedState state, Feed feed, in ClockReading now)
+    public Replica(ReplicaParts parts, DeliveredBatches deliveries, ReplicatedState state, Feed feed, in ClockReading now)
     {
+        ArgumentNullException.ThrowIfNull(deliveries);
         ArgumentNullException.ThrowIfNull(state);
         Kernel = new(parts);
         Start = Kernel.Add(new StartProtocol(Kernel));
@@ -34,6 +35,11 @@ public sealed class Replica
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
         Kernel.Start(now);
+        // A batch may be evaluated in the cut that orders it, so members get it as soon as it is delivered.
+        deliveries.Delivered = (header, payload) =>
+        {
+            if (header.Instance.Seq > Order.Core.HandedOn(header.Instance.Incarnation)) state.Correlation.Ahead?.Ask(header, payload);
+        };
     }
 
     /// <summary>Gets the kernel, which takes the inputs.</summary>

@@ -63,9 +63,8 @@ internal sealed class MatchByMembers : IMatchAhead
     /// <inheritdoc />
     public void Ask(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        if (_ready is not { } ask || _open >= Most) return;
+        if (_ready is not { } ask || _open >= Most || !_asked.TryAdd(header.Instance, null)) return;
         _open++;
-        _asked[header.Instance] = null;
         ask(new(header.Instance, header.UnpackedLength, payload, _rules));
     }
 

@@ -24,7 +24,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private string _rulesText = ""; // As an operator decided them; empty while those of the node's own file hold.
     private long _rulesSigned; // When, by the operator's clock, in seconds since 1970 UTC.
     private long _eventsBefore, _forgottenBefore; // Of earlier rules.
-    private readonly TimeOrder _inTime = new();
+    private readonly TimeOrder _inTime;
     private readonly ArrayBufferWriter<byte> _part = new(); // Kept: it grows to megabytes, and is copied before it is used again.
     private readonly Counters.Counter _delivered;
     private readonly Counters.Counter _correlated;
@@ -47,7 +47,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(counters);
         (_domain, _cases, _raised) = (domain, cases ?? new(counters), raised);
-        Clocks = new(domain);
+        (Clocks, _inTime) = (new(domain), new(domain));
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
         _engine = new(rules) { Channels = _channels };
         Rules = rules;
@@ -87,6 +87,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
             value?.Use(Rules, _rulesText);
         }
     }
+
+    /// <summary>Gets or sets an observer of the batches in the order in which the rules evaluate them.</summary>
+    internal Action<BatchHeader>? Released { get; set; }
 
     /// <summary>Gets the number of events applied since the start of the process or of the epoch.</summary>
     public long EventsApplied => _correlated.Value;
@@ -178,6 +181,10 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
             Use(RuleFile.Parse("rules", _rulesText, new())
                 ?? throw new FormatException("This version cannot read the rules of the domain."));
         }
+        else
+        {
+            Ahead?.Use(Rules, _rulesText); // Drops its requests, because the state may already include those batches.
+        }
 
         _inTime.Restore(TakePart(ref state));
         LimitTimes(); // The state may be from the middle of a cut, which does not begin again.
@@ -190,6 +197,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void Correlate(BatchHeader header, ReadOnlyMemory<byte> payload)
     {
+        Released?.Invoke(header);
         var stream = StreamNames.Of(_domain, header.Instance.Incarnation);
         payload = PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength);
         var matches = Ahead?.Take(header) ?? _engine.Find(payload.Span, header.UnpackedLength);

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
@@ -7,24 +8,29 @@ namespace Massif.Replicated.Detection;
 
 /// <summary>Puts the batches of all edges in the order of time: each waits until nothing earlier is to be expected (T10).</summary>
 /// <remarks>
-/// The time of a batch is its edge's clock when it was closed, at most the agreed time of its cut plus the delay, and never before that of
-/// the batch before it from the same edge. A batch is handed on when agreed time has passed its own by the delay. One that comes later than
-/// that is late: it goes first. So an edge with a wrong clock delays no other edge. Pure: a function of the calls.
+/// The time of a batch is its edge's clock when it was closed, capped by the agreed time of its cut, and never before that of the previous
+/// batch of its incarnation. A batch is released when the watermarks of the edges reach it, or at the latest when the frontier does, which
+/// is agreed time minus the delay. One that arrives behind the frontier is late and goes first. Pure: a function of the calls. The state
+/// has the same format at all feature levels.
 /// </remarks>
-internal sealed class TimeOrder
+internal sealed class TimeOrder(DomainDescription domain)
 {
-    /// <summary>How long a batch waits for those of other edges, in nanoseconds: 150 ms.</summary>
+    /// <summary>How long a batch waits at most for those of other edges, in nanoseconds: 150 ms.</summary>
     public const long DelayNanoseconds = 150_000_000;
 
-    /// <summary>Most bytes that wait; beyond them the first batches are handed on early: 32 MiB.</summary>
+    /// <summary>Most bytes that wait; beyond them batches are released early: 32 MiB.</summary>
     public const long BytesMax = 32 * 1024 * 1024;
 
     private const int HeadBytes = 8 + 8 + 4 + 4;
     private const int TimeBytes = 2 + 1 + 8 + 8;
 
-    private readonly SortedSet<Held> _held = new(Held.Order);
+    private readonly IReleasePolicy _policy =
+        domain.FeatureLevel >= FeatureLevels.Level2 ? new WatermarkPolicy(domain) : new Level1ReleasePolicy();
 
-    // Of the last batch of each stream, while it is after the frontier.
+    private readonly SortedSet<Held> _held = new(Held.Order);
+    private readonly Dictionary<ushort, long> _bytesOfEdges = [];
+
+    // Of the last batch of each incarnation, for as long as the policy needs it.
     private readonly SortedDictionary<StreamIncarnation, long> _times = new(IncarnationComparer.Instance);
     private long _frontier = long.MinValue; // Everything up to this time was handed on.
     private long _bytes;
@@ -48,25 +54,30 @@ internal sealed class TimeOrder
     /// <summary>Takes the next batch of the one order.</summary>
     /// <param name="header">Its header.</param>
     /// <param name="payload">Its packed events.</param>
-    /// <param name="handOn">Takes the first batches when more than <see cref="BytesMax"/> wait.</param>
+    /// <param name="handOn">Takes the batches that are released because more than <see cref="BytesMax"/> wait.</param>
     public void Add(in BatchHeader header, ReadOnlyMemory<byte> payload, Action<BatchHeader, ReadOnlyMemory<byte>> handOn)
     {
         var incarnation = header.Instance.Incarnation;
         var time = Math.Max(
-            Math.Min(header.WallNanoseconds, Agreed + DelayNanoseconds), _times.GetValueOrDefault(incarnation, long.MinValue));
+            Math.Min(header.WallNanoseconds, Agreed + _policy.LeadNanoseconds), _times.GetValueOrDefault(incarnation, long.MinValue));
         if (time <= _frontier) Late++;
         _times[incarnation] = time;
-        _held.Add(new(time, header, payload));
-        _bytes += payload.Length;
-        while (_bytes > BytesMax) HandOnFirst(handOn);
+        Hold(new(time, header, payload));
+        while (_bytes > BytesMax) Release(NextToEvict(), handOn);
     }
 
     /// <summary>Ends a cut: hands on in the order of time what need not wait any more.</summary>
     public void EndCut(Action<BatchHeader, ReadOnlyMemory<byte>> handOn)
     {
         _frontier = Math.Max(_frontier, Agreed - DelayNanoseconds);
-        while (_held.Count > 0 && _held.Min.Time <= _frontier) HandOnFirst(handOn);
-        foreach (var (incarnation, _) in _times.Where(last => last.Value <= _frontier).ToList()) _times.Remove(incarnation);
+        var forgotten = _frontier - _policy.MemoryNanoseconds;
+        foreach (var (incarnation, _) in _times.Where(last => last.Value <= forgotten).ToList()) _times.Remove(incarnation);
+        var watermarks = new Dictionary<StreamId, long>();
+        while (_held.Count > 0 && (_held.Min.Time <= _frontier || _held.Min.Time <= WatermarkFor(_held.Min.Stream)))
+            Release(_held.Min, handOn);
+
+        long WatermarkFor(StreamId stream) =>
+            watermarks.TryGetValue(stream, out var known) ? known : watermarks[stream] = _policy.WatermarkFor(stream, _times);
     }
 
     /// <summary>Writes the state.</summary>
@@ -97,6 +108,7 @@ internal sealed class TimeOrder
     {
         _held.Clear();
         _times.Clear();
+        _bytesOfEdges.Clear();
         _bytes = 0;
         (_frontier, Agreed) = (BinaryPrimitives.ReadInt64LittleEndian(state), BinaryPrimitives.ReadInt64LittleEndian(state[8..]));
         var (held, times) = (BinaryPrimitives.ReadInt32LittleEndian(state[16..]), BinaryPrimitives.ReadInt32LittleEndian(state[20..]));
@@ -108,20 +120,31 @@ internal sealed class TimeOrder
             _times.Add(incarnation, BinaryPrimitives.ReadInt64LittleEndian(state[11..]));
         }
 
-        for (; held > 0; held--)
-        {
-            var next = Read(ref state);
-            _held.Add(next);
-            _bytes += next.Payload.Length;
-        }
+        for (; held > 0; held--) Hold(Read(ref state));
     }
 
-    private void HandOnFirst(Action<BatchHeader, ReadOnlyMemory<byte>> handOn)
+    /// <summary>A batch that this cut releases anyway goes first.</summary>
+    private Held NextToEvict() => _held.Min.Time > Agreed - DelayNanoseconds && _policy.EdgeToEvict(_bytesOfEdges) is { } edge
+        ? _held.First(held => held.Stream.Source == edge)
+        : _held.Min;
+
+    private void Hold(in Held batch)
     {
-        var next = _held.Min;
-        _held.Remove(next);
-        _bytes -= next.Payload.Length;
-        handOn(next.Header, next.Payload);
+        _held.Add(batch);
+        AddBytes(batch.Stream.Source, batch.Payload.Length);
+    }
+
+    private void Release(Held batch, Action<BatchHeader, ReadOnlyMemory<byte>> handOn)
+    {
+        _held.Remove(batch);
+        AddBytes(batch.Stream.Source, -batch.Payload.Length);
+        handOn(batch.Header, batch.Payload);
+    }
+
+    private void AddBytes(ushort edge, int bytes)
+    {
+        _bytes += bytes;
+        _bytesOfEdges[edge] = _bytesOfEdges.GetValueOrDefault(edge) + bytes;
     }
 
     private static void Write(IBufferWriter<byte> destination, in Held held)
@@ -153,5 +176,7 @@ internal sealed class TimeOrder
             var byStream = IncarnationComparer.Instance.Compare(x.Header.Instance.Incarnation, y.Header.Instance.Incarnation);
             return byStream != 0 ? byStream : x.Header.Instance.Seq.CompareTo(y.Header.Instance.Seq);
         });
+
+        public StreamId Stream => Header.Instance.Stream;
     }
 }

@@ -95,6 +95,32 @@ public sealed class MemberTests : IDisposable
     }
 
     [Fact]
+    public void A_batch_that_was_requested_at_delivery_is_not_requested_again_when_it_is_ordered()
+    {
+        var requests = 0;
+        var matches = new MatchByMembers(_test.Domain, RulesText) { Ready = _ => requests++ };
+        var (header, payload) = BatchOf(1);
+        matches.Ask(header, payload);
+        matches.Found(header.Instance, matches.Rules.Number, new());
+        matches.Ask(header, payload);
+        Assert.NotNull(matches.Take(header));
+        Assert.Equal(1, requests);
+    }
+
+    [Fact]
+    public void A_state_transfer_drops_the_requests_for_batches_that_it_skips()
+    {
+        var matches = new MatchByMembers(_test.Domain, RulesText) { Ready = static _ => { } };
+        var correlation = Make();
+        correlation.Ahead = matches;
+        var (header, payload) = BatchOf(1);
+        matches.Ask(header, payload);
+        matches.Found(header.Instance, matches.Rules.Number, new());
+        correlation.Restore(Snapshot(Make()));
+        Assert.Null(matches.Take(header));
+    }
+
+    [Fact]
     public void Matches_that_do_not_fit_the_rules_are_refused()
     {
         var found = new BatchMatches();

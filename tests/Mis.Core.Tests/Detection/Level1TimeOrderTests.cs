@@ -1,22 +1,24 @@
 using System.Buffers;
+using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Detection;
 
-namespace Massif.Mis.Core.Tests;
+namespace Massif.Mis.Core.Tests.Detection;
 
-/// <summary>Batches of several edges come in the order of time, whatever the order in which the replicas agreed on them (T10).</summary>
-public sealed class TimeOrderTests
+/// <summary>At feature level 1, every batch waits for the full delay, and batches are released in time order (T10).</summary>
+public sealed class Level1TimeOrderTests
 {
     private const long Millisecond = 1_000_000;
     private const long Second = 1_000 * Millisecond;
+    private static readonly DomainDescription Level1Domain = TimeOrderRig.DomainOf(edges: 6, FeatureLevels.Level1);
     private readonly List<string> _handedOn = [];
     private readonly List<(BatchHeader Header, ReadOnlyMemory<byte> Payload)> _ofCut = [];
 
     [Fact]
     public void Batches_wait_until_earlier_ones_of_other_edges_are_here()
     {
-        var order = new TimeOrder();
+        var order = new TimeOrder(Level1Domain);
         Add(edge: 5, seq: 1, 10 * Second);
         End(order, 10 * Second);
         Assert.Empty(_handedOn);
@@ -33,7 +35,7 @@ public sealed class TimeOrderTests
     [Fact]
     public void A_late_batch_goes_at_once_and_is_counted()
     {
-        var order = new TimeOrder();
+        var order = new TimeOrder(Level1Domain);
         End(order, 10 * Second);
         Add(edge: 4, seq: 1, 9 * Second);
         End(order, (10 * Second) + Millisecond);
@@ -44,7 +46,7 @@ public sealed class TimeOrderTests
     [Fact]
     public void An_edge_whose_clock_is_a_year_ahead_delays_nobody_and_waits_twice_the_delay_itself()
     {
-        var order = new TimeOrder();
+        var order = new TimeOrder(Level1Domain);
         Add(edge: 4, seq: 1, 400L * 24 * 3600 * Second);
         Add(edge: 5, seq: 1, 10 * Second);
         End(order, 10 * Second);
@@ -61,7 +63,7 @@ public sealed class TimeOrderTests
     [Fact]
     public void A_snapshot_of_a_full_order_goes_on_equally_when_a_clock_goes_back()
     {
-        var order = new TimeOrder();
+        var order = new TimeOrder(Level1Domain);
         const int Bytes = 20 * 1024 * 1024;
         Add(edge: 4, seq: 1, 10 * Second, Bytes);
         Add(edge: 5, seq: 1, (10 * Second) + Millisecond, Bytes);
@@ -69,7 +71,7 @@ public sealed class TimeOrderTests
         Assert.Equal(["4/1"], _handedOn);
         var bytes = new ArrayBufferWriter<byte>();
         order.Snapshot(bytes);
-        var restored = new TimeOrder();
+        var restored = new TimeOrder(Level1Domain);
         restored.Restore(bytes.WrittenSpan);
 
         foreach (var one in (TimeOrder[])[order, restored])
