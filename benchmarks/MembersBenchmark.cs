@@ -23,7 +23,7 @@ internal static class MembersBenchmark
         try
         {
             run.Request.Progress($"members: {core.UseProcessors(processors)}");
-            var correlation = new Correlation(nodes.Domain, rules, new()) { Ahead = core.Matches };
+            var correlation = new Correlation(WithIdleEdge(nodes.Domain), rules, new()) { Ahead = core.Matches };
             await core.UseAsync(MembersMost, cancel);
             var idle = await IdleAsync(run, core, cancel);
             var batches = CorrelateBenchmark.MakeBatches(CorrelateBenchmark.MixedLines(run), EventsWanted);
@@ -41,6 +41,15 @@ internal static class MembersBenchmark
         {
             Processors.Use(Environment.ProcessId, processors);
         }
+    }
+
+    /// <summary>Batches wait only if another edge may have an earlier one, and members use that time.</summary>
+    private static DomainDescription WithIdleEdge(DomainDescription domain)
+    {
+        var idle = domain.Edges[0] with { Index = new((ushort)domain.Nodes.Count), Id = "idle-edge" };
+        return new(
+            domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo,
+            [.. domain.Nodes, idle], domain.Channels, domain.Protocol, domain.FeatureLevel);
     }
 
     /// <summary>Returns the results for each number of members.</summary>
