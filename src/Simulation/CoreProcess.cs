@@ -77,6 +77,7 @@ internal class CoreProcess : SimulatedNode
             NextNonce,
             new Counters());
         Host = new(parts, DomainKit.Rules, now);
+        World.Timeliness?.Watch(this);
         Started();
     }
 

@@ -21,8 +21,8 @@ internal sealed class DomainKit
     /// <summary>Edges where only batches are simulated.</summary>
     public const int EdgesOfBatches = 2;
 
-    /// <summary>Two that may be correct, and one that only ever equivocates.</summary>
-    private const int EdgesOfLines = 3;
+    /// <summary>Where nodes fail, two may be correct, and one only ever equivocates.</summary>
+    public const int EdgesOfLines = 3;
 
     private const string Name = "simulated";
     private const string Operator = "operator-1";

@@ -56,6 +56,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.EpochChanges > 0 || Plan.HasOutputs) Administration = new(this, Prng.Fork());
         if (Plan.HasCommands) Orders = new(this, Prng.Fork());
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
+        if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
     }
 
     internal RunPlan Plan { get; }
@@ -84,6 +85,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets what stops nodes for minutes; null in other scenarios.</summary>
     internal OutageDriver? Outages { get; }
+
+    /// <summary>Gets the checker of time order and latency; null in other scenarios.</summary>
+    internal TimelinessChecker? Timeliness { get; }
 
     internal Prng Prng { get; }
 
@@ -260,6 +264,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal long SyncDelay(SimulatedNode node)
     {
+        if (Plan.IsTimely) return Prng.Between(100_000, TimelinessChecker.StepMax);
         var slow = HasHealed || node.Index % 2 == 0 ? 1 : _slowSync;
         return slow * Prng.Delay(100_000, VirtualTime.Millisecond, 20);
     }
@@ -309,6 +314,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Checker.CheckEnd();
         Outputs.CheckEnd();
         Checker.States.CheckEnd();
+        Timeliness?.CheckEnd();
     }
 
     private string? Missing()

@@ -72,6 +72,9 @@ internal sealed record RunPlan
     /// <summary>Whether <see cref="OutageDriver"/> causes the faults.</summary>
     public bool HasOutages { get; init; }
 
+    /// <summary>Whether nothing fails and nothing is slow, as <see cref="TimelinessChecker"/> requires.</summary>
+    public bool IsTimely { get; init; }
+
     /// <summary>Whether an edge is stolen and replaced.</summary>
     public bool HasTheft { get; init; }
 
@@ -95,12 +98,31 @@ internal sealed record RunPlan
 
     public static RunPlan Draw(RunSettings settings, Prng prng)
     {
+        if (settings.Scenario == Scenario.Timely)
+            return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines, Byzantine = 0 }, prng).WithoutFaults(prng);
         if (settings.Scenario == Scenario.Upgrade)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
         var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
         return DrawAtNewestLevel(settings, prng) with { FeatureLevel = isLevel1 ? FeatureLevels.Level1 : FeatureLevels.Newest };
     }
+
+    /// <summary>In most runs all edges send, so that they have watermarks.</summary>
+    private RunPlan WithoutFaults(Prng prng) => this with
+    {
+        IsTimely = true,
+        Faults = FaultKinds.None,
+        More = NodeFaults.None,
+        ByzantineRelay = -1,
+        LossBudget = 0,
+        CorrectEdges = prng.OneIn(4) ? CorrectEdges : DomainKit.EdgesOfLines,
+        ByzantineEdges = 0,
+        LinesPerEdge = 60,
+        PaddingBytes = 0,
+        Trouble = prng.Between(3, 8) * VirtualTime.Second,
+        JournalLimit = 64 * 1024 * 1024,
+        BatchDelay = 5,
+    };
 
     private RunPlan WithUpgrade() => this with
     {

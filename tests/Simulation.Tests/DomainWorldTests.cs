@@ -51,6 +51,8 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.CommandsInEpochs, 4, 8)]
     [InlineData(Scenario.Upgrade, 4, 60)]
     [InlineData(Scenario.Upgrade, 7, 10)]
+    [InlineData(Scenario.Timely, 4, 30)]
+    [InlineData(Scenario.Timely, 7, 6)]
     [Trait(Tier.Name, Tier.Deep)]
     public void Every_promise_holds_in_each_scenario(Scenario scenario, int replicas, int seeds)
     {
