@@ -61,7 +61,7 @@ public enum Scenario
     /// <summary>Nodes stop and links are cut for minutes, while cores restart, epochs change, and Byzantine cores lie about it.</summary>
     Outages,
 
-    /// <summary>Lines without faults, with correct clocks and fast links: the rules must see them in time order and without delay.</summary>
+    /// <summary>Lines without faults, with correct clocks and fast links: the rules must see them promptly and in order.</summary>
     Timely,
 }
 

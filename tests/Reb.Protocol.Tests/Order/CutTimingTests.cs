@@ -14,7 +14,8 @@ public sealed class CutTimingTests
     {
         var cluster = new OrderCluster(4, 1);
         var stream = new StreamIncarnation(new(4, isUrgent ? StreamClass.Urgent : StreamClass.Bulk), 1);
-        foreach (var replica in cluster.Replicas) (replica.Core.IsUnderLoad, replica.AgreedDeadline) = (isUnderLoad, hasDeadline ? 0 : null);
+        foreach (var replica in cluster.Replicas)
+            (replica.Core.IsUnderLoad, replica.AgreedDeadline) = (isUnderLoad, hasDeadline ? 0 : null);
         for (ulong seq = 1; seq <= 200; seq++)
         {
             foreach (var replica in cluster.Replicas) replica.Deliver(stream, seq);
