@@ -165,6 +165,11 @@ public sealed class SegmentLog
         }
     }
 
+    /// <summary>Returns the number of bytes from an address to the end of the log; all of them if its file is deleted.</summary>
+    public long BytesFrom(RecordAddress address) => _segments
+        .Where(segment => segment.Index >= address.FileIndex)
+        .Sum(segment => (long)segment.Length - (segment.Index == address.FileIndex ? address.Offset : 0));
+
     /// <summary>Returns the address of the first record of a file.</summary>
     public static RecordAddress FirstOf(long fileIndex) => new(fileIndex, SegmentFormat.FileHeaderBytes);
 
