@@ -20,6 +20,9 @@ public sealed record SourceOptions
     /// </summary>
     public long BytesUnderWayMax { get; init; } = 6 * 1024 * 1024;
 
+    /// <summary>Gets whether bulk batches need credit from the replicas (R15). Requires feature level 2.</summary>
+    public bool UsesCredit { get; init; }
+
     /// <summary>Throws if a value is out of its range; the configuration has already checked them.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()
@@ -33,7 +36,7 @@ public sealed record SourceOptions
 }
 
 /// <summary>
-/// The sending side of one incarnation of a stream: windows, repetitions and the release of the spool (R0, R8, R9, Release).
+/// The sending side of one incarnation of a stream: windows, repetitions and the release of the spool (R0, R8, R9, R15, Release).
 /// </summary>
 /// <remarks>
 /// Each replica has its own window and its own repetitions, so a slow or stopped replica does not delay the others. It catches up
@@ -46,6 +49,7 @@ public sealed class BroadcastSource
     private readonly ReplicaView[] _replicas;
     private readonly Func<ulong, int> _bytesOf;
     private readonly ulong _openedWith;
+    private readonly ArchiveCredit? _credit; // Null if batches need none.
     private ReplicaSet _heard; // Replicas that know no batch after those that the spool had when it was opened.
 
     /// <summary>
@@ -67,6 +71,7 @@ public sealed class BroadcastSource
         (Incarnation, _quorums, Released, Newest) = (incarnation, quorums, oldest - 1, newest);
         _openedWith = newest;
         _bytesOf = bytesOf ?? (static _ => 0);
+        if (options.UsesCredit && incarnation.Stream.Class == StreamClass.Bulk) _credit = new(quorums, oldest);
         _replicas = new ReplicaView[quorums.Replicas];
         for (var i = 0; i < _replicas.Length; i++) _replicas[i] = new(options, oldest);
     }
@@ -94,6 +99,9 @@ public sealed class BroadcastSource
     /// are no sign that this spool is an old copy (P4).
     /// </summary>
     public ulong Shared { get; set; }
+
+    /// <summary>Gets whether nothing is in flight only because the replicas grant no credit (R15).</summary>
+    public bool WaitsForCredit => _credit is { HasRoom: false } && _credit.Admitted <= Released && Released < Newest;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due; null if there is no deadline.</summary>
     public Instant? NextDeadline
@@ -127,12 +135,14 @@ public sealed class BroadcastSource
         SendNew(now, effects);
     }
 
-    /// <summary>Processes a STATUS of a replica, whose MAC is valid (R9).</summary>
-    public Verdict OnStatus(ReplicaId from, in StreamStatus status, Instant now, SourceEffects effects)
+    /// <summary>Processes a STATUS of a replica, whose MAC is valid (R9), and the credit that came with it (R15).</summary>
+    public Verdict OnStatus(
+        ReplicaId from, in StreamStatus status, Instant now, SourceEffects effects, long credit = ArchiveCredit.Unlimited)
     {
         if (from.Index >= _replicas.Length || status.Incarnation != Incarnation) return Verdict.NotEntitled;
         if (status.StartCounter == 0 || status.Low is 0 or > long.MaxValue) return Verdict.NotEntitled;
         if (!_replicas[from.Index].Update(status, now)) return Verdict.Old;
+        _credit?.Grant(from, status.Durable, credit);
         var left = Math.Max(MayLeave, Shared); // Read before this STATUS counts: batches above it were never sent.
         if (!IsAhead(status)) _heard = _heard.With(from);
         CheckSpool(left, effects);
@@ -142,6 +152,14 @@ public sealed class BroadcastSource
         if (status.Low <= Released) CheckReleased(effects);
         SendNew(now, effects);
         return Verdict.Accepted;
+    }
+
+    /// <summary>Applies a replica's credit for the edge, unless the replica has reported on this incarnation (R15).</summary>
+    public void OnCredit(ReplicaId from, long credit, Instant now, SourceEffects effects)
+    {
+        if (_credit is null || _replicas[from.Index].HasReported) return;
+        _credit.Grant(from, after: 0, credit);
+        SendNew(now, effects);
     }
 
     /// <summary>Ends this incarnation: another machine uses its numbers too. Nothing more is sent (P4).</summary>
@@ -209,6 +227,7 @@ public sealed class BroadcastSource
             }
 
             if (to.IsEmpty) return;
+            if (_credit?.TryAdmit(seq, Released, _bytesOf) == false) return;
             var bytes = _bytesOf(seq);
             foreach (var replica in to) _replicas[replica.Index].Sent(seq, 0, bytes, now);
             effects.Add(SourceEffectKind.SendInitial, seq, to);

@@ -43,6 +43,7 @@ public sealed class Journal
     internal Journal(IDisk disk, long limitBytes, int stopAtFreePercent, Counters counters, uint epoch = 1)
     {
         (_disk, _limitBytes, _stopAtFreePercent) = (disk, limitBytes, stopAtFreePercent);
+        Epoch = epoch;
         SegmentBytes = (int)Math.Clamp(_limitBytes / 8, 64 * 1024, SegmentLog.SegmentBytesDefault);
         _log = SegmentLog.Open(_disk, NameOf(epoch), SegmentBytes);
         _bytes = counters.Of("massif_journal_bytes");
@@ -51,6 +52,12 @@ public sealed class Journal
 
     /// <summary>Gets its size in bytes.</summary>
     public long TotalBytes => _log.TotalBytes;
+
+    /// <summary>Gets its epoch.</summary>
+    public uint Epoch { get; }
+
+    /// <summary>Gets the number of bytes appended since this start.</summary>
+    public long AppendedBytes { get; private set; }
 
     /// <summary>Gets the size in bytes at which a segment is full.</summary>
     public int SegmentBytes { get; }
@@ -106,12 +113,16 @@ public sealed class Journal
         var bytes = first.Length + second.Length + SegmentLog.RecordOverheadBytes;
         _turnBytes += bytes;
         _bytesSinceSnapshot += bytes;
+        AppendedBytes += bytes;
         LastRecord++;
         return address;
     }
 
     /// <summary>Reads the body of a durable record; null if retention has deleted it or the disk has damaged it.</summary>
     public byte[]? Read(RecordAddress address) => _log.Read(address, out _, out var body) == LogReadResult.Read ? body : null;
+
+    /// <summary>Returns the number of bytes in this journal at or after a place, which may be in another epoch.</summary>
+    public long BytesFrom(JournalPlace place) => place.Epoch < Epoch ? TotalBytes : place.Epoch > Epoch ? 0 : _log.BytesFrom(place.Address);
 
     /// <summary>Gets the reader for other threads.</summary>
     public SegmentReader Reader => _log.Reader;

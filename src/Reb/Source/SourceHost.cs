@@ -10,53 +10,15 @@ using Massif.Telemetry;
 
 namespace Massif.Reb.Source;
 
-/// <summary>The parts from which a source host is created.</summary>
-/// <param name="Domain">The domain description.</param>
-/// <param name="Self">This node.</param>
-/// <param name="Channel">Number of the channel of the stream, which determines its class and its use of paths.</param>
-/// <param name="Keys">MAC keys shared with the replicas.</param>
-/// <param name="Links">The links to other nodes.</param>
-/// <param name="Disk">The disk with the directory of the spool.</param>
-/// <param name="SpoolLimitBytes">The spool is full above this size, in bytes.</param>
-/// <param name="StopAtFreePercent">The spool is also full if less than this percentage of the file system is free.</param>
-/// <param name="BootId">Identity of this boot of the machine.</param>
-/// <param name="NextNonce">Random numbers, for the session of envelopes.</param>
-/// <param name="Counters">The counters of the node.</param>
-public sealed record SourceParts(
-    DomainDescription Domain,
-    NodeIndex Self,
-    byte Channel,
-    PairwiseKeys Keys,
-    ILinks Links,
-    IDisk Disk,
-    long SpoolLimitBytes,
-    int StopAtFreePercent,
-    Guid BootId,
-    Func<ulong> NextNonce,
-    Counters Counters)
-{
-    /// <summary>Gets the host of another stream of this node, on the same disk; null if there is none.</summary>
-    public SourceHost? Beside { get; init; }
-
-    /// <summary>Gets which machine of a paired edge this is, 1 or 2; null if the edge has one machine.</summary>
-    public byte? Machine { get; init; }
-
-    /// <summary>Gets what signs for this node; null if nothing has to be signed.</summary>
-    public StatementSigner? Signer { get; init; }
-
-    /// <summary>Gets a payload without events. It takes the place of batches that are lost in a restart of the domain.</summary>
-    public ReadOnlyMemory<byte> EmptyPayload { get; init; } = new byte[1];
-
-    /// <summary>Returns whether the disk has batches of a stream, or had some.</summary>
-    public bool HasSpool(StreamClass streamClass) => Spool.Exists(Disk, streamClass);
-}
-
 /// <summary>
 /// The host around the source core of one stream. It writes batches to the spool, sends them over the paths and releases them.
 /// </summary>
 /// <remarks>The rules of the protocol are in the core. This class only chooses the paths of each attempt.</remarks>
 public sealed partial class SourceHost
 {
+    /// <summary>How far a spool may exceed its limit while the edge keeps reading from urgent senders, in bytes: 32 MiB.</summary>
+    public const long ReserveBytes = 32 * 1024 * 1024;
+
     private const int BacklogMs = 1_000;
 
     private readonly SourceEffects _effects = new();
@@ -72,6 +34,7 @@ public sealed partial class SourceHost
     private NodeIndex[] _destinations;
     private bool[] _reachable;
     private AgreementWatch _agreement;
+    private long[] _credits; // The latest of each replica, capped at the initial credit.
 
     private Spool _spool;
     private BroadcastSource _core;
@@ -84,6 +47,8 @@ public sealed partial class SourceHost
     private readonly Counters.Counter _malformed;
     private readonly VerdictCounters _verdicts;
     private readonly ReleaseWatch _watch = new();
+    private readonly HoldWatch _hold = new();
+    private volatile bool _isHoldingBack;
     private Instant? _backlogDue; // Null while nothing waits.
     private int _backlogPath;
     private volatile string? _trouble;
@@ -175,11 +140,17 @@ public sealed partial class SourceHost
     /// <summary>Gets whether nothing may be published now, because the spool is at its limit or the disk cannot keep up.</summary>
     public bool IsFull => _spool.IsFull;
 
+    /// <summary>Gets whether the spool can still take batches within <see cref="ReserveBytes"/>.</summary>
+    public bool HasReserve => !_spool.IsDiskBehind && _spool.Bytes < _parts.SpoolLimitBytes + ReserveBytes;
+
     /// <summary>
     /// Gets why no batch was released for five seconds, although some wait and replicas can be reached, or why a new one would wait; null
     /// if all is well. Safe on any thread.
     /// </summary>
     public string? Trouble => _trouble;
+
+    /// <summary>Gets whether batches have recently been waiting because the archives lag (R15). Safe on any thread.</summary>
+    public bool IsHoldingBack => _isHoldingBack;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline =>
@@ -236,7 +207,8 @@ public sealed partial class SourceHost
         if (_endOfHold == long.MaxValue) _endOfHold = _syncs.Last;
         TellBacklog(now.Now);
         var (agreeing, isEnough) = _agreement.Look(now.Now);
-        var standsStill = _watch.Look(Released, _spool.Newest, _reachable.Contains(true), now.Now);
+        _isHoldingBack = _hold.Look(_core.WaitsForCredit, now.Now);
+        var standsStill = _watch.Look(Released, _core.WaitsForCredit ? Released : _spool.Newest, _reachable.Contains(true), now.Now);
         if (standsStill && isEnough && _isTwin) _core.End();
         _trouble = standsStill ? Standstill()
             : isEnough ? null
@@ -254,7 +226,7 @@ public sealed partial class SourceHost
         if (Released == _spool.Newest) _backlogDue = null;
         else if (isDue || _backlogDue is null) _backlogDue = now.PlusMilliseconds(BacklogMs);
         if (!isDue || _backlogDue is null) return;
-        SendToReplicas(EnvelopeContent.Backlog, BacklogBody.Build(Incarnation, _spool.Newest));
+        SendToReplicas(EnvelopeContent.Backlog, BacklogBody.Build(Incarnation, _spool.Newest, _core.WaitsForCredit));
     }
 
     private string Standstill()
@@ -301,15 +273,24 @@ public sealed partial class SourceHost
             return;
         }
 
-        var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree);
-        if (count < 0) _malformed.Add();
-        else _agreement.OnStatus(replica, canAgree, now.Now);
+        var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree, out var credit);
+        if (count < 0)
+        {
+            _malformed.Add();
+            return;
+        }
+
+        _agreement.OnStatus(replica, canAgree, now.Now);
         for (var i = 0; i < count; i++)
         {
             if (_statuses[i].Incarnation.Stream != Incarnation.Stream) continue;
-            _verdicts.Count(_core.OnStatus(replica, _statuses[i], now.Now, _effects));
+            _verdicts.Count(_core.OnStatus(replica, _statuses[i], now.Now, _effects, credit));
             CarryOut();
         }
+
+        _credits[replica.Index] = Math.Min(credit, ArchiveCredit.Initial);
+        _core.OnCredit(replica, _credits[replica.Index], now.Now, _effects);
+        CarryOut();
     }
 
     /// <summary>The link to a neighbour came up or went down.</summary>
@@ -355,7 +336,7 @@ public sealed partial class SourceHost
         _parts.Counters);
 
     [MemberNotNull(nameof(_parts), nameof(_domain), nameof(_sender), nameof(_receiver), nameof(_output))]
-    [MemberNotNull(nameof(_destinations), nameof(_reachable), nameof(_agreement))]
+    [MemberNotNull(nameof(_destinations), nameof(_reachable), nameof(_agreement), nameof(_credits))]
     private void Join(SourceParts parts, in ClockReading now)
     {
         (_parts, _domain) = (parts, parts.Domain);
@@ -368,6 +349,8 @@ public sealed partial class SourceHost
         _destinations = new NodeIndex[replicas.Length];
         _reachable = new bool[replicas.Length];
         _agreement = new(_domain.Quorums, _domain.Protocol.StatusIntervalMilliseconds, now.Now);
+        // A paired edge recreates the source of a stalled copy every few seconds, which must not renew the initial credit.
+        _credits = _isCopy && parts.Beside is { } own ? [.. own._credits] : [.. replicas.Select(_ => ArchiveCredit.Initial)];
     }
 
     private BroadcastSource NewCore(ulong oldest, ulong newest)
@@ -378,14 +361,17 @@ public sealed partial class SourceHost
             Window = constants.Window,
             RtoMs = constants.RtoMinMilliseconds,
             RtoMaxMs = constants.RtoMaxMilliseconds,
+            UsesCredit = _domain.FeatureLevel >= FeatureLevels.Level2,
         };
         var stream = new StreamId(_parts.Self.Value, _domain.Channels[_parts.Channel].Class);
         if (HoldsNew) newest = Math.Min(newest, _newestAtOpen); // The core sends at once what it is given here.
-        return new(new(stream, _spool.Incarnation), _domain.Quorums, options, oldest, newest, BytesOf)
+        var core = new BroadcastSource(new(stream, _spool.Incarnation), _domain.Quorums, options, oldest, newest, BytesOf)
         {
             HoldsNew = HoldsNew,
             Shared = _spool.Incarnation == _core?.Incarnation.Number ? _core.Shared : 0,
         };
+        for (byte i = 0; i < _credits.Length; i++) core.OnCredit(new(i), _credits[i], default, _effects); // No replica is reachable yet.
+        return core;
     }
 
     private void MacFor(ReplicaId replica, in Digest digest, Span<byte> mac)

@@ -153,6 +153,9 @@ internal sealed class Spool
     /// <summary>Gets whether nothing may be appended now, as calculated at the end of the last turn.</summary>
     public bool IsFull { get; private set; }
 
+    /// <summary>Gets whether it is full because the disk is slow, failing or almost full, regardless of the size limit.</summary>
+    public bool IsDiskBehind { get; private set; }
+
     /// <summary>Returns the name of a stream in the names of its files.</summary>
     public static string NameOf(StreamClass streamClass) => streamClass == StreamClass.Bulk ? "bulk" : "urgent";
 
@@ -207,10 +210,10 @@ internal sealed class Spool
     public void EndTurn()
     {
         _bytes.Value = _log.TotalBytes;
-        IsFull = _log.TotalBytes >= _limits.Bytes
-            || _unsyncedBytes + _turnBytes > UnsyncedBytesMax
+        IsDiskBehind = _unsyncedBytes + _turnBytes > UnsyncedBytesMax
             || _disk.Trouble is not null
             || _disk.FreeBytes < Math.Max(Math.Min(TurnBytes, _disk.TotalBytes / 8), _disk.TotalBytes / 100 * _limits.StopAtFreePercent);
+        IsFull = _log.TotalBytes >= _limits.Bytes || IsDiskBehind;
         if (IsFull) EmptyLastFile();
         if (_turnBytes == 0) return;
         _disk.Sync(++_syncs.Last);

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 
@@ -11,6 +12,7 @@ public static class StatusFrame
 
     private const int FixedLength = 8 + 11 + 8 + 8 + 8 + 1;
     private const int MaxLength = FixedLength + (HaveBits.Words * 8);
+    private const byte CanAgree = 1, HasCredit = 2; // Flags in the last byte of a body for a source.
 
     /// <summary>Returns the body for up to <see cref="MaxStatuses"/> statuses.</summary>
     public static byte[] BuildBody(ReadOnlySpan<StreamStatus> statuses)
@@ -26,15 +28,29 @@ public static class StatusFrame
     /// <summary>Returns a whole frame for peers.</summary>
     public static byte[] Build(ReadOnlySpan<StreamStatus> statuses) => Frames.Make((byte)FrameType.Status, BuildBody(statuses));
 
-    /// <summary>Returns the body for a source. It also says whether the replicas could agree on a new batch.</summary>
-    public static byte[] BuildForSource(ReadOnlySpan<StreamStatus> statuses, bool canAgree) =>
-        [.. BuildBody(statuses), canAgree ? (byte)1 : (byte)0];
+    /// <summary>Returns the body for a source.</summary>
+    /// <param name="statuses">The statuses.</param>
+    /// <param name="canAgree">Whether the replicas could agree on a new batch.</param>
+    /// <param name="credit">The credit of the source in bytes (R15). A limited credit requires feature level 2.</param>
+    public static byte[] BuildForSource(ReadOnlySpan<StreamStatus> statuses, bool canAgree, long credit = ArchiveCredit.Unlimited)
+    {
+        var flags = canAgree ? CanAgree : (byte)0;
+        if (credit == ArchiveCredit.Unlimited) return [.. BuildBody(statuses), flags];
+        Span<byte> bytes = stackalloc byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64LittleEndian(bytes, credit);
+        return [.. BuildBody(statuses), .. bytes, (byte)(flags | HasCredit)];
+    }
 
     /// <summary>Reads what <see cref="BuildForSource"/> wrote; −1 if it is malformed.</summary>
-    public static int ReadForSource(ReadOnlySpan<byte> body, Span<StreamStatus> statuses, out bool canAgree)
+    public static int ReadForSource(ReadOnlySpan<byte> body, Span<StreamStatus> statuses, out bool canAgree, out long credit)
     {
-        canAgree = body is [.., 1];
-        return body is [.., 0 or 1] ? Read(body[..^1], statuses) : -1;
+        (canAgree, credit) = (false, ArchiveCredit.Unlimited);
+        if (body is not [.. var rest, <= (CanAgree | HasCredit) and var flags]) return -1;
+        canAgree = (flags & CanAgree) != 0;
+        if ((flags & HasCredit) == 0) return Read(rest, statuses);
+        if (rest.Length < sizeof(long)) return -1;
+        credit = BinaryPrimitives.ReadInt64LittleEndian(rest[^sizeof(long)..]);
+        return credit < 0 ? -1 : Read(rest[..^sizeof(long)], statuses);
     }
 
     /// <summary>

@@ -75,6 +75,13 @@ public sealed partial class BroadcastProtocol : IProtocol
     /// <summary>Gets the batches for which incarnations have waited for ten seconds, although their sources have later ones.</summary>
     public IReadOnlyList<Tip> Missing => _streams.Missing;
 
+    /// <summary>Adds a credit to every STATUS for a source (R15). Requires feature level 2.</summary>
+    /// <param name="credit">Returns the current credit of one edge in bytes.</param>
+    public void GrantCredit(Func<long> credit) => _packer.Credit = credit;
+
+    /// <summary>Sends every STATUS to the sources at the end of this turn, because their credit has grown (R15).</summary>
+    public void AnnounceCredit() => Core.TellSources(this);
+
     /// <summary>Reads a delivered batch; false if it was never here or retention has deleted it.</summary>
     public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) => _payloads.TryRead(incarnation, seq, out batch);
 
@@ -240,10 +247,10 @@ public sealed partial class BroadcastProtocol : IProtocol
 
     private bool TakeBacklog(in Envelope envelope, Instant now)
     {
-        if (!BacklogBody.TryRead(envelope.Body, out var incarnation, out var newest)) return false;
+        if (!BacklogBody.TryRead(envelope.Body, out var incarnation, out var newest, out var isHeld)) return false;
         if (Digest.Of(envelope.Body) != envelope.BodyHash) return false;
         var isEntitled = incarnation.Stream.Source == envelope.Source.Value && incarnation.Stream.Class <= StreamClass.Urgent;
-        if (isEntitled) _streams.OnBacklog(incarnation, newest, now);
+        if (isEntitled) _streams.OnBacklog(incarnation, newest, now, isHeld);
         return true;
     }
 

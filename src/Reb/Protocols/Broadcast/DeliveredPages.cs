@@ -69,6 +69,12 @@ internal sealed class DeliveredPages(Journal journal, int interval)
         return IsHere(batch);
     }
 
+    /// <summary>Locates a batch without reading its page from disk. Null if that is not possible or not necessary.</summary>
+    public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq) =>
+        Find(incarnation, seq) is { Unsynced: null } page && seq >= page.HeldFrom && !_cache.Any(one => one.Address == page.Address)
+            ? new(journal, page.Address, (int)(seq - page.First))
+            : null;
+
     /// <summary>Returns the lowest seq from which the pages have every batch up to a seq that is not in a page itself.</summary>
     public ulong HeldFrom(StreamIncarnation incarnation, ulong from)
     {

@@ -172,10 +172,11 @@ internal sealed class PayloadStore(Journal journal, int interval, long memoryByt
     /// <summary>Returns where a delivered payload is, without reading it.</summary>
     public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq)
     {
+        if (First(incarnation, seq) is null && _pages.Locate(incarnation, seq) is { } inPage) return inPage;
         if (DeliveredDigest(incarnation, seq) is not { } digest) return null;
         var delivered = new InstanceId(0, incarnation.Stream, incarnation.Number, seq);
-        if (Find(delivered, digest) is { Bytes: > 0 } held) return new(new EncodedBatch(held.Header, held.Payload));
-        return TryGetAddress(delivered, digest, out var address) ? new(journal.Reader, address) : null;
+        if (Find(delivered, digest) is { Bytes: > 0 } held) return new(new(held.Header, held.Payload), new(journal.Epoch, held.Address));
+        return TryGetAddress(delivered, digest, out var address) ? new(journal, address) : null;
     }
 
     private Digest? DeliveredDigest(StreamIncarnation incarnation, ulong seq) =>

@@ -1,3 +1,4 @@
+using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Storage;
@@ -9,19 +10,35 @@ public sealed class StoredBatch
 {
     private readonly EncodedBatch _held;
     private readonly SegmentReader? _journal;
-    private readonly RecordAddress _address;
+    private readonly JournalPlace _place;
+    private readonly int? _indexInPage;
 
     /// <summary>Refers to a batch in memory.</summary>
     public StoredBatch(EncodedBatch held) => _held = held;
 
-    internal StoredBatch(SegmentReader journal, RecordAddress address) => (_journal, _address) = (journal, address);
+    internal StoredBatch(EncodedBatch held, JournalPlace place) => (_held, _place) = (held, place);
+
+    /// <summary>Refers to a payload record or, with an index, to the entry of a page that has the payload's address.</summary>
+    internal StoredBatch(Journal journal, RecordAddress address, int? indexInPage = null) =>
+        (_journal, _place, _indexInPage) = (journal.Reader, new(journal.Epoch, address), indexInPage);
 
     /// <summary>Returns the batch; null if retention has deleted it in the meantime, or it is corrupt.</summary>
     /// <exception cref="IOException">The disk cannot be read.</exception>
-    public EncodedBatch? Read()
+    public EncodedBatch? Read() => Read(out _);
+
+    /// <summary>Returns the batch as <see cref="Read()"/> does, and the location of its payload.</summary>
+    /// <exception cref="IOException">The disk cannot be read.</exception>
+    public EncodedBatch? Read(out JournalPlace place)
     {
+        place = _place;
         if (_journal is null) return _held;
-        return _journal.Read(_address, out _) is { Length: > BatchHeader.Length } body
+        if (_indexInPage is { } index)
+        {
+            if (_journal.Read(place.Address, out _) is not { } page) return null;
+            place = place with { Address = BroadcastRecords.ReadPage(page).Batches[index].Address };
+        }
+
+        return _journal.Read(place.Address, out _) is { Length: > BatchHeader.Length } body
             ? new(body.AsMemory(0, BatchHeader.Length), body.AsMemory(BatchHeader.Length))
             : null;
     }

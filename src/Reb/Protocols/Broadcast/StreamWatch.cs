@@ -21,12 +21,13 @@ internal sealed class StreamWatch
     public ulong NewestOf(StreamIncarnation incarnation) =>
         _streams.TryGetValue(PlaceOf(incarnation), out var stream) && stream.Incarnation == incarnation ? stream.Newest : 0;
 
-    /// <summary>A source says how far its spool goes.</summary>
-    public void OnBacklog(StreamIncarnation incarnation, ulong newest, Instant now)
+    /// <summary>A source says how far its spool goes, and whether it is holding the batches back (R15), which is no stall.</summary>
+    public void OnBacklog(StreamIncarnation incarnation, ulong newest, Instant now, bool isHeld = false)
     {
         var (place, other) = (PlaceOf(incarnation), PlaceOf(incarnation with { Number = incarnation.Number + 1 }));
         if (!_streams.TryGetValue(place, out var stream) || stream.Incarnation != incarnation) stream = new(incarnation, now);
         (stream.Newest, stream.Said) = (newest, now);
+        if (isHeld) stream.Since = now;
         _streams[place] = stream;
         // An edge with one machine also begins even and odd incarnations, and says nothing more of those that have ended.
         if (_streams.TryGetValue(other, out var old) && old.Said.PlusMilliseconds(SaidLatelyMs) < now) _streams.Remove(other);

@@ -33,6 +33,9 @@ internal sealed class VotePacker
     /// <summary>Gets or sets whether the replicas could agree on a new batch; every STATUS tells it to the sources.</summary>
     public bool CanAgree { get; set; } = true;
 
+    /// <summary>Gets or sets the function that returns the current credit of an edge (R15).</summary>
+    public Func<long> Credit { get; set; } = static () => ArchiveCredit.Unlimited;
+
     public void AddVote(ReplicaSet to, in Vote vote)
     {
         foreach (var peer in to) _votes[peer.Index].Add(vote);
@@ -85,7 +88,7 @@ internal sealed class VotePacker
         var path = _turnsOf[edge.Value]++;
         for (; !statuses.IsEmpty; statuses = statuses[Math.Min(statuses.Length, StatusFrame.MaxStatuses)..])
         {
-            var body = StatusFrame.BuildForSource(statuses[..Math.Min(statuses.Length, StatusFrame.MaxStatuses)], CanAgree);
+            var body = StatusFrame.BuildForSource(statuses[..Math.Min(statuses.Length, StatusFrame.MaxStatuses)], CanAgree, Credit());
             _kernel.SendToEdge(edge, EnvelopeContent.Status, body, path++);
         }
 

@@ -43,6 +43,8 @@ internal sealed class PastEpoch
     /// <summary>Gets the size of the journal in bytes.</summary>
     public long TotalBytes => _journal.TotalBytes;
 
+    public long BytesFrom(JournalPlace place) => _journal.BytesFrom(place);
+
     public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq) => _payloads.Locate(incarnation, seq);
 
     /// <summary>Returns the last state of the epoch; null if it is not here or damaged.</summary>

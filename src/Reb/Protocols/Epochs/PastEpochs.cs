@@ -44,6 +44,9 @@ public sealed class PastEpochs : IProtocol
         return read is not null;
     }
 
+    /// <summary>Returns the number of bytes in these journals at or after a place.</summary>
+    public long BytesFrom(JournalPlace place) => _epochs.Sum(epoch => epoch.BytesFrom(place));
+
     /// <summary>Returns where a batch of an earlier epoch is, without reading it.</summary>
     public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq)
     {
