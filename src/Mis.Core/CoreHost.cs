@@ -4,6 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Search;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
@@ -47,22 +48,34 @@ public sealed class CoreHost
 
     private const int FeedPart = 16; // Of the size limit of the journal, for the log of the feed.
 
+    // Clients show a warning only if f + 1 cores report it.
+    private const string ArchivesLag = "the archives of several cores are behind, so the edges hold back bulk events in their spools";
+
     private readonly DomainDescription _domain;
     private readonly ReplicaParts _parts;
     private readonly Replica _replica;
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
+    /// <param name="parts">Links, disk, keys and the other parts.</param>
+    /// <param name="rules">The correlation rules.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="hasArchive">Whether an archive reads the feed and reports its progress to <see cref="Pacer"/>.</param>
     /// <exception cref="StorageFormatException">The journal has another format version.</exception>
-    public CoreHost(ReplicaParts parts, RuleSet rules, in ClockReading now)
+    public CoreHost(ReplicaParts parts, RuleSet rules, in ClockReading now, bool hasArchive = false)
     {
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(rules);
         (_domain, _parts) = (parts.Domain, parts);
         Deliveries = new(parts.Domain);
-        Feed = new(parts.Disk, parts.JournalLimitBytes / FeedPart, _domain.RestartedBy is null ? 0 : _domain.Epoch);
+        var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
+        Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch);
         State = new(parts.Domain, rules, Feed, parts.Counters);
         _replica = new(parts, Deliveries, State, Feed, now);
+        if (hasArchive) Pacer = new(_replica, Feed, feedLimit);
     }
+
+    /// <summary>Gets what slows the edges down while the archive lags; null without an archive.</summary>
+    public ArchivePacer? Pacer { get; }
 
     /// <summary>Gets the replicated applications.</summary>
     public ReplicatedState State { get; }
@@ -114,7 +127,11 @@ public sealed class CoreHost
     public void OnDeadline(in ClockReading now) => _replica.Kernel.OnDeadline(now);
 
     /// <summary>Ends a turn: its records are synced once, and its messages are sent after that.</summary>
-    public void EndTurn(in ClockReading now) => _replica.Kernel.EndTurn(now);
+    public void EndTurn(in ClockReading now)
+    {
+        _replica.Kernel.EndTurn(now);
+        Pacer?.EndTurn();
+    }
 
     /// <summary>Takes the signed decision of an operator. Returns why it does not count; null if it does.</summary>
     /// <param name="decision">The bytes of a <see cref="SignedText"/>.</param>
@@ -177,6 +194,7 @@ public sealed class CoreHost
                 .. _replica.Voters.Health.Warnings,
                 .. Correlation.Clocks.Warnings,
                 .. _domain.Edges.Select(PairWarning).OfType<string>(),
+                .. Pacer?.IsLimiting == true ? [ArchivesLag] : Array.Empty<string>(),
             ],
             EdgeTroubles = [.. EdgeTroubles.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
             Streams = [.. tips.Select(tip => StreamOf(tip, points))

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Api;
@@ -47,10 +48,12 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             options.StopAtFreePercent,
             Nonces.Next,
             _runtime.Counters);
-        _host = new(parts, rules, _runtime.Clock.Read());
+        _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null);
         _runtime.OnShown = shown => _ = _runtime.AskAsync(HostInput.OfRequest(new ShownNext(shown)), default).AsTask();
         _members = new(config.Domain, ReadOwn(options.RulesFile));
         _host.Correlation.Ahead = _members;
+        if (_host.Pacer?.Budget.SafeJournalBytes is { } safe && options.JournalLimitBytes < safe)
+            LogSmallJournal(logger, (long)Math.Ceiling(safe / (1024.0 * 1024)));
         CoreMemory.AddTo(_runtime.Memory, config.Domain, rules, _host.Replica);
     }
 
@@ -84,7 +87,13 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             };
             if (config.Options.Core!.Archive is { } settings)
             {
-                var archive = node._archive = new(model, settings, TimeProvider.System, logger);
+                var archive = node._archive = new(model, settings, TimeProvider.System, logger)
+                {
+                    FeatureLevel = config.Domain.FeatureLevel,
+                    OnProgress = model.ReportArchivedAsync,
+                    IsLimiting = () => node._host.Pacer!.IsLimiting,
+                };
+                model.Archive = node.ArchiveStatus;
                 model.ArchiveTrouble = () => archive.Trouble;
                 // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
                 node._runtime.Start(new("archive", archive.RunAsync) { ShowsInHealth = false });
@@ -172,7 +181,25 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         Metric.By("reason", "massif_api_refused_total", _api?.Refused ?? NoRefusals),
         _operators.ToMetric(),
         .. _archive?.Metrics() ?? [],
+        .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],
     ];
+
+    private ArchiveReport? ArchiveStatus() =>
+        _host.Pacer?.Report(TimeProvider.System.GetUtcNow()) is { } report ? report with { Gaps = _archive?.Gaps ?? [] } : null;
+
+    private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)
+    {
+        yield return Metric.Of("massif_archive_lag_bytes", archive.LagBytes);
+        yield return Metric.Of("massif_archive_lag_limit_bytes", archive.LagLimitBytes);
+        if (archive.LagEvents is { } events) yield return Metric.Of("massif_archive_lag_events", events);
+        if (archive.LagSeconds is { } seconds) yield return Metric.Of("massif_archive_lag_seconds", seconds);
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "the journal is too small for this number of edges, so the archive may miss events under overload. "
+            + "Set journal_limit_mib to at least {Mebibytes}")]
+    private static partial void LogSmallJournal(ILogger logger, long mebibytes);
 
     [LoggerMessage(
         Level = LogLevel.Error,

@@ -35,6 +35,9 @@ public sealed class CoreReadModel(
     /// <summary>Gets or sets what says why no new events can be searched; null if nothing is wrong.</summary>
     public Func<string?> ArchiveTrouble { get; set; } = static () => null;
 
+    /// <summary>Gets or sets the function that describes the archive; it returns null if there is none.</summary>
+    public Func<ArchiveReport?> Archive { get; set; } = static () => null;
+
     /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
     public Func<ImmutableArray<MemberReport>> Members { get; set; } = static () => [];
 
@@ -52,7 +55,7 @@ public sealed class CoreReadModel(
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
     {
         var status = await AskAnyTimeAsync(host => host.Status(Environment.ProcessId, version), cancel);
-        status = status with { ArchiveTrouble = ArchiveTrouble(), Members = Members() };
+        status = status with { ArchiveTrouble = ArchiveTrouble(), Archive = Archive(), Members = Members() };
         return status with { Time = DateTimeOffset.UtcNow }; // Last, so that a client can measure how far the clocks differ.
     }
 
@@ -110,6 +113,15 @@ public sealed class CoreReadModel(
     /// <inheritdoc />
     public ReadOnlyMemory<byte>? DescriptionAfter(uint epoch) =>
         descriptions.After(epoch) ?? (_restart is { } restart && restart.Epoch == epoch ? restart.ToBytes() : null);
+
+    /// <summary>Passes the progress of the archive to <see cref="CoreHost.Pacer"/>.</summary>
+    public async Task ReportArchivedAsync(ulong next, JournalPlace? last, CancellationToken cancel) => await AskAnyTimeAsync(
+        host =>
+        {
+            host.Pacer?.OnProgress(next, last);
+            return true;
+        },
+        cancel);
 
     /// <summary>
     /// Asks about the agreed state. If f + 1 new replicas gave their empty one, a client would believe it. A change that is made from it

@@ -63,6 +63,7 @@ public static class MetricHelp
         new("Spool",
         [
             new("massif_spool_bytes", Edge, ["stream"], "Size of the spool on disk."),
+            new("massif_edge_holding_back", Edge, [], "1 while the edge holds back bulk events because the archives of the cores lag."),
             new("massif_batches_published_total", Edge, [], "Batches closed and written to the spool."),
             new("massif_batches_synced_total", Edge, [], "Batches that are durable in the spool and ready to be sent."),
             new("massif_batches_released_total", Edge, ["stream"],
@@ -130,6 +131,14 @@ public static class MetricHelp
             new("massif_archive_bytes", Core, [], "Size of the search archive."),
             new("massif_archive_events", Core, [], "Events in the search archive."),
             new("massif_archive_position", Core, [], "Last feed position whose events are searchable."),
+            new("massif_archive_backlog_files", Core, [], "Full archive files that are not compacted yet."),
+            new("massif_archive_lag_events", Core, [], "Ordered events that are not searchable yet. Absent if unknown."),
+            new("massif_archive_lag_seconds", Core, [], "Age of the oldest feed entry that is not archived. Absent if unknown."),
+            new("massif_archive_lag_bytes", Core, [], "Journal bytes that the archive still needs."),
+            new("massif_archive_lag_limit_bytes", Core, [], "Archive lag at which this core asks the edges to hold back bulk events."),
+            new("massif_archive_gaps", Core, [], "Ranges of feed positions that are missing from the archive."),
+            new("massif_archive_gap_events", Core, [], "Events in those gaps whose size is known."),
+            new("massif_archive_skipped_positions_total", Core, [], "Feed positions that the archive had to skip."),
         ]),
         new("Detection",
         [

@@ -21,7 +21,29 @@ public sealed class ArchiveKeeperTests
         replica.Forget(1);
         await using var kept = await KeptArchive.OfAsync(replica, last: 2);
         await Wait.UntilAsync(() => kept.Archive!.Range.Events == 3);
-        Assert.True(kept.Archive!.Range.First > 1);
+        var gap = Assert.Single(kept.Keeper.Gaps);
+        Assert.Equal((1UL, 2L), (gap.First, gap.Events));
+        Assert.Equal(gap.Last + 1, kept.Archive!.Range.First); // So searches do not claim to cover the gap.
+        Assert.Equal([gap], new ArchiveGaps(kept.Home).All);
+    }
+
+    [Fact]
+    public void Gaps_are_merged_cut_bounded_and_expired()
+    {
+        var (directory, time) = (Directory.CreateTempSubdirectory("massif-gaps-").FullName, DateTimeOffset.UnixEpoch);
+        var gaps = new ArchiveGaps(directory);
+        Assert.True(gaps.Add(new(1, 4, 40, time)));
+        Assert.False(gaps.Add(new(1, 4, null, time)));
+        Assert.True(gaps.Add(new(5, 6, 20, time)));
+        Assert.True(gaps.Add(new(10, 19, 7, time)));
+        gaps.CutFrom(15);
+        Assert.Equal([new(1, 6, 60, time), new(10, 14, null, time)], new ArchiveGaps(directory).All);
+
+        for (ulong i = 2; i <= ArchiveGaps.GapsMax; i++) gaps.Add(new(10 * i, 10 * i, 1, time.AddDays(1)));
+        Assert.Equal((ArchiveGaps.GapsMax, new(1, 14, null, time)), (gaps.All.Count, gaps.All[0]));
+        gaps.Expire(time.AddHours(1));
+        Assert.Equal(20UL, new ArchiveGaps(directory).All[0].First);
+        Directory.Delete(directory, recursive: true);
     }
 
     [Fact]

@@ -163,6 +163,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     {
         DiskTrouble = "full",
         ArchiveTrouble = "full",
+        Archive = new() { LagEvents = 5, LagSeconds = 2, Gaps = [new(1, 2, 3, DateTimeOffset.UnixEpoch)] },
         OrderTrouble = "none",
         AgreementTrouble = "none",
         Warnings = ["core4 lost its votes"],

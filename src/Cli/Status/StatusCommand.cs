@@ -9,6 +9,8 @@ namespace Massif.Cli;
 /// <summary><c>massif status</c>: compares the state of the replicas.</summary>
 internal static class StatusCommand
 {
+    private const int GapsShown = 3; // The latest of each archive. The JSON output has all.
+
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
@@ -56,6 +58,12 @@ internal static class StatusCommand
         {
             output.WriteLine();
             Streams(status).Print(parse);
+        }
+
+        if (status.Replicas.Any(replica => replica.Report?.Archive is not null))
+        {
+            output.WriteLine();
+            Archives(status).Print(parse);
         }
 
         if (status.Outputs.Count > 0)
@@ -120,6 +128,24 @@ internal static class StatusCommand
         return table;
     }
 
+    private static TextTable Archives(DomainStatus status)
+    {
+        var table = new TextTable("ARCHIVE", "LAG EVENTS", "LAG SECONDS", "LAG SIZE", "LIMIT", "GAPS");
+        foreach (var replica in status.Replicas)
+        {
+            if (replica.Report?.Archive is not { } archive) continue;
+            table.Row(
+                replica.Id,
+                Number(archive.LagEvents),
+                Number(archive.LagSeconds),
+                Bytes(archive.LagBytes),
+                Bytes(archive.LagLimitBytes),
+                Number(archive.Gaps.Count));
+        }
+
+        return table;
+    }
+
     private static TextTable Members(DomainStatus status)
     {
         var table = new TextTable("MEMBER", "OF", "ADDRESS", "STATE", "LOAD", "BATCHES", "NOTE");
@@ -148,6 +174,12 @@ internal static class StatusCommand
             if (replica.Report is not { } said) continue;
             if (said.DiskTrouble is { } trouble) yield return $"{replica.Id}: the disk accepts no new data: {trouble}";
             if (said.ArchiveTrouble is { } search) yield return $"{replica.Id}: new events cannot be searched there: {search}";
+            foreach (var gap in said.Archive?.Gaps.TakeLast(GapsShown) ?? [])
+            {
+                var events = gap.Events is null ? "the" : Number(gap.Events);
+                yield return $"{replica.Id}: its archive lacks {events} events at positions {Number(gap.First)} to {Number(gap.Last)}";
+            }
+
             if (said.OrderTrouble is { } order) yield return $"{replica.Id}: {order}";
             if (said.Peers.Where(peer => !peer.Up).Select(peer => peer.Id).ToArray() is { Length: > 0 } down)
                 yield return $"{replica.Id}: no link to {string.Join(", ", down)}";

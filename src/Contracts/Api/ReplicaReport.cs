@@ -45,6 +45,9 @@ public sealed record ReplicaReport
     /// <summary>Gets why new events are not searchable on this core. Absent if healthy.</summary>
     public string? ArchiveTrouble { get; init; }
 
+    /// <summary>Gets the lag and the gaps of its archive. Absent if the archive is disabled.</summary>
+    public ArchiveReport? Archive { get; init; }
+
     /// <summary>Gets why correlation receives no events. Absent if healthy.</summary>
     public string? OrderTrouble { get; init; }
 

@@ -1,3 +1,5 @@
+using Massif.Reb.Kernel;
+
 namespace Massif.Mis.Core.Api;
 
 /// <summary>One entry of the feed.</summary>
@@ -8,6 +10,9 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
 {
     /// <summary>Gets the time on which the replicas agreed when they ordered it, nanoseconds since 1970 UTC.</summary>
     public long Time { get; init; }
+
+    /// <summary>Gets the location of the batch in the journals.</summary>
+    public JournalPlace Place { get; init; }
 
     /// <summary>Gets how many bytes it has.</summary>
     public int Bytes => Batch?.Batch.Bytes.Length ?? Data.Length;

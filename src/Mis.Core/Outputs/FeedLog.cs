@@ -11,7 +11,9 @@ namespace Massif.Mis.Core.Outputs;
 /// </remarks>
 internal sealed class FeedLog
 {
-    private const int FileBytes = 1024 * 1024;
+    /// <summary>The size at which a file is full, in bytes.</summary>
+    public const int FileBytes = 1024 * 1024;
+
     private const int RecentMax = 8_192; // Records in memory. What is not among them is surely written.
     private const byte MemoryKind = 2;
 

@@ -89,8 +89,8 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
     private FoundEntry? TryRead(ulong position, in FeedEntry entry, StoredBatch? stored)
     {
         if (content != OutputContent.Events) return new(position, null, entry.Data) { Time = entry.Head.Time };
-        if (stored?.Read() is not { } read) return null;
+        if (stored is null || stored.Read(out var place) is not { } read) return null;
         var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(read.Payload, entry.Head.UnpackedLength));
-        return new(position, batch, default) { Time = entry.Head.Time };
+        return new(position, batch, default) { Time = entry.Head.Time, Place = place };
     }
 }

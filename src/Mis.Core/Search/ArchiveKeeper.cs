@@ -1,16 +1,17 @@
-using System.Diagnostics;
+using System.Globalization;
 using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
+using Massif.Reb.Kernel;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Search;
 
 /// <summary>
-/// Keeps the archive of a replica: reads the feed as a client does, and adds the events. So the archive may be late, and agreement never
-/// waits for it.
+/// Keeps the archive of a replica: reads the feed as a client does, and adds the events. Agreement never waits for the archive, but the
+/// edges slow down if the archives of several replicas lag (<see cref="ArchivePacer"/>).
 /// </summary>
 /// <param name="model">Reads the feed.</param>
 /// <param name="settings">The settings of the archive.</param>
@@ -18,12 +19,32 @@ namespace Massif.Mis.Core.Search;
 /// <param name="logger">The log of the node.</param>
 public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings settings, TimeProvider time, ILogger logger)
 {
-    // A commit syncs the disk. One a second makes new events searchable soon, and under load a few MB are written at once.
-    private static readonly TimeSpan CommitPause = TimeSpan.FromSeconds(1);
+    // A commit syncs the disk, so events are collected first. An archive that has caught up commits early enough that they are searchable
+    // within a second. One that limits the edges commits often, so that their credit grows in small steps.
+    private static readonly TimeSpan CommitDelay = TimeSpan.FromMilliseconds(700);
+    private static readonly TimeSpan BusyCommitDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LimitingCommitDelay = TimeSpan.FromMilliseconds(200);
+
+    // Each read is a request to the host, so the archive does not follow every cut.
+    private static readonly TimeSpan ReadPause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan TidyPause = TimeSpan.FromMinutes(1);
     private const int ReserveFactor = 20; // A twentieth of the disk stays free for the journal.
 
     private volatile EventArchive? _archive;
+    private volatile ArchiveGaps? _gaps;
+    private long _skipped;
+
+    /// <summary>Gets the feature level of the domain.</summary>
+    public int FeatureLevel { get; init; } = FeatureLevels.Level1;
+
+    /// <summary>Gets the function that passes the arguments of <see cref="ArchivePacer.OnProgress"/> to the host.</summary>
+    public Func<ulong, JournalPlace?, CancellationToken, Task> OnProgress { get; init; } = static (_, _, _) => Task.CompletedTask;
+
+    /// <summary>Gets the function that returns whether the lag of this archive reduces the credit of the edges.</summary>
+    public Func<bool> IsLimiting { get; init; } = static () => false;
+
+    /// <summary>Gets the gaps, oldest first.</summary>
+    public IReadOnlyList<ArchiveGap> Gaps => _gaps?.All ?? [];
 
     /// <summary>Gets the archive; null while it is being opened.</summary>
     public EventArchive? Archive => _archive;
@@ -52,12 +73,14 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         using var archive = new EventArchive(new(settings.Directory, settings.Days)
         {
             Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
+            FeatureLevel = FeatureLevel,
         });
         try
         {
+            var gaps = _gaps = new(settings.Directory);
             Rewind(archive, cancel);
             _archive = archive;
-            Keep(archive, cancel);
+            Keep(archive, gaps, cancel);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
@@ -72,10 +95,14 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the metrics.</summary>
     public IEnumerable<Metric> Metrics()
     {
-        if (_archive?.Range is not { } range) yield break;
+        yield return Metric.Of("massif_archive_gaps", Gaps.Count);
+        yield return Metric.Of("massif_archive_gap_events", Gaps.Sum(gap => gap.Events ?? 0));
+        yield return Metric.Of("massif_archive_skipped_positions_total", Interlocked.Read(ref _skipped));
+        if (_archive is not { Range: var range } archive) yield break;
         yield return Metric.Of("massif_archive_position", range.Last);
         yield return Metric.Of("massif_archive_events", range.Events);
         yield return Metric.Of("massif_archive_bytes", range.Bytes);
+        yield return Metric.Of("massif_archive_backlog_files", archive.Backlog);
     }
 
     // An operator may have restarted the domain with an earlier state. Then other events follow it than those that the archive has.
@@ -85,16 +112,19 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         if (archive.Rewind(epoch, position) is > 0 and var events) LogRewound(logger, events, position);
     }
 
-    private void Keep(EventArchive archive, CancellationToken cancel)
+    private void Keep(EventArchive archive, ArchiveGaps gaps, CancellationToken cancel)
     {
         var feed = model.OpenFeed(OutputContent.Events);
-        var (next, since) = (archive.Next, default(long?));
-        var tidied = time.GetTimestamp() - (long)(TidyPause.TotalSeconds * Stopwatch.Frequency); // So it begins with that.
+        var (next, last) = (archive.Next, default(JournalPlace?));
+        var events = CountEvents(feed, next, cancel); // Before next. The feed log may have dropped that position by the time of a gap.
+        var (idle, reading, tidied) = (time.GetTimestamp(), default(long?), default(long?));
+        Wait(OnProgress(next, last, cancel));
         while (true)
         {
-            if (since is null && (archive.HasFullFile || time.GetElapsedTime(tidied) >= TidyPause))
+            if (reading is null && (archive.HasFullFile || tidied is null || time.GetElapsedTime(tidied.Value) >= TidyPause))
             {
                 archive.Tidy(time.GetUtcNow(), LimitOf());
+                gaps.Expire(time.GetUtcNow().AddDays(-settings.Channels.Select(one => one.Days).Append(settings.Days).Max()));
                 tidied = time.GetTimestamp();
             }
 
@@ -102,28 +132,56 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             if (part.IsGap)
             {
                 archive.Commit(next);
+                while (Wait(feed.ReadAsync(part.Next, cancel)) is { IsGap: true } more) part = more;
+                var after = CountEvents(feed, part.Next, cancel);
+                Record(gaps, new(next, part.Next - 1, after - events, time.GetUtcNow()));
                 archive.SkipTo(part.Next);
+                events = after;
             }
 
+            if (part.Entries is [var first, ..]) gaps.CutFrom(first.Position); // After a recovery, the domain reuses positions.
             foreach (var entry in part.Entries)
             {
                 var (stream, seq, batch) = entry.Batch!;
                 archive.Add(new(entry.Position, entry.Time, stream.Edge, stream.Incarnation, seq, batch));
+                (events, last) = (events + batch.Count, entry.Place);
             }
 
             var isNew = part.Next > next;
             next = part.Next;
-            if (isNew) since ??= time.GetTimestamp();
-            if (since is { } first && time.GetElapsedTime(first) >= CommitPause)
+            if (isNew) reading ??= time.GetTimestamp();
+            if (reading is not { } began)
+            {
+                WaitForMore(feed, next, archive.HasFullFile ? ReadPause : TidyPause, cancel);
+                idle = time.GetTimestamp();
+            }
+            else if (IsCommitDue(isNew, idle, began))
             {
                 archive.Commit(next);
-                (since, Trouble) = (null, null);
+                (idle, reading, Trouble) = (time.GetTimestamp(), null, null);
+                Wait(OnProgress(next, last, cancel));
             }
             else if (!isNew)
             {
-                WaitForMore(feed, next, since is null ? TidyPause : CommitPause, cancel);
+                Wait(Task.Delay(ReadPause, time, cancel));
             }
         }
+    }
+
+    /// <summary>Returns whether to commit. The time spent on compaction counts as waiting, but not as reading.</summary>
+    private bool IsCommitDue(bool hasMore, long idle, long reading) =>
+        IsLimiting() ? !hasMore || time.GetElapsedTime(reading) >= LimitingCommitDelay
+        : hasMore ? time.GetElapsedTime(reading) >= BusyCommitDelay
+        : time.GetElapsedTime(idle) >= CommitDelay;
+
+    private static long? CountEvents(IFeedReader feed, ulong position, CancellationToken cancel) =>
+        Wait(feed.CountEventsAsync(position, cancel));
+
+    private void Record(ArchiveGaps gaps, ArchiveGap gap)
+    {
+        if (!gaps.Add(gap)) return;
+        Interlocked.Add(ref _skipped, (long)(gap.Last - gap.First + 1));
+        LogGap(logger, gap.First, gap.Last, gap.Events?.ToString(CultureInfo.InvariantCulture) ?? "an unknown number of");
     }
 
     private static void WaitForMore(IFeedReader feed, ulong next, TimeSpan longest, CancellationToken cancel)
@@ -136,7 +194,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            // It is time for a commit.
+            // Compaction or retention is due.
         }
     }
 
@@ -155,6 +213,13 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Trouble}; new events cannot be searched here until this is resolved")]
     private static partial void LogTrouble(ILogger logger, string trouble);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        EventName = "archive_gap",
+        Message = "archive: {Events} events at positions {First} to {Last} are missing, because this core no longer has them or never "
+            + "received them. Searches for events up to there depend on other cores")]
+    private static partial void LogGap(ILogger logger, ulong first, ulong last, string events);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

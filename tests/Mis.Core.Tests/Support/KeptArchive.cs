@@ -20,6 +20,10 @@ internal sealed class KeptArchive : IAsyncDisposable
 
     public EventArchive? Archive => _keeper.Archive;
 
+    public ArchiveKeeper Keeper => _keeper;
+
+    public string Home => _directory;
+
     /// <summary>Waits until the archive has a position.</summary>
     public static async Task<KeptArchive> OfAsync(FakeReplica replica, ulong last)
     {
