@@ -20,7 +20,7 @@ namespace Massif.Mis.Edge;
 /// <remarks>
 /// Deterministic: production and simulation use this class. It reaches the outside only through the links, the disk and the clock of
 /// <see cref="SourceParts"/>. A batch is closed at its size limits, or <see cref="EdgeOptions.BatchDelayMilliseconds"/> after its
-/// first event. While <see cref="Accepts"/> is false, callers must not pass more input, so TCP senders wait.
+/// first event. While <see cref="Accepts"/> is false, TCP senders must wait, except as <see cref="AcceptsUrgent"/> allows.
 /// </remarks>
 public sealed partial class EdgeHost : IInputHost
 {
@@ -43,6 +43,7 @@ public sealed partial class EdgeHost : IInputHost
     private readonly SourceWatch _sources;
     private readonly Counters.Counter _events;
     private readonly Counters.Counter _internalEvents;
+    private readonly Counters.Counter _holding;
     private Instant? _lookForRoom;
     private TrustedTime _trusted;
 
@@ -87,6 +88,7 @@ public sealed partial class EdgeHost : IInputHost
         _internal = new(name);
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
+        _holding = parts.Counters.Of("massif_edge_holding_back");
         _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
         if (accessPoints is not null) _waiting = new(accessPoints, PassBundle);
         _trusted = Read(now);
@@ -109,6 +111,13 @@ public sealed partial class EdgeHost : IInputHost
 
     /// <summary>Gets whether the host accepts more input: the spool has room and the disk keeps up.</summary>
     public bool Accepts { get; private set; }
+
+    /// <inheritdoc />
+    /// <remarks>The channel depends on the content of an event, so a sender counts as urgent until it sends a bulk event.</remarks>
+    public bool AcceptsUrgent { get; private set; }
+
+    /// <inheritdoc />
+    public bool Overflowed { get; private set; }
 
     /// <summary>Gets the commands of the cores that this edge accepted last.</summary>
     public CommandState AcceptedCommands => _commands.State;
@@ -161,6 +170,7 @@ public sealed partial class EdgeHost : IInputHost
     public void Step(in EdgeInput input, in ClockReading now)
     {
         if (!input.IsOfSender) _waiting?.PassAll();
+        Overflowed = false;
         switch (input.Kind)
         {
             case EdgeInputKind.Bus: OnBus(input.Bus, now); break;
@@ -175,6 +185,8 @@ public sealed partial class EdgeHost : IInputHost
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
+
+        if (!Accepts && AcceptsUrgent) _waiting?.PassAll(); // Overflowed must refer to this sender.
     }
 
     /// <summary>
@@ -216,9 +228,11 @@ public sealed partial class EdgeHost : IInputHost
             if (stream.Source.Repeated > 0) ReportRepeated(stream.Source, now);
         }
 
+        AcceptsUrgent = Accepts || (_streams.HasUrgentEvents && UrgentSource is { IsFull: false } && Source.HasReserve);
         foreach (var source in Copies) source.EndTurn(now);
         _pair?.EndTurn(now);
         while (_pair?.TakeNews() is { } news) Report(EventActions.PairChanged, news, now);
+        _holding.Value = Source.IsHoldingBack ? 1 : 0;
         _sources.Listen(Accepts, now.Now);
         // Room on the disk comes without an input, and while senders wait there may be no other.
         _lookForRoom = Accepts ? null : now.Now.PlusMilliseconds(LookForRoomMilliseconds);
@@ -376,7 +390,12 @@ public sealed partial class EdgeHost : IInputHost
         Add(_trusted, now);
     }
 
-    private void Add(in TrustedTime trusted, in ClockReading now) => _streams.Of(_draft.Channel).Add(_draft, trusted.Nanoseconds, now);
+    private void Add(in TrustedTime trusted, in ClockReading now)
+    {
+        var stream = _streams.Of(_draft.Channel);
+        Overflowed |= !Accepts && stream == _streams.Bulk;
+        stream.Add(_draft, trusted.Nanoseconds, now);
+    }
 
     private TrustedTime Read(in ClockReading now)
     {

@@ -56,7 +56,11 @@ public sealed partial class EdgeNode : INode
         _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints);
         _sources = new(_runtime, config.Options.DataDirectory, logger);
         _sources.Restore(_host);
-        _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Trouble() ?? ""));
+        var hold = new HoldLog(logger);
+        _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Trouble() ?? ""))
+        {
+            AfterTurn = () => hold.Take(_host.Source.IsHoldingBack),
+        };
         InputGate.AddTo(_runtime.Memory);
         _host.AddTo(_runtime.Memory);
         _parsers = new(_runtime, options.Parsers, options.Probes, logger);
@@ -178,7 +182,8 @@ public sealed partial class EdgeNode : INode
 
     private string? Warning()
     {
-        var warnings = string.Join("; ", new[] { _host.PairWarning, _host.BlockingTrouble, _parsers.Warning }.OfType<string>());
+        var holding = _host.Source.IsHoldingBack ? HoldLog.Reason : null;
+        var warnings = string.Join("; ", new[] { holding, _host.PairWarning, _host.BlockingTrouble, _parsers.Warning }.OfType<string>());
         return warnings.Length > 0 ? warnings : null;
     }
 

@@ -34,6 +34,9 @@ internal sealed class EdgeStreams
     /// <summary>Gets the stream of urgent events; null while this edge has none.</summary>
     public EdgeStream? Urgent => All.Count > 1 ? All[1] : null;
 
+    /// <summary>Gets whether the pipeline assigns events to an urgent channel.</summary>
+    public bool HasUrgentEvents { get; private set; }
+
     /// <summary>Returns the stream for events of a channel.</summary>
     /// <param name="channel">The channel as events store it. One that the domain does not have any more is an ordinary one.</param>
     public EdgeStream Of(ReadOnlyMemory<byte> channel)
@@ -66,8 +69,9 @@ internal sealed class EdgeStreams
         var channels = parts.Domain.Channels.Where(channel => channel.Class == StreamClass.Urgent);
         var urgent = channels.Select(channel => channel.Name).ToHashSet();
         _urgentChannels = [.. urgent.Where(name => name != EventChannel.DefaultName).Select(EventChannel.Encode)];
+        HasUrgentEvents = _options.Channels.Any(used => urgent.Contains(used.Name));
         if (Urgent is not null || UrgentChannelOf(parts.Domain) is not { } number) return;
-        if (!_options.Channels.Any(used => urgent.Contains(used.Name)) && !parts.HasSpool(StreamClass.Urgent)) return;
+        if (!HasUrgentEvents && !parts.HasSpool(StreamClass.Urgent)) return;
         OpenUrgent(number, now);
     }
 

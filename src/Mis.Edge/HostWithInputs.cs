@@ -16,6 +16,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     private readonly InputGate _gate = new(handle);
     private EdgeInputs? _inputs;
 
+    /// <summary>Gets what runs on the host's thread after each turn.</summary>
+    public Action? AfterTurn { get; init; }
+
     /// <inheritdoc />
     public long? NextDeadlineNanoseconds => host.NextDeadline?.Nanoseconds;
 
@@ -42,12 +45,18 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         if (input.Datagrams is not { } datagrams)
         {
             host.Step(input, now);
+            if (input.Kind == EdgeInputKind.Closed) _gate.Forget(input.Connection);
+            else if (host.Overflowed && input.Kind is EdgeInputKind.Chunk or EdgeInputKind.Message) _gate.Pause(input);
             if (input.LentBuffer is { } buffer) _gate.Took(buffer);
             return;
         }
 
         foreach (var datagram in datagrams)
+        {
             host.Step(new(EdgeInputKind.Datagram, InputNumber: input.InputNumber, Bytes: datagram.Bytes, Peer: datagram.Peer), now);
+            if (host.Overflowed) _gate.Pause(input);
+        }
+
         _gate.Took(datagrams);
     }
 
@@ -63,8 +72,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         // before the answers go out. Otherwise RELP would acknowledge messages that became no events.
         while (host.TryTakeDropped(out var connection)) _inputs?.Close(connection);
         while (host.TryTakeDurable(out var question)) _gate.Answer(question);
-        _gate.Set(host.Accepts);
+        _gate.Set(host.Accepts, host.AcceptsUrgent);
         room.Take(host.Accepts, now.Now);
+        AfterTurn?.Invoke();
     }
 
     /// <inheritdoc />

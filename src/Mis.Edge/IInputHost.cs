@@ -6,8 +6,14 @@ namespace Massif.Mis.Edge;
 /// <summary>A host that takes what inputs read: that of an edge, or of an agent.</summary>
 internal interface IInputHost
 {
-    /// <summary>Gets whether the host accepts more input. While it does not, callers must not pass any, so that senders wait.</summary>
+    /// <summary>Gets whether the host accepts more input. While it does not, senders wait, except for urgent ones.</summary>
     bool Accepts { get; }
+
+    /// <summary>Gets whether it accepts input from senders that have not <see cref="Overflowed"/> since it last accepted all.</summary>
+    bool AcceptsUrgent => Accepts;
+
+    /// <summary>Gets whether the last <see cref="Step"/> added an event to a full bulk spool, so that its sender must wait.</summary>
+    bool Overflowed => false;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     Instant? NextDeadline { get; }

@@ -14,6 +14,7 @@ namespace Massif.Mis.Edge;
 /// stream waits here before it reads, and so does its sender. Therefore the number of chunks in transit per inbox is limited, for any
 /// number of connections. A datagram that does not fit is lost, and its input counts it. Inputs that do their own framing wait like
 /// readers of streams. They share one inbox, and get its places in turn: of each input, only one message waits there.
+/// While only the bulk spool is full, the gate can stay open for the connections and inputs that have not been paused.
 /// </remarks>
 internal sealed class InputGate : IInputSink, ILossSink
 {
@@ -45,6 +46,8 @@ internal sealed class InputGate : IInputSink, ILossSink
     private long _datagramBytes;
     private readonly Lock _lock = new();
     private volatile TaskCompletionSource _open = Opened();
+    private volatile TaskCompletionSource _openForUrgent = Opened(); // Open whenever _open is.
+    private readonly ConcurrentDictionary<long, bool> _paused = []; // Connections, and the complements of input numbers.
     private bool _released;
 
     public InputGate(HostHandle<EdgeInput> host)
@@ -65,15 +68,25 @@ internal sealed class InputGate : IInputSink, ILossSink
     }
 
     /// <summary>Opens or closes the gate; called by the host after each turn.</summary>
-    public void Set(bool open)
+    /// <param name="open">Whether it is open for all senders.</param>
+    /// <param name="openForUrgent">Whether it is open at least for those that are not paused.</param>
+    public void Set(bool open, bool openForUrgent = false)
     {
-        if (open == _open.Task.IsCompleted) return;
+        openForUrgent |= open;
+        if (open == _open.Task.IsCompleted && openForUrgent == _openForUrgent.Task.IsCompleted) return;
         lock (_lock)
         {
-            if (open) _open.TrySetResult();
-            else if (!_released) _open = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            if (_released) return;
+            if (open) _paused.Clear();
+            (_open, _openForUrgent) = (Switch(_open, open), Switch(_openForUrgent, openForUrgent));
         }
     }
+
+    /// <summary>Makes the sender of some data wait until the gate is open for all: its connection, or else its whole input.</summary>
+    public void Pause(in EdgeInput data) => _paused[data.Kind == EdgeInputKind.Chunk ? data.Connection : ~data.InputNumber] = true;
+
+    /// <summary>Called when the host has processed the end of a connection.</summary>
+    public void Forget(long connectionId) => _paused.TryRemove(connectionId, out _);
 
     /// <summary>
     /// Opens the gate permanently, because the node stops. Data that was already read goes into the spool even above its limit.
@@ -86,6 +99,7 @@ internal sealed class InputGate : IInputSink, ILossSink
             ReadsToTheEnd = _open.Task.IsCompleted;
             _released = true;
             _open.TrySetResult();
+            _openForUrgent.TrySetResult();
         }
     }
 
@@ -99,7 +113,7 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <inheritdoc />
     public async ValueTask Enter(long connectionId)
     {
-        await _open.Task;
+        await OpenFor(connectionId);
         await _readers[InboxOf(connectionId)].WaitAsync();
     }
 
@@ -127,7 +141,7 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <inheritdoc />
     public int Datagrams(int input, ReadOnlySpan<Datagram> datagrams)
     {
-        if (!_open.Task.IsCompleted) return 0;
+        if (!OpenFor(~input).IsCompleted) return 0;
         var (taken, bytes) = (0, 0L);
         while (taken < datagrams.Length && TryReserve(datagrams[taken])) bytes += SizeOf(datagrams[taken++]);
         if (taken == 0) return 0;
@@ -144,7 +158,7 @@ internal sealed class InputGate : IInputSink, ILossSink
     /// <inheritdoc />
     public async ValueTask Message(int input, ReadOnlyMemory<byte> bytes, IPEndPoint? peer, MessageFacts? known = null)
     {
-        await _open.Task;
+        await OpenFor(~input);
         await PostInTurnAsync(new(EdgeInputKind.Message, default, input, 0, bytes, peer, Known: known));
     }
 
@@ -201,9 +215,18 @@ internal sealed class InputGate : IInputSink, ILossSink
         return open;
     }
 
+    private static TaskCompletionSource Switch(TaskCompletionSource gate, bool open)
+    {
+        if (open) gate.TrySetResult();
+        return open || !gate.Task.IsCompleted ? gate : new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+
+    private Task OpenFor(long sender) =>
+        _open.Task is var all && (all.IsCompleted || _paused.ContainsKey(sender)) ? all : _openForUrgent.Task;
+
     private async ValueTask PostAsync(EdgeInput input)
     {
-        if (input.Kind == EdgeInputKind.Opened) await _open.Task; // For a chunk, the reader has already waited in Enter.
+        if (input.Kind == EdgeInputKind.Opened) await _openForUrgent.Task; // For a chunk, the reader has already waited in Enter.
         await _streams[InboxOf(input.Connection)].PostAsync(input);
     }
 

@@ -38,6 +38,28 @@ public sealed class InputGateTests
     }
 
     [Fact]
+    public async Task While_only_the_bulk_spool_is_full_only_paused_senders_wait()
+    {
+        Datagram[] datagram = [new(Peer, new byte[1])];
+        _gate.Set(false, openForUrgent: true);
+        _gate.Pause(new(EdgeInputKind.Chunk, Connection: 1));
+        _gate.Pause(new(EdgeInputKind.Datagram, InputNumber: 2));
+        var bulk = _gate.Enter(1).AsTask();
+        Assert.False(bulk.IsCompleted);
+        Assert.True(_gate.Enter(2).AsTask().IsCompletedSuccessfully);
+        Assert.Equal((1, 0), (_gate.Datagrams(1, datagram), _gate.Datagrams(2, datagram)));
+
+        _gate.Set(false);
+        var urgent = _gate.Enter(2).AsTask();
+        Assert.False(urgent.IsCompleted);
+        _gate.Set(true);
+        await Task.WhenAll(bulk, urgent).WaitAsync(Wait.Hang);
+
+        _gate.Set(false, openForUrgent: true);
+        Assert.Equal(1, _gate.Datagrams(2, datagram));
+    }
+
+    [Fact]
     public void Datagrams_are_bounded_in_bytes_and_there_is_room_again_when_the_host_has_taken_one()
     {
         var large = new Datagram(Peer, new byte[60_000]);
