@@ -51,7 +51,8 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         _pending.RemoveAll(signed => signed.Epoch < world.Domain.Epoch);
         Install();
         if (world.Plan.HasUpgrade) Upgrade();
-        if (_pending.Count == 0 && _left > 0 && !world.HasHealed && world.Outages?.AllowsEpochChange != false && prng.Chance(40)) Sign();
+        var isAllowed = world.Outages?.AllowsEpochChange != false && world.Overload?.AllowsEpochChange != false;
+        if (_pending.Count == 0 && _left > 0 && !world.HasHealed && isAllowed && prng.Chance(40)) Sign();
         if (world.Plan.HasGivenUpRestart) GiveUp();
         foreach (var signed in _pending) Submit(signed);
         if (Outputs?.Next() is { } outputs) Submit(outputs);

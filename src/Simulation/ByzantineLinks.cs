@@ -61,6 +61,7 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
             FrameType.Payload when Uses(Tactics.WithholdPayloads) && _prng.Chance(60) => true,
             FrameType.Payload or FrameType.CheckpointOffer or FrameType.CheckpointPart or FrameType.Digests
                 when Uses(Tactics.ChangePayloads) => _inner.TrySend(to, WithOneByteChanged(frame)),
+            FrameType.Envelope when _world.Overload is { } overload => SendForgedCredit(to, frame, overload.FalseCredit()),
             FrameType.Envelope when Uses(Tactics.ForgeSourceStatus) => SendForgedSourceStatus(to, frame),
             FrameType.OrderProposal when _world.Administration?.Stale is { } stale => _inner.TrySend(to, Proposed(frame, stale)),
             _ => _inner.TrySend(to, frame),
@@ -154,10 +155,18 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         return true;
     }
 
+    private bool SendForgedCredit(NodeIndex to, ReadOnlyMemory<byte> frame, long credit)
+    {
+        if (!Envelope.TryOpen(frame.Span, out var envelope) || envelope.Content != EnvelopeContent.Status) return _inner.TrySend(to, frame);
+        var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree, out _);
+        var body = StatusFrame.BuildForSource(_statuses.AsSpan(0, count), canAgree, credit);
+        return _sender.Send(EnvelopeContent.Status, Digest.Of(body), body, [envelope.Destination(0)], path: 0, this);
+    }
+
     private bool SendForgedSourceStatus(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
         if (!Envelope.TryOpen(frame.Span, out var envelope)) return _inner.TrySend(to, frame);
-        var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree);
+        var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree, out _);
         if (count < 1 || _prng.Chance(50)) return _inner.TrySend(to, frame);
         if (_prng.Chance(50)) SpeakForAnother(envelope.Destination(0), _statuses[0]);
         foreach (ref var status in _statuses.AsSpan(0, count)) status = _world.Adversary.Forged(status);

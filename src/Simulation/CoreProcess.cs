@@ -76,7 +76,7 @@ internal class CoreProcess : SimulatedNode
             5,
             NextNonce,
             new Counters());
-        Host = new(parts, DomainKit.Rules, now);
+        Host = new(parts, DomainKit.Rules, now, hasArchive: World.Plan.HasOverload);
         World.Timeliness?.Watch(this);
         Started();
     }
@@ -104,7 +104,8 @@ internal class CoreProcess : SimulatedNode
 
     protected override void OnShown(ShownDescription shown) => Ask(host => host.Replica.Order.OnShown(shown));
 
-    private void Ask(Action<CoreHost> what)
+    /// <summary>Runs a request in a turn of the host.</summary>
+    public void Ask(Action<CoreHost> what)
     {
         if (Alive) PostCollected(new(EdgeInputKind.Bus, HostInput.OfRequest(new Query(what))));
     }

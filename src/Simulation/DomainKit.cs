@@ -119,7 +119,7 @@ internal sealed class DomainKit
     /// <summary>Returns the first epoch of one run; the keys do not depend on its constants.</summary>
     public RunEpoch FirstEpoch(RunPlan plan) => WithKeys(new(
         Name, (Replicas - 1) / 3, 0, pathFaults: Math.Min(1, Relays), epoch: 1, demo: true, Nodes,
-        [new("events", StreamClass.Bulk, plan.Paths)], plan.Constants, plan.FeatureLevel)
+        ChannelsOf(plan), plan.Constants, plan.FeatureLevel)
     {
         Operators =
         [
@@ -175,6 +175,10 @@ internal sealed class DomainKit
     /// <summary>Like the method above, with a time that counts from the start of the run, so that the decision has not expired.</summary>
     public SignedText SignInRun(DomainDescription present, string kind, long second, string text, bool byFormer = false) =>
         Sign(present, kind, (SimulatedClock.WallStart / VirtualTime.Second) + second, text, byFormer);
+
+    private static DomainChannel[] ChannelsOf(RunPlan plan) => plan.HasOverload
+        ? [new("events", StreamClass.Bulk, plan.Paths), new("urgent", StreamClass.Urgent, plan.Paths)]
+        : [new("events", StreamClass.Bulk, plan.Paths)];
 
     private RunEpoch WithKeys(DomainDescription domain)
     {

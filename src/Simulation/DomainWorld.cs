@@ -57,6 +57,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.HasCommands) Orders = new(this, Prng.Fork());
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
+        if (Plan.HasOverload) Overload = new(this, Prng.Fork());
     }
 
     internal RunPlan Plan { get; }
@@ -88,6 +89,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets the checker of time order and latency; null in other scenarios.</summary>
     internal TimelinessChecker? Timeliness { get; }
+
+    /// <summary>Gets the driver of the archives; null in other scenarios.</summary>
+    internal OverloadDriver? Overload { get; }
 
     internal Prng Prng { get; }
 
@@ -302,6 +306,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     {
         Begin();
         RunUntil(Plan.Trouble);
+        Overload?.CheckOverload();
         Trace.Write("Faults heal.");
         _networkFaults.Heal();
         _processFaults.Heal();
@@ -328,7 +333,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
                 $"{edge.Name} is not drained: takes more {edge.CanTake}, released {source?.Released} of {source?.NextSeq - 1}");
         }
 
-        return Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing();
+        return Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing();
     }
 
     private void Begin()
@@ -341,6 +346,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Administration?.PlanNext();
         Orders?.PlanNext();
         Outages?.PlanNext();
+        Overload?.PlanNext();
     }
 
     private void RunUntil(long limit)
@@ -367,6 +373,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.Operator: Administration!.Next(); return;
             case WorldEventKind.Order: Orders!.Next(); return;
             case WorldEventKind.Outage: Outages!.Next(); return;
+            case WorldEventKind.Archive: Overload!.Next(); return;
         }
 
         var node = _atNode[planned.Node]!;
@@ -409,6 +416,7 @@ internal enum WorldEventKind : byte
     Order,
     Enforce,
     Outage,
+    Archive,
 }
 
 /// <summary>One planned event.</summary>

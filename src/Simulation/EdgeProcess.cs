@@ -58,10 +58,13 @@ internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNod
     /// <summary>Gets the ticket of the last sync that was asked for.</summary>
     protected long LastTicket { get; private set; }
 
+    /// <summary>Gets whether it publishes in the urgent channel.</summary>
+    public bool IsUrgent => World.Plan.HasOverload && this == World.Edges[^1];
+
     protected SourceParts NewParts() => new(
         Domain,
         Node,
-        0,
+        IsUrgent ? (byte)1 : (byte)0,
         Epoch.Keys.Of(Index),
         new NodeLinks(World, this) { Tap = OnSent },
         Disk,
@@ -313,14 +316,15 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
         {
             _fed++;
             var line = World.Checker.Lines.New(Index, listener: 0, out var serial);
-            var payload = new byte[_prng.Between(sizeof(int) + 1, World.Plan.PaddingBytes)];
+            var payload = new byte[_prng.Between(sizeof(int) + 1, IsUrgent ? 64 : World.Plan.PaddingBytes)];
             BinaryPrimitives.WriteInt32LittleEndian(payload, serial);
             World.Checker.Lines.Expect(line, LineLedger.NameOf(payload));
             _waiting.Enqueue(line);
             PostCollected(new(EdgeInputKind.Chunk, Bytes: payload));
         }
 
-        var pause = World.Plan.Trouble * 5 / 4 / World.Plan.LinesPerEdge;
+        var period = World.Plan.HasOverload ? OverloadDriver.FeedPeriod(IsUrgent) : World.Plan.Trouble * 5 / 4;
+        var pause = period / World.Plan.LinesPerEdge;
         World.Schedule(_prng.Between(1, 2 * pause), new(WorldEventKind.Feed, Index, 0, 0, default));
     }
 

@@ -75,6 +75,9 @@ internal sealed record RunPlan
     /// <summary>Whether nothing fails and nothing is slow, as <see cref="TimelinessChecker"/> requires.</summary>
     public bool IsTimely { get; init; }
 
+    /// <summary>Whether cores have archives, which <see cref="OverloadDriver"/> runs.</summary>
+    public bool HasOverload => Scenario == Scenario.Overload;
+
     /// <summary>Whether an edge is stolen and replaced.</summary>
     public bool HasTheft { get; init; }
 
@@ -102,6 +105,7 @@ internal sealed record RunPlan
             return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines, Byzantine = 0 }, prng).WithoutFaults(prng);
         if (settings.Scenario == Scenario.Upgrade)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
+        if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
         var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
         return DrawAtNewestLevel(settings, prng) with { FeatureLevel = isLevel1 ? FeatureLevels.Level1 : FeatureLevels.Newest };
@@ -123,6 +127,31 @@ internal sealed record RunPlan
         JournalLimit = 64 * 1024 * 1024,
         BatchDelay = 5,
     };
+
+    /// <summary>Two thirds of the runs have no other faults, so that it is known what must arrive in time.</summary>
+    private static RunPlan DrawOverload(RunSettings settings, Prng prng)
+    {
+        const FaultKinds Possible = FaultKinds.Datagrams | FaultKinds.Reset | FaultKinds.Clog | FaultKinds.Crash | FaultKinds.PowerCut;
+        var plan = DrawBatches(Scenario.Random, settings, Quorums.ForGroupOf(settings.Replicas), prng);
+        return plan with
+        {
+            Scenario = Scenario.Overload,
+            Faults = prng.OneIn(3) ? (FaultKinds)prng.Subset((ulong)Possible) : FaultKinds.None,
+            More = NodeFaults.Retention,
+            Tactics = Tactics.None,
+            LossBudget = 0,
+            CorrectEdges = 2,
+            ByzantineEdges = 0,
+            LinesPerEdge = 80,
+            PaddingBytes = 192 * 1024, // Twice the journal on average.
+            Trouble = OverloadDriver.Duration,
+            MeanPause = VirtualTime.Second,
+            EpochChanges = prng.OneIn(3) ? 1 : 0,
+            Constants = new() { Window = 16, DigestMemory = 4_096, CheckpointInterval = 16 },
+            SpoolLimit = 32 * 1024 * 1024,
+            JournalLimit = 4 * 1024 * 1024,
+        };
+    }
 
     private RunPlan WithUpgrade() => this with
     {

@@ -63,6 +63,9 @@ public enum Scenario
 
     /// <summary>Lines without faults, with correct clocks and fast links: the rules must see them promptly and in order.</summary>
     Timely,
+
+    /// <summary>Archives stall or are slow while one edge floods the bulk stream and another sends urgent batches.</summary>
+    Overload,
 }
 
 /// <summary>One run of the simulated domain.</summary>

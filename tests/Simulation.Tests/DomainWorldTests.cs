@@ -9,7 +9,8 @@ public sealed class DomainWorldTests
     [MemberData(nameof(Scenarios))]
     public void A_few_seeds_of_each_scenario_pass(Scenario scenario)
     {
-        var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages ? 1 : 3; // Much longer runs.
+        // Some scenarios have much longer runs.
+        var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages or Scenario.Overload ? 1 : 3;
         var outcome = SeedRunner.Run(seed => DomainWorld.Run(new(seed, 4, scenario)), from: 10_000, count: seeds);
         Assert.True(outcome.Failure is null, $"{scenario} {outcome.Failure?.Seed}: {outcome.Failure?.Detail}");
     }
@@ -46,6 +47,8 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Pair, 4, 200)]
     [InlineData(Scenario.Outages, 4, 30)]
     [InlineData(Scenario.Outages, 7, 6)]
+    [InlineData(Scenario.Overload, 4, 20)]
+    [InlineData(Scenario.Overload, 7, 3)]
     [InlineData(Scenario.Commands, 4, 12)]
     [InlineData(Scenario.Commands, 7, 3)]
     [InlineData(Scenario.CommandsInEpochs, 4, 8)]

@@ -6,7 +6,7 @@ public sealed class MutantListTests
     private static readonly Mutant[] OfSimulation =
     [
         .. MutantList.Cores, .. HostMutantList.Hosts, .. EpochMutantList.Epoch, .. OutputMutantList.Outputs, .. PairMutantList.Pairs,
-        .. CommandMutantList.Commands,
+        .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants,
     ];
 
     [Fact]
