@@ -32,6 +32,11 @@ tests:
       - {series: 'massif_spool_lost_total{domain="d", instance="edge1"}', values: 0x60}
       - {series: 'massif_batches_skipped_total{domain="d", instance="core1", reason="state_transfer"}', values: 0x60}
       - {series: 'massif_rule_keys_forgotten_total{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_edge_holding_back{domain="d", instance="edge1"}', values: 0x60}
+      - {series: 'massif_archive_lag_seconds{domain="d", instance="core1"}', values: 1x60}
+      - {series: 'massif_archive_lag_bytes{domain="d", instance="core1"}', values: 1000000x60}
+      - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
+      - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_journal_damage_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_output_stuck{domain="d", instance="gateway1", output="siem"}', values: 0x60}
       - {series: 'massif_output_refused_records{domain="d", instance="gateway1", output="siem"}', values: 0x60}
@@ -343,6 +348,44 @@ tests:
         eval_time: 11m
         exp_samples:
           - {labels: '{alertname="MassifSpoolFilling", domain="d", instance="edge1", stream="events"}', value: 1}
+
+  - name: archive lagging
+    interval: 1m
+    input_series:
+      - {series: 'massif_archive_lag_seconds{domain="d", instance="core1"}', values: 90x10}
+      - {series: 'massif_archive_lag_bytes{domain="d", instance="core2"}', values: 600x10}
+      - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core2"}', values: 1000x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="MassifArchiveLagging", domain="d", instance="core1"}', value: 1}
+          - {labels: '{alertname="MassifArchiveLagging", domain="d", instance="core2"}', value: 1}
+
+  - name: an edge that holds back is not stalled
+    interval: 1m
+    input_series:
+      - {series: 'massif_batches_published_total{domain="d", instance="edge1"}', values: 0+10x10}
+      - {series: 'massif_batches_released_total{domain="d", instance="edge1"}', values: 7x10}
+      - {series: 'massif_edge_holding_back{domain="d", instance="edge1"}', values: 1x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="MassifEdgeHoldingBack", domain="d", instance="edge1"}', value: 1}
+
+  - name: archive gap
+    interval: 1m
+    input_series:
+      - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x69 40x70}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 71m
+        exp_samples:
+          - {labels: '{alertname="MassifArchiveGap", domain="d", instance="core1"}', value: 1}
+      - expr: *firing
+        eval_time: 135m
+        exp_samples: []
 
   - name: disk low
     interval: 1m

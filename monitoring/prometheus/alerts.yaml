@@ -122,6 +122,7 @@ groups:
         expr: |
           increase(massif_batches_published_total[5m]) > 0
           and sum without (stream) (increase(massif_batches_released_total[5m])) == 0
+          unless massif_edge_holding_back == 1
         for: 2m
         labels:
           severity: critical
@@ -220,6 +221,37 @@ groups:
           summary: "The spool of {{ $labels.instance }} is filling up"
           description: "The spool holds {{ $value | humanize1024 }}B. When it is full, TCP senders wait and UDP messages are lost."
           runbook: docs/operate/runbook.md#massifspoolfilling
+
+      - alert: MassifArchiveLagging
+        expr: massif_archive_lag_seconds > 60 or massif_archive_lag_bytes > massif_archive_lag_limit_bytes / 2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The archive of {{ $labels.instance }} is lagging"
+          description: "It is more than a minute behind, or halfway to the lag at which edges hold back events."
+          runbook: docs/operate/runbook.md#massifarchivelagging
+
+      - alert: MassifEdgeHoldingBack
+        expr: massif_edge_holding_back == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} is holding back events"
+          description: "The archives of several cores lag. Bulk events wait in the spool and reach the rules late."
+          runbook: docs/operate/runbook.md#massifedgeholdingback
+
+      - alert: MassifArchiveGap
+        expr: |
+          increase(massif_archive_skipped_positions_total[1h]) > 0
+          or (massif_archive_skipped_positions_total > 0 unless last_over_time(massif_archive_skipped_positions_total[1d] offset 1h))
+        labels:
+          severity: warning
+        annotations:
+          summary: "The archive of {{ $labels.instance }} has a gap"
+          description: "During the last hour, it skipped events that the core no longer had or never received."
+          runbook: docs/operate/runbook.md#massifarchivegap
 
       # Massif does not export free disk space. This rule needs the node exporter.
       - alert: MassifDiskLow
