@@ -159,12 +159,15 @@ public readonly record struct IpAddress(UInt128 Value)
         var length = 0;
         for (var shift = 24; shift >= 0; shift -= 8)
         {
-            ((bits >> shift) & 0xFF).TryFormat(text[length..], out var digits, default, CultureInfo.InvariantCulture);
-            length += digits;
-            if (shift > 0) text[length++] = (byte)'.';
+            // Three digits and a dot, shifted to drop leading zeros. Rules and probes format an address for each key, so avoid branches.
+            var octet = (bits >> shift) & 0xFF;
+            var zeros = (int)(((octet - 100) >> 31) + ((octet - 10) >> 31));
+            var digits = 0x2E30_3030 + (octet / 100) + ((octet / 10 % 10) << 8) + ((octet % 10) << 16);
+            BinaryPrimitives.WriteUInt32LittleEndian(text[length..], digits >> (8 * zeros));
+            length += 4 - zeros;
         }
 
-        return length;
+        return length - 1;
     }
 
     private static int FormatIPv6(UInt128 value, Span<byte> text)
