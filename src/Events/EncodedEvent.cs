@@ -51,6 +51,20 @@ public sealed class EncodedEvent
         TrySet(draft, 0);
     }
 
+    /// <summary>Copies another event. The memory is reused unless it is too small or much too large.</summary>
+    public void Set(EncodedEvent other)
+    {
+        const int Alignment = 32;
+        ArgumentNullException.ThrowIfNull(other);
+        var bytes = other._bytes.AsSpan(other._at, other.Length);
+        if (bytes.Length > _bytes.Length || bytes.Length + (2 * Alignment) < _bytes.Length)
+            _bytes = new byte[(bytes.Length + Alignment - 1) / Alignment * Alignment];
+        bytes.CopyTo(_bytes);
+        (_at, _fieldsLength, _rawLength) = (0, other._fieldsLength, other._rawLength);
+        (_timeObserved, _time) = (other._timeObserved, other._time);
+        (Action, Dataset, ParserName) = (other.Action, other.Dataset, other.ParserName);
+    }
+
     /// <summary>Returns a copy that stays when this one changes.</summary>
     public EncodedEvent Copy() => new(_bytes.AsSpan(_at, Length).ToArray())
     {
