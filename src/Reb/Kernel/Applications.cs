@@ -133,13 +133,11 @@ public sealed class Applications
     {
         foreach (var application in _ordered)
         {
-            var state = new ArrayBufferWriter<byte>();
-            application.Snapshot(state);
-            if (state.WrittenCount == 0 && application.LeavesOutEmptyState) continue;
+            // A state that may be left out is buffered, because its title comes first. The others can be large, and are not copied.
+            var parts = application.LeavesOutEmptyState ? PartsOf(application) : null;
+            if (parts is [{ IsEmpty: true }]) continue;
             WriteTitle(application, destination);
-            BinaryPrimitives.WriteInt32LittleEndian(destination.GetSpan(sizeof(int)), state.WrittenCount);
-            destination.Advance(sizeof(int));
-            destination.Write(state.WrittenSpan);
+            LengthPrefix.Write(destination, parts is null ? application.Snapshot : state => parts.ForEach(part => state.Write(part.Span)));
         }
     }
 
@@ -197,7 +195,7 @@ public sealed class Applications
         applied.End();
         foreach (var application in _states)
         {
-            if (!application.IsStoredWhenEmpty && IsEmpty(application)) continue;
+            if (!application.IsStoredWhenEmpty && PartsOf(application) is [{ IsEmpty: true }]) continue;
             var title = new ArrayBufferWriter<byte>();
             WriteTitle(application, title);
             writer.Append((byte)KernelRecord.Application, title.WrittenMemory);
@@ -269,11 +267,13 @@ public sealed class Applications
         return table.IsEmpty && sum == checkpoint.Length;
     }
 
-    private static bool IsEmpty(IApplicationState application)
+    private static List<ReadOnlyMemory<byte>> PartsOf(IApplicationState application)
     {
-        var state = new ArrayBufferWriter<byte>();
+        var parts = new List<ReadOnlyMemory<byte>>();
+        var state = new PartWriter(parts.Add);
         application.Snapshot(state);
-        return state.WrittenCount == 0;
+        state.End();
+        return parts;
     }
 
     private static void WriteTitle(IApplicationState application, IBufferWriter<byte> destination)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Security.Cryptography;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Storage;
@@ -49,7 +50,7 @@ internal sealed class CheckpointStore(Journal journal, int interval)
 
         _parts.Clear();
         var found = new KeptCheckpoint(incarnation, offer, parts, Record: 0);
-        if (parts.Count == 0 || parts[0].Offset != 0 || Read(found) is null) return null;
+        if (parts.Count == 0 || parts[0].Offset != 0 || !IsIntact(found)) return null;
         Add(found);
         return found;
     }
@@ -151,6 +152,19 @@ internal sealed class CheckpointStore(Journal journal, int interval)
             ofIncarnation.RemoveAll(kept => kept.Parts[0].Address.FileIndex <= fileIndex);
             if (ofIncarnation.Count == 0) _incarnations.Remove(incarnation);
         }
+    }
+
+    /// <summary>Checks a state against its digest, one part at a time.</summary>
+    private bool IsIntact(KeptCheckpoint checkpoint)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var part in checkpoint.Parts)
+        {
+            if (ReadRecord(checkpoint, part) is not { } bytes) return false;
+            hash.AppendData(bytes);
+        }
+
+        return Digest.Read(hash.GetHashAndReset()) == checkpoint.Offer.State;
     }
 
     private byte[]? ReadRecord(KeptCheckpoint checkpoint, in CheckpointPart part)
