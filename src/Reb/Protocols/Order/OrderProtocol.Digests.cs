@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Domain;
+using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 
 namespace Massif.Reb.Protocols.Order;
@@ -38,10 +39,13 @@ public sealed partial class OrderProtocol
     {
         bytes = 0;
         if (LacksStart || Core.Applied is not { } applied) return null;
-        var state = new ArrayBufferWriter<byte>();
-        applied.Write(state);
-        _kernel.Applications.CheckpointOrdered(state);
-        bytes = state.WrittenCount;
-        return new(applied.Batches, applied.Chain.ToString(), Digest.Of(state.WrittenSpan).ToString());
+        var digest = PartWriter.DigestOf(Write, out bytes);
+        return new(applied.Batches, applied.Chain.ToString(), digest.ToString());
+
+        void Write(IBufferWriter<byte> state)
+        {
+            applied.Write(state);
+            _kernel.Applications.CheckpointOrdered(state);
+        }
     }
 }
