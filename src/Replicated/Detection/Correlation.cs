@@ -25,7 +25,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private long _rulesSigned; // When, by the operator's clock, in seconds since 1970 UTC.
     private long _eventsBefore, _forgottenBefore; // Of earlier rules.
     private readonly TimeOrder _inTime;
-    private readonly ArrayBufferWriter<byte> _part = new(); // Kept: it grows to megabytes, and is copied before it is used again.
     private readonly Counters.Counter _delivered;
     private readonly Counters.Counter _correlated;
     private readonly Counters.Counter _alarmsMade;
@@ -164,10 +163,10 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         ArgumentNullException.ThrowIfNull(destination);
         BinaryPrimitives.WriteInt64LittleEndian(destination.GetSpan(sizeof(long)), _rulesSigned);
         destination.Advance(sizeof(long));
-        WritePart(destination, part => part.Write(Encoding.UTF8.GetBytes(_rulesText)));
-        WritePart(destination, _inTime.Snapshot);
-        WritePart(destination, _engine.Snapshot);
-        WritePart(destination, Store.Snapshot);
+        LengthPrefix.Write(destination, part => part.Write(Encoding.UTF8.GetBytes(_rulesText)));
+        LengthPrefix.Write(destination, _inTime.Snapshot);
+        LengthPrefix.Write(destination, _engine.Snapshot);
+        LengthPrefix.Write(destination, Store.Snapshot);
     }
 
     /// <inheritdoc />
@@ -213,15 +212,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _engine = new(rules) { LatestTime = _engine.LatestTime, Channels = _channels };
         Rules = rules;
         Ahead?.Use(rules, _rulesText);
-    }
-
-    private void WritePart(IBufferWriter<byte> destination, Action<IBufferWriter<byte>> write)
-    {
-        _part.ResetWrittenCount();
-        write(_part);
-        BinaryPrimitives.WriteInt32LittleEndian(destination.GetSpan(sizeof(int)), _part.WrittenCount);
-        destination.Advance(sizeof(int));
-        destination.Write(_part.WrittenSpan);
     }
 
     private static ReadOnlySpan<byte> TakePart(ref ReadOnlySpan<byte> state)
