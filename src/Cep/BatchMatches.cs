@@ -54,7 +54,7 @@ public sealed class BatchMatches
     /// <summary>Adds a match, whose key was written into <see cref="NextKey"/>.</summary>
     internal void Add(in RuleMatch match)
     {
-        _items.Add(match with { KeyAt = _keyBytes });
+        _items.Add(match with { KeyAt = _keyBytes, KeyHash = KeyHash.Of(_keys.AsSpan(_keyBytes, match.KeyLength)) });
         _keyBytes += match.KeyLength;
     }
 
@@ -105,8 +105,7 @@ public sealed class BatchMatches
             var item = RuleMatch.Read(bytes) with { KeyAt = found._keyBytes };
             if (!item.Fits(rules, channels, found.Events) || item.KeyLength > found._keys.Length - found._keyBytes) return null;
             if (!KeyReader.IsKey(found.KeyOf(item), rules.Rules[item.Rule].KeyNames.Length)) return null;
-            found._items.Add(item);
-            found._keyBytes += item.KeyLength;
+            found.Add(item);
         }
 
         for (; replayed > 0; replayed--, bytes = bytes[sizeof(long)..]) found._replayed.Add(BinaryPrimitives.ReadInt64LittleEndian(bytes));
@@ -128,6 +127,9 @@ internal readonly record struct RuleMatch(
 {
     /// <summary>Gets where the key begins.</summary>
     public int KeyAt { get; init; }
+
+    /// <summary>Gets the hash of the key, which is valid only in this process.</summary>
+    public int KeyHash { get; init; }
 
     /// <summary>Length of its binary form, without the key.</summary>
     public const int Bytes = 8 + 8 + 4 + 2 + 2 + 4 + 2 + 1;

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using System.Text;
 
 namespace Massif.Cep;
@@ -45,6 +46,7 @@ internal static class BinaryForm
     /// <summary>
     /// Writes a number with seven bits per byte, lowest bits first, so that small numbers are short. Returns the length.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int WriteVariable(Span<byte> destination, ulong value)
     {
         var length = 0;
@@ -58,6 +60,7 @@ internal static class BinaryForm
         destination.Advance(WriteVariable(destination.GetSpan(VariableBytesMax), value));
 
     /// <summary>Writes the signed difference of two numbers, so that small differences are short. Returns the length.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int WriteDifference(Span<byte> destination, long value, long other)
     {
         var difference = unchecked(value - other);

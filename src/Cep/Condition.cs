@@ -48,8 +48,11 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
 
     public override Condition OfHeader() => new AllOf([.. parts.Select(part => part.OfHeader())]);
 
-    public override Condition? BeyondHeader() =>
-        ReadsOnlyHeader ? null : new AllOf([.. parts.Select(part => part.BeyondHeader()).OfType<Condition>()]);
+    public override Condition? BeyondHeader()
+    {
+        ImmutableArray<Condition> rest = [.. parts.Select(part => part.BeyondHeader()).OfType<Condition>()];
+        return rest switch { [] => null, [var only] => only, _ => new AllOf(rest) };
+    }
 
     public override bool Holds(in EventView view)
     {

@@ -172,7 +172,7 @@ public sealed class CorrelationEngine
             return BatchOutcome.Unreadable;
         }
 
-        foreach (ref readonly var match in matches.Items) Count(edge, progress, match, matches.KeyOf(match), output);
+        Count(edge, progress, matches, output);
         var replayed = EventTime.Never;
         foreach (var time in matches.Replayed)
             if (EdgeState.IsPast(time, LatestTime)) replayed = Math.Max(replayed, time);
@@ -237,24 +237,30 @@ public sealed class CorrelationEngine
         return SHA256.HashData(bytes.WrittenSpan);
     }
 
-    private void Count(
-        EdgeState edge, StreamProgress stream, in RuleMatch match, ReadOnlySpan<byte> name, ICorrelationOutput output)
+    private void Count(EdgeState edge, StreamProgress stream, BatchMatches matches, ICorrelationOutput output)
     {
-        _matches++;
-        var time = match.IsReplayed ? edge.TimeOfReplayed(match.Time, LatestTime) : Math.Min(match.Time, LatestTime);
-        var table = _state.TableOf(match.Rule, match.IsReplayed ? edge : null);
-        var channel = match.Channel < 0 ? OtherChannel : _channels[match.Channel];
-        var item = new Occurrence(time, _state.NumberOf(stream, channel), stream.LastSeq, match.Index, match.Count, match.Value);
-        if (table.Rule.Kind == RuleKind.Absence) Wait(table, name, item);
-        else if (FindOpen(table, name, item, output) is { } open) Continue(open, item, output);
-        else if (table.Add(name, item, out var key, out var window)) Raise(table, key, window, output);
-        _state.KeepWithinLimit();
+        _ = _state.Prefetch(matches.Items, edge);
+        var (channel, origin) = (int.MinValue, 0);
+        foreach (ref readonly var match in matches.Items)
+        {
+            _matches++;
+            var time = match.IsReplayed ? edge.TimeOfReplayed(match.Time, LatestTime) : Math.Min(match.Time, LatestTime);
+            var table = _state.TableOf(match.Rule, match.IsReplayed ? edge : null);
+            if (match.Channel != channel)
+                (channel, origin) = (match.Channel, _state.NumberOf(stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
+            var item = new Occurrence(time, origin, stream.LastSeq, match.Index, match.Count, match.Value);
+            var name = matches.KeyOf(match);
+            if (table.Rule.Kind == RuleKind.Absence) Wait(table, name, match.KeyHash, item);
+            else if (FindOpen(table, name, item, output) is { } open) Continue(open, match.KeyHash, item, output);
+            else if (table.Add(name, match.KeyHash, item, out var key, out var window)) Raise(table, key, window, output);
+            _state.KeepWithinLimit();
+        }
     }
 
-    private static void Wait(KeyTable table, ReadOnlySpan<byte> name, in Occurrence item)
+    private static void Wait(KeyTable table, ReadOnlySpan<byte> name, int hash, in Occurrence item)
     {
-        if (item.IsOfStep(RuleCompiler.AnswerStep)) table.Answer(name, item.Time);
-        else table.AddWaiting(name, item);
+        if (item.IsOfStep(RuleCompiler.AnswerStep)) table.Answer(name, hash, item.Time);
+        else table.AddWaiting(name, hash, item);
     }
 
     private void RaiseAbsent(KeyTable?[] tables, long now, ICorrelationOutput output)
@@ -285,20 +291,20 @@ public sealed class CorrelationEngine
         return null;
     }
 
-    private void Continue(OpenAlarm open, in Occurrence item, ICorrelationOutput output)
+    private void Continue(OpenAlarm open, int hash, in Occurrence item, ICorrelationOutput output)
     {
         var rule = open.Table.Rule;
         if (!open.Takes(item))
         {
             // It is older than the attack, so it can only belong to another one, which is over.
-            if (open.Table.Add(open.Key, item, out var key, out var older)) RaiseEarlier(open.Table, key, older, output);
+            if (open.Table.Add(open.Key, hash, item, out var key, out var older)) RaiseEarlier(open.Table, key, older, output);
             return;
         }
 
         var count = open.Count + rule.WeightOf(item);
         if (rule.Kind is RuleKind.Distinct or RuleKind.FirstSeen)
         {
-            var isReached = open.Table.Add(open.Key, item, out _, out var window);
+            var isReached = open.Table.Add(open.Key, hash, item, out _, out var window);
             if (rule.Kind == RuleKind.Distinct) count = Math.Max(open.Count, rule.SumOf(window));
             else if (!isReached) return; // The value is known.
         }

@@ -140,33 +140,47 @@ internal static class EngineSnapshot
             if (tables[rule] is not { } table) continue;
             destination.WriteBytes(rules.Rules[rule].Digest.AsSpan());
             destination.WriteInt32(edge);
-            destination.WriteInt32(table.KeyCount);
-            for (var key = 0; key < table.KeyCount; key++)
-            {
-                ref readonly var window = ref table.WindowOf(key);
-                destination.WriteBytes(table.NameOf(key));
-                destination.WriteInt64(window.LearnsUntil);
-                WriteItems(destination, window.Items, places);
-            }
+            WriteKeys(destination, table, places);
         }
+    }
+
+    private static void WriteKeys(IBufferWriter<byte> destination, KeyTable table, int[] places)
+    {
+        var writer = new SpanWriter(destination);
+        writer.WriteInt32(table.KeyCount);
+        for (var key = 0; key < table.KeyCount; key++)
+        {
+            writer.WriteBytes(table.NameOf(key));
+            writer.WriteInt64(table.LearnsUntil(key));
+            WriteItems(ref writer, table.ItemsOf(key), places);
+        }
+
+        writer.Flush();
     }
 
     /// <summary>Writes the number of events, and each as its difference from the one before.</summary>
     internal static void WriteItems(IBufferWriter<byte> destination, ReadOnlySpan<Occurrence> items, int[] places)
     {
-        destination.WriteInt32(items.Length);
-        var before = default(Occurrence);
+        var writer = new SpanWriter(destination);
+        WriteItems(ref writer, items, places);
+        writer.Flush();
+    }
+
+    private static void WriteItems(ref SpanWriter writer, ReadOnlySpan<Occurrence> items, int[] places)
+    {
+        writer.WriteInt32(items.Length);
+        var (time, seq) = (0L, 0L);
         foreach (ref readonly var item in items)
         {
-            var bytes = destination.GetSpan(ItemBytesMax);
-            var length = BinaryForm.WriteDifference(bytes, item.Time, before.Time);
+            var bytes = writer.GetSpan(ItemBytesMax);
+            var length = BinaryForm.WriteDifference(bytes, item.Time, time);
             length += BinaryForm.WriteVariable(bytes[length..], (uint)places[item.Stream]);
-            length += BinaryForm.WriteDifference(bytes[length..], (long)item.Seq, (long)before.Seq);
+            length += BinaryForm.WriteDifference(bytes[length..], (long)item.Seq, seq);
             length += BinaryForm.WriteVariable(bytes[length..], (uint)item.Index);
             length += BinaryForm.WriteVariable(bytes[length..], item.Count);
             length += BinaryForm.WriteDifference(bytes[length..], item.Value, item.Count);
-            destination.Advance(length);
-            before = item;
+            writer.Advance(length);
+            (time, seq) = (item.Time, (long)item.Seq);
         }
     }
 
@@ -182,7 +196,7 @@ internal static class EngineSnapshot
         }
     }
 
-    /// <summary>Reads what <see cref="WriteItems"/> wrote, into an emptied list.</summary>
+    /// <summary>Reads the events of a key or an alarm into an emptied list.</summary>
     internal static void ReadItems(ref BinaryFormReader reader, List<Occurrence> items, int streams)
     {
         items.Clear();

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Massif.Cep;
 
 /// <summary>The state of the engine: tables for the live events of all edges, and what is kept for each edge.</summary>
@@ -62,15 +64,18 @@ internal sealed class EngineState
     /// </summary>
     public void KeepWithinLimit()
     {
-        if (_total.Bytes <= _limits.BytesInAll) return;
-        var (edges, tables) = (new StreamEdges(Streams), Tables.ToArray());
-        var amounts = Array.ConvertAll(tables, table => table.AmountsOf(edges, KeyTable.Measure.Bytes));
-        long[] all = [.. Enumerable.Range(0, edges.Count).Select(edge => amounts.Sum(one => one[edge]))];
-        var share = FairShare.Of(all, _limits.BytesInAll / 4 * 3);
-        var most = new long[edges.Count];
-        for (var edge = 0; edge < most.Length; edge++)
-            most[edge] = all[edge] <= share ? long.MaxValue : FairShare.Of([.. amounts.Select(one => one[edge])], share);
-        for (var i = 0; i < tables.Length; i++) tables[i].Keep(edges, KeyTable.Measure.Bytes, amounts[i], most);
+        if (_total.Bytes > _limits.BytesInAll) Evict();
+    }
+
+    /// <summary>Loads the index slots that matches will need, so that their cache misses overlap.</summary>
+    /// <returns>A meaningless value. Returning it keeps the compiler from removing the reads.</returns>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public uint Prefetch(ReadOnlySpan<RuleMatch> matches, EdgeState edge)
+    {
+        var slots = 0U;
+        foreach (ref readonly var match in matches)
+            if ((match.IsReplayed ? edge.Replayed : Live)[match.Rule] is { } table) slots |= table.SlotOf(match.KeyHash);
+        return slots;
     }
 
     /// <summary>Returns the number of a stream and a channel, for <see cref="Occurrence"/>.</summary>
@@ -102,5 +107,17 @@ internal sealed class EngineState
         }
 
         return used;
+    }
+
+    private void Evict()
+    {
+        var (edges, tables) = (new StreamEdges(Streams), Tables.ToArray());
+        var usages = Array.ConvertAll(tables, table => table.Measure(edges, TableMeasure.Bytes));
+        long[] all = [.. Enumerable.Range(0, edges.Count).Select(edge => usages.Sum(one => one.Amounts[edge]))];
+        var share = FairShare.Of(all, _limits.BytesInAll / 4 * 3);
+        var most = new long[edges.Count];
+        for (var edge = 0; edge < most.Length; edge++)
+            most[edge] = all[edge] <= share ? long.MaxValue : FairShare.Of([.. usages.Select(one => one.Amounts[edge])], share);
+        for (var i = 0; i < tables.Length; i++) tables[i].Evict(usages[i], most);
     }
 }

@@ -14,6 +14,7 @@ public sealed class EventMatcher
     private readonly RuleSet _rules;
     private readonly BatchUnpacker _unpacker = new();
     private readonly RuleIndex _index;
+    private readonly TextNumbers _numbers = new();
     private readonly byte[][] _channels;
     private readonly HeaderRules?[] _rulesOfHeader = new HeaderRules?[BatchBuilder.EventsMax]; // For each header of the batch.
 
@@ -46,12 +47,20 @@ public sealed class EventMatcher
         found.Clear();
         if (!BatchReader.TryOpenStart(payload, out var batch)) return;
         found.IsReadable = true;
-        for (var header = 0; header < batch.HeaderCount; header++) _rulesOfHeader[header] = _index.Of(batch.Header(header));
+        var hasReplayed = false;
+        for (var number = 0; number < batch.HeaderCount; number++)
+        {
+            var header = batch.Header(number);
+            _rulesOfHeader[number] = _index.Of(header);
+            hasReplayed |= (header.Flags & EventFlags.Replayed) != 0;
+        }
+
+        var listsReplayed = hasReplayed && _rules.HaveAbsence;
         var index = 0;
         for (var events = batch.GetEnumerator(); events.MoveNext(); index++)
         {
             if (_rulesOfHeader[events.HeaderNumber] is { } candidates) Find(events.Current, candidates, index, found);
-            if (_rules.HaveAbsence && (events.Current.Flags & EventFlags.Replayed) != 0) found.AddReplayed(EventTime.Of(events.Current));
+            if (listsReplayed && (events.Current.Flags & EventFlags.Replayed) != 0) found.AddReplayed(EventTime.Of(events.Current));
         }
 
         found.Events = index;
@@ -64,10 +73,10 @@ public sealed class EventMatcher
         var rules = _index.Of(view, candidates);
         for (var rule = RuleIndex.Next(rules, 0); rule >= 0; rule = RuleIndex.Next(rules, rule + 1))
         {
-            if (!_rules.Rules[rule].Where.Holds(view)) continue;
+            if (_rules.Rules[rule].WhereBeyondHeader?.Holds(view) == false) continue;
             foreach (var part in _rules.Rules[rule].Parts)
             {
-                if (!part.Value.TryRead(view, out var value)) continue;
+                if (!part.Value.TryRead(view, _numbers, out var value)) continue;
                 var length = part.Key.Read(view, found.NextKey());
                 if (length < 0)
                 {

@@ -35,6 +35,31 @@ internal static class ExpressionNeedle
         }
     }
 
+    /// <summary>
+    /// Returns lower-case texts of which every match contains one, ignoring case. They come from the first mandatory group of plain words,
+    /// such as <c>(uploads?|avatars)</c>. Empty if there is no such group.
+    /// </summary>
+    public static byte[][] AlternativesOf(string expression)
+    {
+        if (expression.StartsWith("(?i)", StringComparison.Ordinal)) expression = expression[4..];
+        // Other options and set subtraction change how the rest is parsed.
+        if (expression.Contains("(?", StringComparison.Ordinal) || expression.Contains("-[", StringComparison.Ordinal)) return [];
+        byte[][] found = [];
+        for (var at = 0; at < expression.Length;)
+        {
+            var (start, length) = (at, Piece(expression, at, out var literal));
+            if (literal == '|' || length <= 0) return [];
+            at += length;
+            if (found.Length > 0 || expression[start] != '(' || (at < expression.Length && expression[at] is '*' or '?' or '{')) continue;
+            var group = expression[(start + 1)..(at - 1)];
+            if (!group.All(character => char.IsAsciiLetterOrDigit(character) || character is '|' or '?')) continue;
+            byte[][] words = [.. group.Split('|').Select(word => Of(word).Select(ByteText.Lower).ToArray())];
+            if (words.All(word => word.Length >= Needles.LengthMin)) found = words;
+        }
+
+        return found;
+    }
+
     /// <summary>Returns the length of the next part; 0 if it is not understood.</summary>
     /// <param name="expression">The expression.</param>
     /// <param name="at">Where the part begins.</param>

@@ -15,12 +15,7 @@ public sealed class KeyComparer : IEqualityComparer<byte[]>, IAlternateEqualityC
     public int GetHashCode([DisallowNull] byte[] obj) => GetHashCode(obj.AsSpan());
 
     /// <inheritdoc />
-    public int GetHashCode(ReadOnlySpan<byte> alternate)
-    {
-        var hash = default(HashCode); // Differs from process to process, so that senders cannot choose keys with equal hashes.
-        hash.AddBytes(alternate);
-        return hash.ToHashCode();
-    }
+    public int GetHashCode(ReadOnlySpan<byte> alternate) => KeyHash.Of(alternate);
 
     /// <inheritdoc />
     public byte[] Create(ReadOnlySpan<byte> alternate) => alternate.ToArray();

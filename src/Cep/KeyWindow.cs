@@ -14,10 +14,18 @@ internal struct KeyWindow
     private int _recent; // The first item inside the window of the newest one.
     private long _sum; // The sum of the weights from there on.
 
-    public KeyWindow(OccurrencePool pool)
+    /// <summary>Creates a window with a copy of some events.</summary>
+    /// <exception cref="FormatException">The items are not in the order of time.</exception>
+    public KeyWindow(long learnsUntil, ReadOnlySpan<Occurrence> items, Rule rule, OccurrencePool pool)
     {
-        _items = pool.Rent(0);
-        LearnsUntil = EventTime.Never;
+        for (var i = 1; i < items.Length; i++)
+        {
+            if (items[i].Time < items[i - 1].Time) throw new FormatException("The events of a key are not in order.");
+        }
+
+        (LearnsUntil, _items, _length) = (learnsUntil, pool.Rent(items.Length), items.Length);
+        items.CopyTo(_items);
+        SumRecent(rule);
     }
 
     /// <summary>Gets the time until which no new value raises an alarm, for rules that look for them.</summary>
@@ -214,21 +222,6 @@ internal struct KeyWindow
 
     /// <summary>Returns the memory to the pool; the key is not used any more.</summary>
     public readonly void Free(OccurrencePool pool) => pool.Return(_items);
-
-    /// <summary>Creates a window from the contents of a snapshot.</summary>
-    /// <exception cref="FormatException">The items are not in the order of time.</exception>
-    public static KeyWindow Restore(long learnsUntil, ReadOnlySpan<Occurrence> items, Rule rule, OccurrencePool pool)
-    {
-        for (var i = 1; i < items.Length; i++)
-        {
-            if (items[i].Time < items[i - 1].Time) throw new FormatException("The events of a key are not in order.");
-        }
-
-        var restored = new KeyWindow(pool) { LearnsUntil = learnsUntil, _items = pool.Rent(items.Length), _length = items.Length };
-        items.CopyTo(restored._items);
-        restored.SumRecent(rule);
-        return restored;
-    }
 
     private static uint CountOf(in Occurrence one, in Occurrence other) =>
         (uint)Math.Min((ulong)one.Count + other.Count, uint.MaxValue);

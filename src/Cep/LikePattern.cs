@@ -165,7 +165,7 @@ internal sealed class LikePattern
 internal static class ByteText
 {
     /// <summary>Returns the lower-case byte.</summary>
-    public static byte Lower(byte value) => value is >= (byte)'A' and <= (byte)'Z' ? (byte)(value | 0x20) : value;
+    public static byte Lower(byte value) => (byte)(value | (((uint)(value - 'A') <= 'Z' - 'A' ? 1 : 0) << 5)); // Without a branch.
 
     /// <summary>Returns the first place of a lower-case byte or its upper case.</summary>
     public static int IndexOfEither(ReadOnlySpan<byte> text, byte lower) =>

@@ -1,9 +1,13 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
 namespace Massif.Cep;
 
 /// <summary>Looks for many short texts at once. Upper and lower case of a to z are equal.</summary>
 /// <remarks>
 /// Each text is found by three of its bytes, those that the fewest of the others have: many begin or end equally. A set of bits says which
-/// three bytes these are, so most places cost one look-up, however many texts there are.
+/// three bytes these are, so most places cost one look-up, however many texts there are. A <see cref="TrigramFilter"/> skips most places
+/// of a longer text.
 /// </remarks>
 internal sealed class NeedleIndex
 {
@@ -13,6 +17,7 @@ internal sealed class NeedleIndex
     private readonly IReadOnlyList<byte[]> _needles;
     private readonly Dictionary<uint, (int Number, int Offset)[]> _numbers;
     private readonly int[] _others;
+    private readonly TrigramFilter _filter;
 
     /// <summary>Makes the index.</summary>
     /// <param name="needles">In lower case. Those with fewer than three bytes are found everywhere.</param>
@@ -26,6 +31,7 @@ internal sealed class NeedleIndex
             .GroupBy(one => one.Rarest.Item, one => (one.Number, one.Rarest.Index))
             .ToDictionary(same => same.Key, same => same.ToArray());
         foreach (var start in _numbers.Keys) _begins[Hash(start) / 64] |= 1UL << (int)(Hash(start) % 64);
+        _filter = new(_numbers.Keys);
     }
 
     /// <summary>Returns whether a test holds for a number whose text occurs. Each number is tested once.</summary>
@@ -33,19 +39,24 @@ internal sealed class NeedleIndex
     {
         foreach (var number in _others)
             if (test(state, number, text)) return true;
-        if (text.Length < Length || _numbers.Count == 0) return false;
+        var at = Next(text, 0, out var start);
+        return at >= 0 && AnyFrom(text, at, start, state, test);
+    }
+
+    /// <summary>A test of the text with a number.</summary>
+    public delegate bool Test<in T>(T state, int number, ReadOnlySpan<byte> text);
+
+    private bool AnyFrom<T>(ReadOnlySpan<byte> text, int at, uint start, T state, Test<T> test)
+    {
         Span<ulong> tested = stackalloc ulong[(_needles.Count / 64) + 1];
         tested.Clear();
-        var start = (uint)(ByteText.Lower(text[0]) << 8 | ByteText.Lower(text[1]));
-        for (var at = Length; at <= text.Length; at++)
+        for (; at >= 0; at = Next(text, at + 1, out start))
         {
-            start = (start << 8 | ByteText.Lower(text[at - 1])) & 0xFFFFFF;
-            var hash = Hash(start);
-            if ((_begins[hash / 64] >> (int)(hash % 64) & 1) == 0 || !_numbers.TryGetValue(start, out var numbers)) continue;
+            if (!_numbers.TryGetValue(start, out var numbers)) continue;
             foreach (var (number, offset) in numbers)
             {
                 ref var bits = ref tested[number / 64];
-                var first = at - Length - offset;
+                var first = at - offset;
                 if (first < 0 || (bits >> (number % 64) & 1) != 0 || !ByteText.StartsWith(text[first..], _needles[number])) continue;
                 bits |= 1UL << (number % 64);
                 if (test(state, number, text)) return true;
@@ -55,8 +66,41 @@ internal sealed class NeedleIndex
         return false;
     }
 
-    /// <summary>A test of the text with a number.</summary>
-    public delegate bool Test<in T>(T state, int number, ReadOnlySpan<byte> text);
+    /// <summary>Returns the next position whose three bytes may belong to a needle, and these bytes; -1 if there is none.</summary>
+    private int Next(ReadOnlySpan<byte> text, int from, out uint start)
+    {
+        var positions = text.Length - Length + 1;
+        var lastBlock = positions - TrigramFilter.Positions;
+        if (lastBlock < 0 && from < positions)
+        {
+            start = (uint)(ByteText.Lower(text[from]) << 8 | ByteText.Lower(text[from + 1]));
+            for (; from < positions; from++)
+                if (MayBegin(start = (start << 8 | ByteText.Lower(text[from + 2])) & 0xFFFFFF)) return from;
+        }
+
+        while (from < positions)
+        {
+            var block = Math.Min(from, lastBlock); // The last block overlaps the previous one.
+            for (var candidates = _filter.Candidates(text[block..]) >> (from - block); candidates != 0; candidates &= candidates - 1)
+            {
+                var at = from + BitOperations.TrailingZeroCount(candidates);
+                start = (uint)(ByteText.Lower(text[at]) << 16 | ByteText.Lower(text[at + 1]) << 8 | ByteText.Lower(text[at + 2]));
+                if (MayBegin(start)) return at;
+            }
+
+            from = block + TrigramFilter.Positions;
+        }
+
+        start = 0;
+        return -1;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool MayBegin(uint start)
+    {
+        var hash = Hash(start);
+        return (_begins[hash / 64] >> (int)(hash % 64) & 1) != 0;
+    }
 
     private static IEnumerable<uint> PartsOf(byte[] needle) =>
         Enumerable.Range(0, Math.Max(0, needle.Length - Length + 1))

@@ -8,7 +8,7 @@ namespace Massif.Cep;
 /// <param name="occurrencesKept">Most occurrences in unused arrays; further arrays are left to the garbage collector.</param>
 internal sealed class OccurrencePool(int occurrencesKept)
 {
-    /// <summary>Smallest array, because most keys have only one or two events.</summary>
+    /// <summary>Smallest array, because most windows have only a few events.</summary>
     public const int LengthMin = 2;
 
     private readonly Stack<Occurrence[]>[] _unused = [.. Enumerable.Range(0, 31).Select(_ => new Stack<Occurrence[]>())];

@@ -38,6 +38,7 @@ public sealed class Rule
     {
         (Definition, Kind, Where, Parts, Test) = (definition, kind, where, parts, test);
         WhereOfHeader = where.OfHeader();
+        WhereBeyondHeader = where.BeyondHeader();
         WindowNanoseconds = definition.WindowSeconds * NanosecondsPerSecond;
         CloseNanoseconds = definition.CloseSeconds * NanosecondsPerSecond;
         LearnNanoseconds = definition.LearnSeconds * NanosecondsPerSecond;
@@ -59,6 +60,9 @@ public sealed class Rule
 
     /// <summary>Gets the part of <see cref="Where"/> that excludes most events at once, by their headers.</summary>
     internal Condition WhereOfHeader { get; }
+
+    /// <summary>Gets what remains to be tested if <see cref="WhereOfHeader"/> is true; null if nothing does.</summary>
+    internal Condition? WhereBeyondHeader { get; }
 
     internal ImmutableArray<RulePart> Parts { get; }
 

@@ -59,7 +59,7 @@ internal sealed class RuleIndex
     public ReadOnlySpan<ulong> Of(in EventView view, HeaderRules header)
     {
         if (header.Fields.Length == 0) return header.Always;
-        Array.Clear(_found);
+        _found.AsSpan().Clear();
         foreach (var field in header.Fields) _fields[field].Find(view, _found);
         for (var i = 0; i < _found.Length; i++) _found[i] = (_found[i] & header.Sometimes[i]) | header.Always[i];
         return _found;

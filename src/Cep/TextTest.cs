@@ -76,7 +76,7 @@ internal sealed class IsLike : TextTest
 
 /// <summary>A regular expression matches in the first 8 KiB of the text.</summary>
 /// <remarks>The engine without backtracking needs the same time for every byte, whatever the expression and the text are.</remarks>
-internal sealed class MatchesExpression(Regex expression, byte[] needle) : TextTest
+internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleIndex? alternatives) : TextTest
 {
     private const int BytesMax = 8192;
     private const int LengthMax = 1024;
@@ -88,7 +88,8 @@ internal sealed class MatchesExpression(Regex expression, byte[] needle) : TextT
         if (text.Length > LengthMax) return null;
         try
         {
-            return new(new(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant), ExpressionNeedle.Of(text));
+            var expression = new Regex(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
+            return new(expression, ExpressionNeedle.Of(text), ExpressionNeedle.AlternativesOf(text) is [_, ..] words ? new(words) : null);
         }
         catch (ArgumentException wrong)
         {
@@ -107,7 +108,10 @@ internal sealed class MatchesExpression(Regex expression, byte[] needle) : TextT
 
     public override bool Holds(ReadOnlySpan<byte> text)
     {
-        Span<char> chars = stackalloc char[BytesMax];
-        return expression.IsMatch(chars[..Encoding.UTF8.GetChars(text[..Math.Min(text.Length, BytesMax)], chars)]);
+        text = text[..Math.Min(text.Length, BytesMax)];
+        // Only ASCII text can be excluded, because an expression that ignores case also matches the Kelvin sign with k.
+        if (alternatives?.Any(text, 0, static (_, _, _) => true) == false && Ascii.IsValid(text)) return false;
+        Span<char> chars = stackalloc char[text.Length];
+        return expression.IsMatch(chars[..Encoding.UTF8.GetChars(text, chars)]);
     }
 }

@@ -47,7 +47,8 @@ public sealed class CorrelationLimitsTests
         for (var i = 0; i < 50_000; i++)
         {
             var number = state.NumberOf(new(new("edge-1", 0, (ulong)i)), "events");
-            state.TableOf(0, replaying: null).Add([1, (byte)(i % 100)], new(i, number, (ulong)i, 0, 1, 1), out _, out _);
+            byte[] name = [1, (byte)(i % 100)];
+            state.TableOf(0, replaying: null).Add(name, KeyHash.Of(name), new(i, number, (ulong)i, 0, 1, 1), out _, out _);
         }
 
         var table = state.TableOf(0, replaying: null);
@@ -55,7 +56,7 @@ public sealed class CorrelationLimitsTests
         Assert.InRange(state.Streams.Length, 3_000, 8_000); // 8/3 of what it holds.
         for (var key = 0; key < table.KeyCount; key++)
         {
-            foreach (var item in table.WindowOf(key).Items) Assert.Equal(item.Seq, state.Streams[item.Stream].Stream.Incarnation);
+            foreach (var item in table.ItemsOf(key)) Assert.Equal(item.Seq, state.Streams[item.Stream].Stream.Incarnation);
         }
     }
 

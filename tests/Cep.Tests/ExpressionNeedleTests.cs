@@ -24,6 +24,21 @@ public sealed class ExpressionNeedleTests
         Assert.Equal(expected, Encoding.ASCII.GetString(ExpressionNeedle.Of(expression)));
     }
 
+    [Theory]
+    [InlineData("(?i)/(Uploads?|avatars)/.*[.]php", "upload avatars", "/UPLOAD/a.php")]
+    [InlineData("(one|two)?(six|ten)+", "six ten", "ten")]
+    [InlineData("(one|two){0,1}x", "", "x")]
+    [InlineData("(one|two)|x", "", "x")]
+    [InlineData("(one|two|)x", "", "x")]
+    [InlineData("[(one|two)]", "", "o")]
+    [InlineData("(?ix)(one|two) ?x", "", "x")]
+    [InlineData("(?i)(kit|two)", "kit two", "\u212Ait")]
+    public void Only_a_mandatory_group_of_words_excludes_texts(string expression, string words, string match)
+    {
+        Assert.Equal(words, string.Join(' ', ExpressionNeedle.AlternativesOf(expression).Select(Encoding.ASCII.GetString)));
+        Assert.True(MatchesExpression.Parse(expression, out _)!.Holds(Encoding.UTF8.GetBytes(match)));
+    }
+
     [Fact]
     public void It_stands_in_every_text_that_an_expression_matches()
     {

@@ -31,7 +31,7 @@ public sealed class KeyTableMemoryTests
         {
             var number = i / eventsPerKey * 7 % 50_000; // Uses known keys again.
             var name = Encoding.ASCII.GetBytes(number.ToString("D8", provider: null).PadRight(nameLength, 'x'));
-            table.Add(name, new(i + random.Next(1_000), 0, (ulong)i, 0, 1, 1), out _, out _);
+            table.Add(name, KeyHash.Of(name), new(i + random.Next(1_000), 0, (ulong)i, 0, 1, 1), out _, out _);
             if (i % 50_000 == 49_999) most = Math.Max(most, GC.GetTotalMemory(forceFullCollection: true) - before);
             Assert.InRange(table.KeyCount, 0, Limits.Keys);
             Assert.InRange(table.OccurrenceCount, 0, Limits.Occurrences);

@@ -126,6 +126,16 @@ public sealed class RuleKindTests
     }
 
     [Fact]
+    public void Every_key_without_an_answer_raises_an_alarm_when_the_table_has_grown()
+    {
+        var engine = Engine(Rule() with { Unless = new() { Where = "event.outcome == success" } });
+        engine.TakeBatch([.. Enumerable.Range(1, 100).Select(host => new TestEvent(10, $"192.0.2.{host}"))]);
+        engine.Engine.LatestTime = 76_000_000_000;
+        engine.Engine.OnTime(engine);
+        Assert.Equal(100, engine.Alarms.Count);
+    }
+
+    [Fact]
     public void For_replayed_events_the_times_in_the_lines_pass()
     {
         var engine = Engine(Rule() with { Unless = new() { Where = "event.outcome == success" } });
