@@ -8,22 +8,16 @@ namespace Massif.Cep.Probes;
 /// <param name="bytesMax">Most memory of the keys, in bytes.</param>
 public sealed class ProbeTable(Probe probe, long bytesMax)
 {
-    private readonly Dictionary<byte[], ProbeKey>.AlternateLookup<ReadOnlySpan<byte>> _keys =
-        new Dictionary<byte[], ProbeKey>(new KeyComparer()).GetAlternateLookup<ReadOnlySpan<byte>>();
-
-    private readonly LinkedList<ProbeKey> _byUse = []; // The one that is idle longest first.
+    private readonly ProbeKeys _keys = new();
     private readonly ProbeDeadlines _deadlines = new();
     private readonly Queue<ProbeAlert> _alerts = [];
     private readonly byte[] _name = new byte[KeyReader.BytesMax];
     private EventDraft? _draft;
-    private Func<EncodedEvent>? _keep; // Keep, as a delegate that is created once.
-    private Func<EncodedEvent>? _copy; // Returns the present event.
-    private EncodedEvent? _kept; // Of the present event; null before a key needs it.
     private long _now = long.MinValue;
     private long _bytes;
 
     /// <summary>Gets the number of keys that are not in the first state, or count events there.</summary>
-    public int Count => _keys.Dictionary.Count;
+    public int Count => _keys.Count;
 
     /// <summary>Gets whether <see cref="TryRead"/> returns an alert.</summary>
     public bool HasAlerts => _alerts.Count > 0;
@@ -41,38 +35,37 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
     /// <param name="number">Which of the events of the probe it is (<see cref="PossibleEvents"/>).</param>
     /// <param name="view">The event.</param>
     /// <param name="now">The time. If it is earlier than before, no time has passed.</param>
-    /// <param name="copy">Returns the event as an alert may show it; called only if it is needed.</param>
-    public void Take(int number, in EventView view, long now, Func<EncodedEvent> copy)
+    /// <param name="show">Returns the event as an alert may show it; called only if it is needed. The table copies what it keeps.</param>
+    public void Take(int number, in EventView view, long now, Func<EncodedEvent> show)
     {
-        ArgumentNullException.ThrowIfNull(copy);
+        ArgumentNullException.ThrowIfNull(show);
         var length = KeyReader.Read(view, probe.Key.AsSpan(), _name);
         if (length < 0) return;
         _now = Math.Max(_now, now);
         var name = _name.AsSpan(0, length);
-        if (_keys.TryGetValue(name, out var key) && key.Deadline <= _now)
+        var key = _keys.Find(name);
+        if (key?.Deadline <= _now)
         {
             Expire(key);
-            _keys.TryGetValue(name, out key);
+            key = _keys.Find(name);
         }
 
-        if (key is not null) Touch(key);
+        if (key is not null) _keys.Touch(key);
         var state = key?.State ?? 0;
         var step = probe.States[state].Steps[number];
         if (step is null)
         {
-            Raise(key ?? Add(name), copy());
+            Raise(key ?? Add(name), show().Copy());
         }
         else if (step.Next != state)
         {
             key ??= Add(name);
-            (_copy, _kept) = (copy, null);
-            _keep ??= Keep;
-            if (IsReached(key, step, view, _keep)) Enter(key, step.Next, _keep);
+            Step(key, step, view, show);
         }
 
-        while (_bytes > bytesMax && _byUse.First is { } idle)
+        while (_bytes > bytesMax && _keys.Oldest is { } idle)
         {
-            Remove(idle.Value);
+            Remove(idle);
             Forgotten++;
         }
     }
@@ -87,10 +80,18 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
     /// <summary>Returns the next alert.</summary>
     public bool TryRead(out ProbeAlert alert) => _alerts.TryDequeue(out alert);
 
-    private EncodedEvent Keep() => _kept ??= KeptEvent.Of(_copy!(), ref _draft);
+    private void Step(ProbeKey key, ProbeStep step, in EventView view, Func<EncodedEvent> show)
+    {
+        var isFirst = key.First is null;
+        if (!IsReached(key, step, view, show)) return;
+        if (step.Next != 0 && key.First is null) SetFirst(key, show());
+        // Only a time-out needs the last event later.
+        var needsLast = probe.States[step.Next].After is { Next: null };
+        Enter(key, step.Next, !needsLast ? null : isFirst ? key.First : KeptEvent.Of(show(), ref _draft).Copy());
+    }
 
     /// <summary>Counts an event that leads on only after some others, and returns whether it is the last of them.</summary>
-    private bool IsReached(ProbeKey key, ProbeStep step, in EventView view, Func<EncodedEvent> copy)
+    private bool IsReached(ProbeKey key, ProbeStep step, in EventView view, Func<EncodedEvent> show)
     {
         if (step.Times == 1) return true;
         var isFirst = key.State == 0 && key.Counted == 0;
@@ -112,12 +113,12 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
             return false;
         }
 
-        SetFirst(key, copy());
+        SetFirst(key, show());
         SetDeadline(key);
         return key.Counted >= step.Times;
     }
 
-    private void Enter(ProbeKey key, int state, Func<EncodedEvent> copy)
+    private void Enter(ProbeKey key, int state, EncodedEvent? last)
     {
         _bytes -= key.Bytes;
         key.Enter(state);
@@ -128,9 +129,7 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
             return;
         }
 
-        if (key.First is null) SetFirst(key, copy());
-        // Only a time-out needs the event later.
-        if (probe.States[state].After is { Next: null }) SetLast(key, copy());
+        if (probe.States[state].After is { Next: null }) SetLast(key, last!);
         SetDeadline(key);
     }
 
@@ -140,7 +139,7 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
         var isWaiting = key.State != 0 || key.Counted > 0;
         var last = key.Last ?? key.First!; // Only waiting keys have one.
         if (!isWaiting || probe.States[key.State].After is not { } after) Rest(key);
-        else if (after.Next is { } next) Enter(key, next, () => last);
+        else if (after.Next is { } next) Enter(key, next, last);
         else Raise(key, last);
     }
 
@@ -158,6 +157,7 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
 
         _bytes -= key.Bytes;
         key.Enter(0);
+        key.ReleaseBuffer(); // The alert may refer to it.
         _bytes += key.Bytes;
         Rest(key);
     }
@@ -165,8 +165,14 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
     /// <summary>Removes a key that is as new. One that has raised an alert stays until it can raise the next one.</summary>
     private void Rest(ProbeKey key)
     {
-        if (key.QuietUntil <= _now) Remove(key);
-        else _deadlines.Set(key, key.QuietUntil);
+        if (key.QuietUntil <= _now)
+        {
+            Remove(key);
+            return;
+        }
+
+        key.ReleaseBuffer();
+        _deadlines.Set(key, key.QuietUntil);
     }
 
     private void SetDeadline(ProbeKey key)
@@ -177,8 +183,8 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
 
     private void SetFirst(ProbeKey key, EncodedEvent first)
     {
-        key.First = first;
-        _bytes += first.Length;
+        key.SetFirst(KeptEvent.Of(first, ref _draft));
+        _bytes += key.First!.Length;
     }
 
     private void SetLast(ProbeKey key, EncodedEvent last)
@@ -189,24 +195,14 @@ public sealed class ProbeTable(Probe probe, long bytesMax)
 
     private ProbeKey Add(ReadOnlySpan<byte> name)
     {
-        var key = new ProbeKey(name.ToArray());
-        _keys.Dictionary.Add(key.Name, key);
-        key.Use = _byUse.AddLast(key);
+        var key = _keys.Add(name);
         _bytes += key.Bytes;
         return key;
     }
 
-    private void Touch(ProbeKey key)
-    {
-        if (_byUse.Last == key.Use) return;
-        _byUse.Remove(key.Use!);
-        _byUse.AddLast(key.Use!);
-    }
-
     private void Remove(ProbeKey key)
     {
-        _keys.Remove(key.Name);
-        _byUse.Remove(key.Use!);
+        _keys.Remove(key);
         _deadlines.Remove(key);
         _bytes -= key.Bytes;
     }

@@ -22,12 +22,13 @@ public sealed class EdgeProbes
     private readonly Dictionary<Header, (RunningProbe, PossibleEvents)[]> _byHeader = []; // Most events do not matter to most probes.
     private readonly EventPipeline? _changes; // The steps that change what alerts show; null if there are none.
     private readonly EncodedEvent _encoded = new();
+    private readonly EncodedEvent _changed = new();
     private readonly EventDraft _shown = new();
     private readonly AlertEvent _alert;
     private readonly Func<EncodedEvent> _show;
     private bool _mayHaveAlerts;
     private EncodedEvent _seen = new(); // The present event.
-    private EncodedEvent? _copy; // Of the present event, as alerts show it; null before the first probe needs it.
+    private bool _isChanged; // Whether _changed has the present event, as alerts show it.
 
     /// <summary>Creates the probes with empty states.</summary>
     /// <param name="probes">The probes.</param>
@@ -75,7 +76,7 @@ public sealed class EdgeProbes
         var header = Header.Of(one, view);
         if (!_byHeader.TryGetValue(header, out var probes)) probes = ChooseProbes(header, view);
         if (probes.Length == 0) return;
-        (_seen, _copy) = (one, null);
+        (_seen, _isChanged) = (one, false);
         var isReplayed = (view.Flags & EventFlags.Replayed) != 0;
         foreach (var (probe, events) in probes)
         {
@@ -120,13 +121,13 @@ public sealed class EdgeProbes
 
     private EncodedEvent Show()
     {
-        if (_copy is not null) return _copy;
-        if (_changes is null) return _copy = _seen.Copy();
+        if (_changes is null) return _seen;
+        if (_isChanged) return _changed;
         _seen.CopyTo(_shown);
         _changes.Take(_shown, default);
-        _copy = new();
-        _copy.Set(_shown);
-        return _copy;
+        _changed.Set(_shown);
+        _isChanged = true;
+        return _changed;
     }
 
     /// <summary>Everything on which conditions of headers depend. Parsers create their words once, so references are enough.</summary>

@@ -14,6 +14,7 @@ public sealed class ProbeTableTests
     private const long Second = 1_000_000_000;
 
     private readonly EventDraft _draft = new();
+    private readonly EncodedEvent _seen = new();
     private PossibleEvents? _events;
 
     [Fact]
@@ -94,10 +95,23 @@ public sealed class ProbeTableTests
     }
 
     [Fact]
+    public void An_alert_keeps_its_events_when_its_key_is_reused()
+    {
+        var table = Open("shut: {allow: {badge: open}}\n  open: {allow: {badge: open}}", bytesMax: 1_000);
+        Take(table, "badge", 1, host: "a");
+        Take(table, "opened", 2, host: "a");
+        for (var i = 3; i < 20; i++) Take(table, "badge", i, host: $"h{i}");
+        Assert.Equal(["badge 1", "opened 2"], AllLines(table));
+
+        Take(table, "opened", 20, host: "h19"); // A reused key is not suppressed by the alert of its predecessor.
+        Assert.Equal(["badge 19", "opened 20"], AllLines(table));
+    }
+
+    [Fact]
     public void Deadlines_that_move_do_not_fill_the_memory()
     {
         var deadlines = new ProbeDeadlines();
-        var keys = Enumerable.Range(0, 10).Select(i => new ProbeKey([(byte)i])).ToList();
+        var keys = Enumerable.Range(0, 10).Select(_ => new ProbeKey()).ToList();
         for (var i = 0; i < 10_000; i++)
         {
             deadlines.Set(keys[i % 10], 1_000_000 - i);
@@ -114,7 +128,7 @@ public sealed class ProbeTableTests
     public void Deadlines_end_at_their_time_however_they_were_moved_and_removed()
     {
         var (deadlines, random, expected) = (new ProbeDeadlines(), new Random(1), new Dictionary<ProbeKey, long>());
-        var keys = Enumerable.Range(0, 50).Select(i => new ProbeKey([(byte)i])).ToList();
+        var keys = Enumerable.Range(0, 50).Select(_ => new ProbeKey()).ToList();
         for (var now = 0L; now < 10_000; now++)
         {
             var (moved, removed) = (keys[random.Next(keys.Count)], keys[random.Next(keys.Count)]);
@@ -163,8 +177,7 @@ public sealed class ProbeTableTests
     {
         var line = Encoding.UTF8.GetBytes($"<13>Dec  1 10:00:00 {host} doord: {what} {second}");
         ParserSet.Standard.Translator.Translate(line, new ReceiveContext(), _draft);
-        var seen = new EncodedEvent();
-        seen.Set(_draft);
-        if (_events!.NumberOf(seen.View) is { } number) table.Take(number, seen.View, second * Second, () => seen);
+        _seen.Set(_draft);
+        if (_events!.NumberOf(_seen.View) is { } number) table.Take(number, _seen.View, second * Second, () => _seen);
     }
 }
