@@ -5,6 +5,7 @@ public static class Bench
 {
     private static readonly (string Name, Func<BenchRun, CancellationToken, Task<IReadOnlyList<BenchRow>>> Run)[] All =
     [
+        (SustainedBenchmark.Name, SustainedBenchmark.RunAsync),
         ("parse", ParseBenchmark.RunAsync),
         ("parsers", ParsersBenchmark.RunAsync),
         (IngestWay.Tcp.Name, (run, cancel) => IngestBenchmark.RunAsync(run, IngestWay.Tcp, cancel)),
@@ -29,38 +30,47 @@ public static class Bench
     public static IReadOnlyList<string> Names { get; } = [.. All.Select(benchmark => benchmark.Name)];
 
     /// <summary>Gets the names of other programs that can also be measured if they are installed.</summary>
-    public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name];
+    public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name, OpenSearch.Name];
+
+    /// <summary>Returns why a selection of benchmarks cannot measure the given peers; null if it can.</summary>
+    public static string? CheckPeers(IReadOnlyList<string> only, IReadOnlyList<string> peers) =>
+        peers.Contains(OpenSearch.Name) && !IsSelected(only, SustainedBenchmark.Name)
+            ? $"--peer {OpenSearch.Name} is only compared with {SustainedBenchmark.Name}; add --only {SustainedBenchmark.Name}."
+            : null;
 
     /// <summary>
-    /// Measures the machine, then the requested benchmarks in the order of <see cref="Names"/>. Another program is measured right after
-    /// each of our inputs, with the same protocol; if none was requested, with TCP.
+    /// Measures the machine, then the requested benchmarks in the order of <see cref="Names"/>. Peers are measured as part of
+    /// <c>sustained</c>. rsyslog also follows each of our inputs, with the same protocol; if none of these was requested, with TCP.
     /// </summary>
     /// <exception cref="BenchException">A measurement failed.</exception>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRequest request, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(request);
         var rsyslog = request.Peers.Contains(Rsyslog.Name) ? Rsyslog.Find() : null; // First, as the rest takes minutes.
+        var openSearch = request.Peers.Contains(OpenSearch.Name) ? OpenSearch.Find() : default((string, string)?);
         request.Progress("machine: memory copy, SHA-256, loopback TCP, TLS 1.3");
         var machine = await MachineLimits.MeasureAsync(cancel);
-        var run = new BenchRun(request, machine, rsyslog);
+        var run = new BenchRun(request, machine, rsyslog, openSearch);
         var rows = new List<BenchRow>(machine.Rows);
         foreach (var (name, benchmark) in All)
         {
-            if (request.Only.Count > 0 && !request.Only.Contains(name)) continue;
-            rows.AddRange(await benchmark(run, cancel));
+            if (IsSelected(request.Only, name)) rows.AddRange(await benchmark(run, cancel));
         }
 
         if (rsyslog is not null && !rows.Exists(row => row.Name.StartsWith("peer ", StringComparison.Ordinal)))
             rows.Add(await RsyslogPeer.RunAsync(run, IngestWay.Tcp, cancel));
         return rows;
     }
+
+    private static bool IsSelected(IReadOnlyList<string> only, string name) => only.Count == 0 || only.Contains(name);
 }
 
 /// <summary>The common data of all benchmarks of one run.</summary>
 /// <param name="Request">The options.</param>
 /// <param name="Machine">The limits of the machine.</param>
 /// <param name="Rsyslog">The path of rsyslog; null if it is not measured.</param>
-internal sealed record BenchRun(BenchRequest Request, MachineLimits Machine, string? Rsyslog)
+/// <param name="OpenSearch">The installation of OpenSearch; null if it is not measured.</param>
+internal sealed record BenchRun(BenchRequest Request, MachineLimits Machine, string? Rsyslog, (string Home, string Java)? OpenSearch)
 {
     /// <summary>Gets the shortest warm-up. The JIT compiler needs some seconds to find the most used code.</summary>
     public TimeSpan WarmUp { get; } = TimeSpan.FromSeconds(Math.Clamp(Request.Seconds, 2, 6));

@@ -16,6 +16,7 @@ internal sealed class BenchDomain : IDisposable
 {
     private const int DiskLimitMebibytes = 8 * 1024;
     private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan StartTimePerNode = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan StopTime = TimeSpan.FromSeconds(8);
 
@@ -31,17 +32,20 @@ internal sealed class BenchDomain : IDisposable
     /// <summary>Gets the domain description.</summary>
     public DomainDescription Domain { get; }
 
-    /// <summary>Gets the settings of the only edge.</summary>
+    /// <summary>Gets the settings of the first edge.</summary>
     public NodeOptions Edge => _options[Domain.Edges[0].Id];
 
-    /// <summary>Gets the address for live syslog over TCP.</summary>
-    public IPEndPoint Syslog => EdgeOptions.Of(Edge).Inputs
-        .OfType<SyslogTcpOptions>()
-        .First(listener => listener.Messages.Mode == InputMode.Live)
-        .Address;
+    /// <summary>Gets the address of the first edge for live syslog over TCP.</summary>
+    public IPEndPoint Syslog => SyslogOf(Edge.Id);
 
     /// <summary>Gets the ids of the replicas.</summary>
     public IReadOnlyList<string> Replicas => [.. Domain.Replicas.Select(node => node.Id)];
+
+    /// <summary>Returns the address of an edge for live syslog over TCP.</summary>
+    public IPEndPoint SyslogOf(string edge) => EdgeOptions.Of(_options[edge]).Inputs
+        .OfType<SyslogTcpOptions>()
+        .First(listener => listener.Messages.Mode == InputMode.Live)
+        .Address;
 
     /// <summary>Returns the work of this domain for a measurement.</summary>
     /// <param name="done">Returns the amount of work since the start.</param>
@@ -79,19 +83,33 @@ internal sealed class BenchDomain : IDisposable
     /// <summary>Creates a domain with one edge, without starting any node.</summary>
     public static BenchDomain Create(BenchRequest request, int replicas, int relays, ChannelPaths paths, int gateways = 0)
     {
-        using var ports = new FreePorts();
-        var directory = Directory.CreateTempSubdirectory("massif-bench-").FullName;
-        var errors = DomainMaker.Create(directory, new()
+        var made = Create(request, new()
         {
             Name = "bench",
             Replicas = replicas,
             Relays = relays,
             Gateways = gateways,
             Paths = paths,
-            PickPort = ports.Next,
             DiskLimitMebibytes = DiskLimitMebibytes,
             RulesText = request.RulesText.Replace("mode: simulated", "mode: on", StringComparison.Ordinal), // Blocks are measured, too.
         });
+        if (!request.HasArchive)
+            foreach (var core in made.Replicas) made.Change(core, "\ncore:\n", "\ncore:\n  archive:\n    enabled: false\n");
+        return made;
+    }
+
+    /// <summary>Creates the domain of <c>massif init</c> on free ports, without starting any node. Null keeps a default.</summary>
+    public static BenchDomain CreateDefault(BenchRequest request, int? edges = null, int? replicas = null)
+    {
+        var defaults = new DomainMakerOptions { RulesText = request.RulesText };
+        return Create(request, defaults with { Edges = edges ?? defaults.Edges, Replicas = replicas ?? defaults.Replicas });
+    }
+
+    private static BenchDomain Create(BenchRequest request, DomainMakerOptions options)
+    {
+        using var ports = new FreePorts();
+        var directory = Directory.CreateTempSubdirectory("massif-bench-").FullName;
+        var errors = DomainMaker.Create(directory, options with { PickPort = ports.Next });
         var (domain, domainErrors) = errors.Count > 0 ? (null, errors) : DomainDescription.Load(Path.Combine(directory, "domain.yaml"));
         if (domain is null)
         {
@@ -100,8 +118,6 @@ internal sealed class BenchDomain : IDisposable
         }
 
         var made = new BenchDomain(request.Launch, directory, domain);
-        if (!request.HasArchive)
-            foreach (var core in made.Replicas) made.Change(core, "\ncore:\n", "\ncore:\n  archive:\n    enabled: false\n");
         foreach (var node in domain.Nodes) made._options.Add(node.Id, NodeOptions.Load(made.NodeFile(node.Id), EdgeOptions.Read).Options!);
         return made;
     }
@@ -134,6 +150,14 @@ internal sealed class BenchDomain : IDisposable
         return address;
     }
 
+    /// <summary>Starts all nodes, and returns the time until the last one was ready.</summary>
+    public async Task<TimeSpan> StartAllAsync(CancellationToken cancel)
+    {
+        var began = Stopwatch.GetTimestamp();
+        await StartAsync(Domain.Nodes.Select(node => node.Id), untilReady: true, cancel);
+        return Stopwatch.GetElapsedTime(began);
+    }
+
     /// <summary>Starts nodes, also after a kill, and waits until each answers or is ready.</summary>
     public async Task StartAsync(IEnumerable<string> nodes, bool untilReady, CancellationToken cancel)
     {
@@ -152,7 +176,7 @@ internal sealed class BenchDomain : IDisposable
             while (!await AnswersAsync(id, untilReady ? "readyz" : "metrics", cancel))
             {
                 var process = _processes[id];
-                if (process.ProcessId is null || watch.Elapsed > StartTime)
+                if (process.ProcessId is null || watch.Elapsed > StartTime + (started.Count * StartTimePerNode))
                     throw new BenchException($"{id} did not start: {process.LastWords()}");
                 await Task.Delay(50, cancel);
             }
@@ -171,13 +195,10 @@ internal sealed class BenchDomain : IDisposable
             {
                 return MetricsText.Parse(await _http.GetStringAsync(Local(id, "metrics"), cancel));
             }
-            catch (HttpRequestException silent) when (_processes[id].ProcessId is null || watch.Elapsed > AnswerTime)
+            catch (Exception failure) when (IsNoResponse(failure))
             {
-                throw new BenchException($"{id} does not respond: {silent.Message} {_processes[id].LastWords()}");
-            }
-            catch (HttpRequestException)
-            {
-                // Another attempt follows.
+                if (_processes[id].ProcessId is null || watch.Elapsed > AnswerTime)
+                    throw new BenchException($"{id} does not respond: {failure.Message} {_processes[id].LastWords()}");
             }
         }
     }
@@ -232,11 +253,14 @@ internal sealed class BenchDomain : IDisposable
             using var answer = await _http.GetAsync(Local(id, path), cancel);
             return answer.IsSuccessStatusCode;
         }
-        catch (HttpRequestException)
+        catch (Exception failure) when (IsNoResponse(failure))
         {
             return false;
         }
     }
+
+    private static bool IsNoResponse(Exception failure) =>
+        failure is HttpRequestException or TaskCanceledException { InnerException: TimeoutException };
 
     private Uri Local(string id, string path) => new($"http://{_options[id].HttpListen}/{path}");
 }

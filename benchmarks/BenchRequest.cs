@@ -21,7 +21,7 @@ public sealed record BenchRequest
     /// <summary>Gets whether the cores keep an archive for search, which all of them write to the disk of this machine.</summary>
     public bool HasArchive { get; init; } = true;
 
-    /// <summary>Gets the lines for <c>archive</c>; null for those of the other benchmarks.</summary>
+    /// <summary>Gets the lines for <c>archive</c>; null for generated ones.</summary>
     public IReadOnlyList<string>? ArchiveLines { get; init; }
 
     /// <summary>Gets the rules of the replicas (YAML).</summary>

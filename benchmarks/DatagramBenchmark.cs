@@ -41,9 +41,9 @@ internal static class DatagramBenchmark
             () => DatagramReceiver.Listens(rsyslog.Listener) ? true : throw new SocketException((int)SocketError.ConnectionRefused),
             cancel);
         var work = new Workload(
-            () => Task.FromResult(rsyslog.WrittenBytes / SyslogLines.LineBytes), () => Task.FromResult(rsyslog.Used()));
+            () => Task.FromResult(rsyslog.WrittenBytes / SyslogLines.LineBytes), () => Task.FromResult(rsyslog.Server.Used()));
         using var receiver = new DatagramReceiver(rsyslog.Listener, work);
-        return await MeasureAsync(run, name, receiver, rsyslog.Memory, cancel);
+        return await MeasureAsync(run, name, receiver, rsyslog.Server.Memory, cancel);
     }
 
     private static async Task<IReadOnlyList<BenchRow>> MeasureAsync(

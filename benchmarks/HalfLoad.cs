@@ -1,7 +1,4 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Net.Sockets;
-using Massif.Client;
 
 namespace Massif.Benchmarks;
 
@@ -11,7 +8,6 @@ internal static class HalfLoad
     /// <summary>Number of alarms, the smallest for which one alarm is one percent.</summary>
     private const int Alarms = 100;
 
-    private const string FirstProbes = "198.19.";
     private static readonly TimeSpan ProbeEveryMin = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan LastAlarmTime = TimeSpan.FromSeconds(30);
 
@@ -43,24 +39,19 @@ internal static class HalfLoad
         using var client = new OperatorClient(domain);
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         await socket.ConnectAsync(domain.Syslog, cancel);
-        var probes = new Probes();
+        var probes = new AlarmProbes(Alarms);
         var pacing = Load.SteadyAsync(sender, perSecond, stop.Token);
         var reading = probes.ReadAsync(client.Voting, stop.Token);
         IReadOnlyList<BenchRow> order;
         try
         {
             await Task.Delay(run.WarmUp, stop.Token); // After this, events sent at full load are processed.
-            for (var i = 0; !probes.HasBegun; i++)
-            {
-                await probes.SendAsync(socket, $"{FirstProbes}{i / 250}.{(i % 250) + 1}", stop.Token);
-                await Task.Delay(every, stop.Token);
-            }
-
+            await probes.BeginAsync(socket, every, stop.Token);
             var delay = await OrderDelay.BeginAsync(domain, stop.Token);
             for (var i = 0; i < Alarms; i++)
             {
-                blocks?.Expect($"198.18.0.{i + 1}");
-                await probes.SendAsync(socket, $"198.18.0.{i + 1}", stop.Token);
+                blocks?.Expect(AlarmProbes.AddressOf(i));
+                await probes.SendAsync(socket, AlarmProbes.AddressOf(i), stop.Token);
                 await Task.Delay(every, stop.Token);
             }
 
@@ -93,51 +84,4 @@ internal static class HalfLoad
         BenchRow.OfTime($"{name} at half load: alarm to block in nftables, p50", Measurement.Quantile(times, 0.5)),
         BenchRow.OfTime($"{name} at half load: alarm to block in nftables, p99", Measurement.Quantile(times, 0.99)),
     ];
-
-    /// <summary>Sends lines that raise one alarm each, and receives the alarms.</summary>
-    private sealed class Probes
-    {
-        private readonly ConcurrentDictionary<string, long> _sentAt = new();
-        private readonly Dictionary<string, long> _alarmAt = [];
-        private volatile bool _hasBegun;
-
-        /// <summary>Gets whether an alarm has arrived, which shows that the client is connected to enough replicas.</summary>
-        public bool HasBegun => _hasBegun;
-
-        /// <summary>Gets the times in milliseconds; read them after the reader has ended.</summary>
-        public List<double> Times { get; } = [];
-
-        public async Task SendAsync(Socket socket, string address, CancellationToken cancel)
-        {
-            _sentAt[address] = Stopwatch.GetTimestamp();
-            await socket.SendAsync(SyslogLines.FailedLogins(address, 5), cancel);
-        }
-
-        /// <summary>Returns how many of the addresses with an alarm are blocked.</summary>
-        public int Blocked(BlockWatch blocks) => _alarmAt.Keys.Count(address => blocks.BlockedAt(address) is not null);
-
-        /// <summary>Returns the times from each alarm to its block, in milliseconds; 0 if the block came first.</summary>
-        public List<double> TimesToBlock(BlockWatch blocks) => [.. _alarmAt.Select(one =>
-            Math.Max(0, Stopwatch.GetElapsedTime(one.Value, blocks.BlockedAt(one.Key)!.Value).TotalMilliseconds))];
-
-        public async Task ReadAsync(VotingClient client, CancellationToken cancel)
-        {
-            await foreach (var entry in client.TailAsync(TailKind.Alarms, cancel))
-            {
-                if (entry.Json is null) continue; // A change in the state of a replica.
-                foreach (var (_, address) in AlarmInfo.Parse(entry.Json).Key)
-                {
-                    if (!_sentAt.TryRemove(address, out var at)) continue;
-                    _hasBegun = true;
-                    if (!address.StartsWith(FirstProbes, StringComparison.Ordinal))
-                    {
-                        Times.Add(Stopwatch.GetElapsedTime(at).TotalMilliseconds);
-                        _alarmAt.Add(address, Stopwatch.GetTimestamp());
-                    }
-                }
-
-                if (Times.Count == Alarms) return;
-            }
-        }
-    }
 }

@@ -37,6 +37,24 @@ internal static class Load
         }
     }
 
+    /// <summary>Sends while waiting for a result. A failure of the sender ends the wait, and the end of the wait stops the sender.</summary>
+    public static async Task<T> UntilAsync<T>(
+        Func<CancellationToken, Task> send, Func<CancellationToken, Task<T>> wait, CancellationToken cancel)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var (sending, waiting) = (send(stop.Token), wait(stop.Token));
+        try
+        {
+            await await Task.WhenAny(sending, waiting);
+            return await waiting;
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await Task.WhenAll(sending, waiting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
     /// <summary>Does something under a load, which ends with it.</summary>
     public static async Task<T> DuringAsync<T>(Func<CancellationToken, Task> load, Func<Task<T>> work, CancellationToken cancel)
     {

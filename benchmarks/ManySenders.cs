@@ -9,29 +9,16 @@ internal sealed class ManySenders : IDisposable
 {
     private const int LinesOfEach = 16;
 
-    private readonly List<(Socket Socket, byte[] Lines)> _machines = [];
+    private readonly Connections _connections;
+    private readonly List<(Socket Socket, byte[] Lines)> _machines;
     private readonly Thread _thread;
     private volatile bool _stop;
 
     /// <summary>Connects all and starts.</summary>
     public ManySenders(IPEndPoint listener, int count)
     {
-        try
-        {
-            for (var i = 0; i < count; i++)
-            {
-                var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-                _machines.Add((socket, LinesOf(i)));
-                socket.Bind(new IPEndPoint(new IPAddress([127, 1, (byte)(i / 250), (byte)((i % 250) + 1)]), 0));
-                socket.Connect(listener);
-            }
-        }
-        catch
-        {
-            Close();
-            throw;
-        }
-
+        _connections = new(Enumerable.Repeat(listener, count));
+        _machines = [.. _connections.Sockets.Select((socket, i) => (socket, LinesOf(i)))];
         _thread = new(Run) { IsBackground = true, Name = "bench senders" };
         _thread.Start();
     }
@@ -40,7 +27,7 @@ internal sealed class ManySenders : IDisposable
     public void Dispose()
     {
         _stop = true;
-        Close(); // Ends a waiting send.
+        _connections.Dispose(); // Ends a waiting send.
         _thread.Join();
     }
 
@@ -49,8 +36,6 @@ internal sealed class ManySenders : IDisposable
         var lines = Enumerable.Range(machine * LinesOfEach, LinesOfEach).Select(i => SyslogLines.All[i % SyslogLines.All.Count] + "\n");
         return Encoding.UTF8.GetBytes(string.Concat(lines).Replace(" web-1 ", $" web-{machine + 1} ", StringComparison.Ordinal));
     }
-
-    private void Close() => _machines.ForEach(machine => machine.Socket.Dispose());
 
     private void Run()
     {

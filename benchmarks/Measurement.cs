@@ -52,9 +52,14 @@ internal readonly record struct Measurement(
         }
 
         if (last <= first) throw new BenchException("there was no progress during the measurement");
-        var (done, after) = (last - first, await work.Used());
+        return Between(before, await work.Used(), last - first, Median(rates));
+    }
+
+    /// <summary>Returns a rate with the costs of the work that was done between two readings.</summary>
+    public static Measurement Between(Usage before, Usage after, double done, double perSecond)
+    {
         var byNode = after.Cpu.ToDictionary(node => node.Key, node => (node.Value - before.Cpu[node.Key]).TotalMicroseconds / done);
-        return new(Median(rates), byNode, (after.WireBytes - before.WireBytes) / done, (after.DiskBytes - before.DiskBytes) / done);
+        return new(perSecond, byNode, (after.WireBytes - before.WireBytes) / done, (after.DiskBytes - before.DiskBytes) / done);
     }
 
     /// <summary>Returns the median; for an even number of values, the lower one of the middle.</summary>

@@ -16,10 +16,12 @@ internal sealed class Rsyslog : IDisposable
     private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(10);
 
     private readonly string _directory;
-    private readonly Process _process;
 
-    private Rsyslog(string directory, Process process, IPEndPoint listener) =>
-        (_directory, _process, Listener) = (directory, process, listener);
+    private Rsyslog(string directory, PeerProcess server, IPEndPoint listener) =>
+        (_directory, Server, Listener) = (directory, server, listener);
+
+    /// <summary>Gets its process.</summary>
+    public PeerProcess Server { get; }
 
     /// <summary>Gets the address of its only input.</summary>
     public IPEndPoint Listener { get; }
@@ -32,8 +34,7 @@ internal sealed class Rsyslog : IDisposable
     public static string Find()
     {
         // Daemons are in sbin, which is not in the PATH of a user on some systems.
-        string[] places = [.. (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator), "/usr/sbin", "/usr/local/sbin"];
-        return places.Select(place => Path.Combine(place, Program)).FirstOrDefault(File.Exists)
+        return PeerProcess.Find(Program, "/usr/sbin", "/usr/local/sbin")
             ?? throw new BenchException($"{Program} is not installed; on Debian and Ubuntu: apt-get install rsyslog rsyslog-gnutls rsyslog-relp");
     }
 
@@ -43,11 +44,7 @@ internal sealed class Rsyslog : IDisposable
         var (directory, listener) = (Directory.CreateTempSubdirectory("massif-bench-").FullName, FreeAddress());
         var file = Path.Combine(directory, "rsyslog.conf");
         File.WriteAllText(file, Configuration(way, listener, directory));
-        var start = new ProcessStartInfo("/bin/sh");
-        string[] command = [program, "-n", "-f", file, "-i", Path.Combine(directory, "pid")];
-        string[] arguments = ["-c", "exec \"$@\" >>\"$0\" 2>&1", LogIn(directory), .. command];
-        foreach (var argument in arguments) start.ArgumentList.Add(argument);
-        return new(directory, Process.Start(start) ?? throw new BenchException($"{program} did not start"), listener);
+        return new(directory, new(Name, directory, [program, "-n", "-f", file, "-i", Path.Combine(directory, "pid")]), listener);
     }
 
     /// <summary>Connects as soon as it listens.</summary>
@@ -60,37 +57,19 @@ internal sealed class Rsyslog : IDisposable
             {
                 return connect();
             }
-            catch (SocketException) when (!_process.HasExited && watch.Elapsed < StartTime)
+            catch (SocketException) when (!Server.HasExited && watch.Elapsed < StartTime)
             {
                 // It does not listen yet.
             }
             catch (Exception failure) when (failure is SocketException or IOException)
             {
-                throw new BenchException($"{Program} did not start: {failure.Message} {LastWords()}");
+                throw new BenchException($"{Program} did not start: {failure.Message} {Server.LastWords()}");
             }
         }
     }
 
-    /// <summary>Returns the CPU time that it has used.</summary>
-    /// <exception cref="BenchException">It has ended.</exception>
-    public Usage Used()
-    {
-        if (_process.HasExited) throw new BenchException($"{Program} exited unexpectedly: {LastWords()}");
-        _process.Refresh();
-        return new(new Dictionary<string, TimeSpan> { [Name] = _process.TotalProcessorTime });
-    }
-
-    /// <summary>Returns its largest memory in MiB.</summary>
-    public Dictionary<string, double> Memory() => new() { [Name] = Math.Round(_process.PeakWorkingSet64 / 1048576.0, 1) };
-
     /// <inheritdoc />
-    public void Dispose()
-    {
-        if (!_process.HasExited) _process.Kill();
-        _process.WaitForExit();
-        _process.Dispose();
-        Directory.Delete(_directory, recursive: true);
-    }
+    public void Dispose() => Server.Dispose();
 
     /// <summary>Uses a template that writes each line as received, so that the length of the file counts the lines.</summary>
     private static string Configuration(IngestWay way, IPEndPoint listener, string directory)
@@ -119,9 +98,4 @@ internal sealed class Rsyslog : IDisposable
     }
 
     private static string WrittenIn(string directory) => Path.Combine(directory, "written");
-
-    private static string LogIn(string directory) => Path.Combine(directory, "output.log");
-
-    private string LastWords() =>
-        File.Exists(LogIn(_directory)) ? string.Join(Environment.NewLine, File.ReadLines(LogIn(_directory)).TakeLast(5)) : "";
 }

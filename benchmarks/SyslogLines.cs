@@ -17,7 +17,7 @@ internal readonly record struct LineBlock(ReadOnlyMemory<byte> Bytes, int Lines)
 /// <param name="Events">The number of its events.</param>
 internal readonly record struct PublishedBatch(PackedBatch Batch, int Events);
 
-/// <summary>The traffic of all benchmarks: lines of a real sshd from <c>samples/sshd-*.log</c>, in order, repeated without end.</summary>
+/// <summary>The traffic of most benchmarks: lines of a real sshd from <c>samples/sshd-*.log</c>, in order, repeated without end.</summary>
 internal static class SyslogLines
 {
     private const int BlockBytesMax = 32 * 1024;

@@ -9,6 +9,7 @@ internal sealed class SyslogSender : ILineSender
 {
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
     private readonly SslStream? _tls;
+    private readonly Func<LineBlock> _next;
     private readonly Thread _thread;
     private readonly Lock _gate = new();
     private readonly ManualResetEventSlim _mayGo = new(true);
@@ -20,8 +21,11 @@ internal sealed class SyslogSender : ILineSender
     /// <param name="listener">The destination.</param>
     /// <param name="allowed">How many events it may send at first; see <see cref="Allow"/>.</param>
     /// <param name="hasTls">Whether the destination uses TLS.</param>
-    public SyslogSender(IPEndPoint listener, long allowed = long.MaxValue, bool hasTls = false)
+    /// <param name="next">Returns the next lines; null for <see cref="SyslogLines"/>.</param>
+    public SyslogSender(IPEndPoint listener, long allowed = long.MaxValue, bool hasTls = false, Func<LineBlock>? next = null)
     {
+        var index = 0;
+        _next = next ?? (() => SyslogLines.Blocks[index++ % SyslogLines.Blocks.Count]);
         _allowed = allowed;
         try
         {
@@ -87,10 +91,10 @@ internal sealed class SyslogSender : ILineSender
     {
         try
         {
-            for (var next = 0; !_stop;)
+            while (!_stop)
             {
                 _mayGo.Wait();
-                var block = SyslogLines.Blocks[next++ % SyslogLines.Blocks.Count];
+                var block = _next();
                 Send(block.Bytes.Span);
                 lock (_gate)
                 {

@@ -19,13 +19,13 @@ internal static class BenchCommand
         };
         var peer = new Option<string[]>("--peer")
         {
-            Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Bench.Peers)}.",
+            Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Bench.Peers)}. Repeatable.",
             HelpName = "PROGRAM",
             AllowMultipleArgumentsPerToken = true,
         };
         var seconds = new Option<int>("--seconds")
         {
-            Description = "Duration of each measurement in seconds, after a warm-up.",
+            Description = "Duration of each measurement in seconds, after a warm-up. sustained sends 500,000 events for each second.",
             HelpName = "N",
             DefaultValueFactory = _ => 8,
         };
@@ -37,11 +37,11 @@ internal static class BenchCommand
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
-                "per core.",
+                "per core. Does not apply to sustained.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
-            Description = "Log file for the archive and correlate benchmarks. Default: the lines used by the other benchmarks.",
+            Description = "Log file for the archive and correlate benchmarks. Default: built-in lines of several formats.",
             HelpName = "FILE",
         }.AcceptExistingOnly();
         var rules = new Option<FileInfo>("--rules")
@@ -75,6 +75,11 @@ internal static class BenchCommand
         {
             only, peer, seconds, noArchive, archiveLines, rules, json,
         };
+        command.Validators.Add(result =>
+        {
+            string[] Values(Option option) => [.. result.GetResult(option)?.Tokens.Select(token => token.Value) ?? []];
+            if (Bench.CheckPeers(Values(only), Values(peer)) is { } error) result.AddError(error);
+        });
         command.SetAction((parse, cancel) =>
         {
             var request = new BenchRequest
@@ -92,6 +97,7 @@ internal static class BenchCommand
         });
         return command.WithExamples(
             "massif bench  # run all benchmarks (about ten minutes)",
+            "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",
             "massif bench --only whole-way --seconds 30 --json",
