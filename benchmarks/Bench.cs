@@ -3,6 +3,9 @@ namespace Massif.Benchmarks;
 /// <summary>Runs benchmarks. The same run also measures the limits of the machine.</summary>
 public static class Bench
 {
+    private const string Scale = "scale";
+    private const string Soak = "soak";
+
     private static readonly (string Name, Func<BenchRun, CancellationToken, Task<IReadOnlyList<BenchRow>>> Run)[] All =
     [
         (SustainedBenchmark.Name, SustainedBenchmark.RunAsync),
@@ -24,10 +27,16 @@ public static class Bench
         ("archive", ArchiveBenchmark.RunAsync),
         ("correlate", CorrelateBenchmark.RunAsync),
         ("members", MembersBenchmark.RunAsync),
+        ($"{Scale}-edges", ScaleBenchmark.EdgesAsync),
+        ($"{Scale}-cores", ScaleBenchmark.CoresAsync),
+        ($"{Scale}-connections", ScaleBenchmark.ConnectionsAsync),
+        ($"{Scale}-keys", KeysBenchmark.RunAsync),
+        ($"{Scale}-archive", ArchiveScaleBenchmark.RunAsync),
+        (Soak, SoakBenchmark.RunAsync),
     ];
 
-    /// <summary>Gets the names of the benchmarks.</summary>
-    public static IReadOnlyList<string> Names { get; } = [.. All.Select(benchmark => benchmark.Name)];
+    /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
+    public static IReadOnlyList<string> Names { get; } = [.. All.Select(benchmark => benchmark.Name), Scale];
 
     /// <summary>Gets the names of other programs that can also be measured if they are installed.</summary>
     public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name, OpenSearch.Name];
@@ -62,7 +71,12 @@ public static class Bench
         return rows;
     }
 
-    private static bool IsSelected(IReadOnlyList<string> only, string name) => only.Count == 0 || only.Contains(name);
+    /// <summary>Returns whether a benchmark runs. Those that take long run only on request.</summary>
+    internal static bool IsSelected(IReadOnlyList<string> only, string name)
+    {
+        var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
+        return only.Count == 0 ? group is not (Scale or Soak) : only.Contains(name) || only.Contains(group);
+    }
 }
 
 /// <summary>The common data of all benchmarks of one run.</summary>

@@ -164,9 +164,8 @@ internal sealed class BenchDomain : IDisposable
         var started = nodes.ToList();
         foreach (var id in started)
         {
-            var role = _options[id].Role.ToString().ToLowerInvariant();
             if (!_processes.ContainsKey(id))
-                _processes.Add(id, _launch(id, [role, "-c", NodeFile(id)], Path.Combine(_directory, "nodes", id, "output.log")));
+                _processes.Add(id, _launch(id, [RoleOf(id), "-c", NodeFile(id)], Path.Combine(_directory, "nodes", id, "output.log")));
             _processes[id].Start();
         }
 
@@ -208,8 +207,14 @@ internal sealed class BenchDomain : IDisposable
         (await Task.WhenAll(Replicas.Select(id => MetricsAsync(id, cancel)))).Min(metrics => metrics.Sum(metric));
 
     /// <summary>Returns the largest memory of each process in MiB.</summary>
-    public Dictionary<string, double> Memory() =>
-        _processes.ToDictionary(pair => pair.Key, pair => Math.Round(Read(pair.Value, p => p.PeakWorkingSet64) / 1048576.0, 1));
+    public Dictionary<string, double> Memory() => Mebibytes(process => process.PeakWorkingSet64);
+
+    /// <summary>Returns the current resident memory of each process in MiB.</summary>
+    public Dictionary<string, double> ResidentMemory() => Mebibytes(process => process.WorkingSet64);
+
+    /// <summary>Combines the values of all nodes that have the same role.</summary>
+    public Dictionary<string, double> ByRole(IReadOnlyDictionary<string, double> byNode, Func<IEnumerable<double>, double> combine) =>
+        byNode.GroupBy(node => RoleOf(node.Key), node => node.Value).ToDictionary(role => role.Key, role => combine(role));
 
     /// <inheritdoc />
     public void Dispose()
@@ -226,6 +231,11 @@ internal sealed class BenchDomain : IDisposable
         _http.Dispose();
         Directory.Delete(_directory, recursive: true);
     }
+
+    private string RoleOf(string id) => _options[id].Role.ToString().ToLowerInvariant();
+
+    private Dictionary<string, double> Mebibytes(Func<Process, long> bytes) =>
+        _processes.ToDictionary(pair => pair.Key, pair => Math.Round(Read(pair.Value, bytes) / 1048576.0, 1));
 
     private static T Read<T>(INodeProcess node, Func<Process, T> of)
     {

@@ -9,14 +9,23 @@ public sealed record BenchRequest
     /// <summary>Longest measurement of a value in seconds.</summary>
     public const int SecondsMax = 600;
 
-    /// <summary>Gets the names of the benchmarks to run; empty for all.</summary>
+    /// <summary>Default measurement of a value in seconds.</summary>
+    public const int SecondsDefault = 8;
+
+    /// <summary>Default duration of <c>soak</c> in seconds.</summary>
+    public const int SoakSecondsDefault = 30 * 60;
+
+    /// <summary>Gets the names of the benchmarks to run; empty for all but <c>scale</c> and <c>soak</c>.</summary>
     public IReadOnlyList<string> Only { get; init; } = [];
 
     /// <summary>Gets the names of installed programs to measure too; see <see cref="Bench.Peers"/>.</summary>
     public IReadOnlyList<string> Peers { get; init; } = [];
 
     /// <summary>Gets how long each value is measured after its warm-up, in seconds.</summary>
-    public int Seconds { get; init; } = 8;
+    public int Seconds { get; init; } = SecondsDefault;
+
+    /// <summary>Gets the duration of <c>soak</c> in seconds.</summary>
+    public int SoakSeconds { get; init; } = SoakSecondsDefault;
 
     /// <summary>Gets whether the cores keep an archive for search, which all of them write to the disk of this machine.</summary>
     public bool HasArchive { get; init; } = true;

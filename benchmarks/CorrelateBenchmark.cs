@@ -66,7 +66,7 @@ internal static class CorrelateBenchmark
     private static BenchRow Measure(BenchRun run, string name, RuleSet rules, List<byte[]> batches, CancellationToken cancel)
     {
         run.Request.Progress(name);
-        var alarms = new Alarms();
+        var alarms = new IgnoredAlarms();
         Pass(rules, batches, alarms); // The first pass is not counted: the compiler is busy.
         var costs = new List<double>();
         for (var slice = 0; slice < run.Slices; slice++)
@@ -82,7 +82,7 @@ internal static class CorrelateBenchmark
     }
 
     /// <summary>Gives all batches to an engine without state.</summary>
-    private static long Pass(RuleSet rules, List<byte[]> batches, Alarms alarms)
+    private static long Pass(RuleSet rules, List<byte[]> batches, IgnoredAlarms alarms)
     {
         var engine = new CorrelationEngine(rules);
         var seq = 0UL;
@@ -91,11 +91,4 @@ internal static class CorrelateBenchmark
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
-
-    private sealed class Alarms : ICorrelationOutput
-    {
-        public void OnAlarm(Alarm alarm)
-        {
-        }
-    }
 }

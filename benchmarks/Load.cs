@@ -37,7 +37,7 @@ internal static class Load
         }
     }
 
-    /// <summary>Sends while waiting for a result. A failure of the sender ends the wait, and the end of the wait stops the sender.</summary>
+    /// <summary>Sends while waiting for a result. A failed sender ends the wait, and the end of the wait stops the sender.</summary>
     public static async Task<T> UntilAsync<T>(
         Func<CancellationToken, Task> send, Func<CancellationToken, Task<T>> wait, CancellationToken cancel)
     {

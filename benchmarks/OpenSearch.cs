@@ -111,7 +111,7 @@ internal sealed class OpenSearch : IDisposable
         Server.Dispose();
     }
 
-    /// <summary>Builds a home directory that links to the installed code, so that the installation's data and settings stay untouched.</summary>
+    /// <summary>Builds a home directory that links to the installed code, so that the installation stays untouched.</summary>
     private static void WriteHome(string directory, string installed, int port)
     {
         foreach (var name in (string[])["config", "data", "temp", "plugins"]) Directory.CreateDirectory(Path.Combine(directory, name));

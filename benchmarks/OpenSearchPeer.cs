@@ -6,7 +6,7 @@ using Massif.Mis.Edge.Parsers;
 
 namespace Massif.Benchmarks;
 
-/// <summary>The installed OpenSearch with the lines of <c>sustained</c>, parsed beforehand: one shard, no replica, until all are counted.</summary>
+/// <summary>The installed OpenSearch with the lines of <c>sustained</c>, parsed beforehand: one shard and no replica.</summary>
 internal static class OpenSearchPeer
 {
     private const int EventsMax = 2_000_000; // As JSON, an event takes about a kilobyte of temporary disk space.

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Massif.Benchmarks;
 
-/// <summary>Blocks of events that are generated before a measurement. They are kept in a temporary file, so that none has to repeat.</summary>
+/// <summary>Blocks of events, generated before a measurement. They are kept in a temporary file, so none has to repeat.</summary>
 internal sealed class PreparedLoad : IDisposable
 {
     private readonly FileStream _file;

@@ -35,7 +35,8 @@ internal sealed class Rsyslog : IDisposable
     {
         // Daemons are in sbin, which is not in the PATH of a user on some systems.
         return PeerProcess.Find(Program, "/usr/sbin", "/usr/local/sbin")
-            ?? throw new BenchException($"{Program} is not installed; on Debian and Ubuntu: apt-get install rsyslog rsyslog-gnutls rsyslog-relp");
+            ?? throw new BenchException(
+                $"{Program} is not installed; on Debian and Ubuntu: apt-get install rsyslog rsyslog-gnutls rsyslog-relp");
     }
 
     /// <summary>Starts it with one input.</summary>
@@ -76,7 +77,8 @@ internal sealed class Rsyslog : IDisposable
     {
         var (certificate, key) = way.HasTls ? BenchCertificate.Write(directory) : default;
         var files = way.HasTls
-            ? $"""DefaultNetstreamDriverCAFile="{certificate}" DefaultNetstreamDriverCertFile="{certificate}" DefaultNetstreamDriverKeyFile="{key}" """
+            ? $"""DefaultNetstreamDriverCAFile="{certificate}" DefaultNetstreamDriverCertFile="{certificate}" """
+                + $"""DefaultNetstreamDriverKeyFile="{key}" """
             : "";
         var input = way.RsyslogModule.Split('"')[1];
         return string.Create(

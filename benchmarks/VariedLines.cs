@@ -25,7 +25,7 @@ internal enum LineFormat
     Unparsed,
 }
 
-/// <summary>Generates syslog lines with random addresses, ports, IDs, users and hosts. The same seed and time give the same lines.</summary>
+/// <summary>Generates syslog lines with random addresses, ports, IDs, users and hosts. The seed and time determine them.</summary>
 internal sealed class VariedLines(int seed)
 {
     /// <summary>The number of user names.</summary>
@@ -128,14 +128,13 @@ internal sealed class VariedLines(int seed)
     private int Sshd(Span<byte> text)
     {
         var (process, user, kind) = (ProcessId(), User(), _random.Next(5));
-        var (before, after) = kind switch
+        var (before, after, end) = kind switch
         {
-            < 2 => ("Failed password for", " from"),
-            < 4 => ("Accepted publickey for", " from"),
-            _ => ("Disconnected from user", ""),
+            < 2 => ("Failed password for", " from", " ssh2"),
+            < 4 => ("Accepted publickey for", " from", " ssh2"),
+            _ => ("Disconnected from user", "", ""),
         };
-        Utf8.TryWrite(
-            text, Invariant, $"[{process}]: {before} user{user}{after} {Address()} port {Port()}{(kind < 4 ? " ssh2" : "")}", out var length);
+        Utf8.TryWrite(text, Invariant, $"[{process}]: {before} user{user}{after} {Address()} port {Port()}{end}", out var length);
         return length;
     }
 

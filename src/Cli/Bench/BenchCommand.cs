@@ -13,7 +13,8 @@ internal static class BenchCommand
     {
         var only = new Option<string[]>("--only")
         {
-            Description = $"Run only this benchmark: {string.Join(", ", Bench.Names)}. Repeatable.",
+            Description = $"Run only this benchmark: {string.Join(", ", Bench.Names)}. Repeatable. scale selects all scale-* " +
+                "benchmarks; they and soak run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -25,9 +26,10 @@ internal static class BenchCommand
         };
         var seconds = new Option<int>("--seconds")
         {
-            Description = "Duration of each measurement in seconds, after a warm-up. sustained sends 500,000 events for each second.",
+            Description = "Duration of each measurement in seconds, after a warm-up. sustained sends 500,000 events for each second. " +
+                "soak runs for this time, or for 30 minutes without this option.",
             HelpName = "N",
-            DefaultValueFactory = _ => 8,
+            DefaultValueFactory = _ => BenchRequest.SecondsDefault,
         };
         var json = new Option<bool>("--json")
         {
@@ -37,7 +39,7 @@ internal static class BenchCommand
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
-                "per core. Does not apply to sustained.",
+                "per core. Does not apply to sustained, scale, and soak.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
@@ -87,6 +89,7 @@ internal static class BenchCommand
                 Only = parse.GetValue(only) ?? [],
                 Peers = parse.GetValue(peer) ?? [],
                 Seconds = parse.GetValue(seconds),
+                SoakSeconds = parse.GetResult(seconds) is { Implicit: false } ? parse.GetValue(seconds) : BenchRequest.SoakSecondsDefault,
                 HasArchive = !parse.GetValue(noArchive),
                 ArchiveLines = parse.GetValue(archiveLines) is { } log ? File.ReadAllLines(log.FullName) : null,
                 RulesText = parse.GetValue(rules) is { } own ? File.ReadAllText(own.FullName) : ShippedRules.Text,
@@ -96,11 +99,12 @@ internal static class BenchCommand
             return RunAsync(parse, request, parse.GetValue(json), cancel);
         });
         return command.WithExamples(
-            "massif bench  # run all benchmarks (about ten minutes)",
+            "massif bench  # run all benchmarks but scale and soak (about 15 minutes)",
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",
             "massif bench --only whole-way --seconds 30 --json",
+            "massif bench --only scale-edges  # measure 1, 10, and 50 edges",
             "massif bench --only faults  # measure the stall when a replica fails");
     }
 

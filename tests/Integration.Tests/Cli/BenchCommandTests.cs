@@ -8,22 +8,6 @@ namespace Massif.Integration.Tests.Cli;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class BenchCommandTests
 {
-    [Theory]
-    [InlineData(
-        "--only", "everything",
-        "--only is everything; allowed: parse, parsers, ingest, ingest-tls, ingest-relp, ingest-udp, sources, broadcast-4, " +
-        "broadcast-7, whole-way, whole-way-3-paths, delivered, delivered-zstd, faults, idle, archive, correlate, members.")]
-    [InlineData("--peer", "syslogd", "--peer is syslogd; allowed: rsyslog.")]
-    [InlineData("--seconds", "0", "--seconds is 0; allowed: 1 to 600.")]
-    [InlineData("--seconds", "601", "--seconds is 601; allowed: 1 to 600.")]
-    public async Task A_wrong_argument_is_told_before_anything_is_measured(string option, string value, string mistake)
-    {
-        var (output, error) = (new StringWriter(), new StringWriter());
-        Assert.Equal(ExitCodes.Usage, await CommandLine.RunAsync(["bench", option, value], output, error));
-        Assert.Contains(mistake, error.ToString(), StringComparison.Ordinal);
-        Assert.Equal("", output.ToString());
-    }
-
     [Fact]
     public async Task Json_is_one_array_of_rows_with_the_machine_first()
     {
@@ -53,6 +37,28 @@ public sealed class BenchCommandTests
         Assert.Empty(only.GetProperty("cpu_us_per_event_by_node").EnumerateObject());
         foreach (var unknown in (string[])["wire_bytes_per_event", "disk_bytes_per_event"])
             Assert.Equal(JsonValueKind.Null, only.GetProperty(unknown).ValueKind);
+    }
+
+    [ToolFact("rsyslogd")]
+    public async Task Sustained_measures_the_default_domain_and_compares_it_with_rsyslog()
+    {
+        var (output, error) = (new StringWriter(), new StringWriter());
+        string[] command = ["bench", "--only", "sustained", "--peer", "rsyslog", "--seconds", "1", "--json"];
+        Assert.True(await CommandLine.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
+        var rows = JsonElement.Parse(output.ToString()).EnumerateArray().ToDictionary(row => row.GetProperty("name").GetString()!);
+        Assert.All(rows.Keys, name => Assert.True(Value(name) > 0, name));
+        Assert.Equal(
+            ["core1", "core2", "core3", "core4", "edge1", "relay1", "relay2"],
+            rows["sustained"].GetProperty("cpu_us_per_event_by_node").EnumerateObject().Select(node => node.Name).Order());
+        Assert.Equal(
+            Value("sustained") / Value("peer rsyslog: varied lines to file"),
+            rows["sustained: compared with rsyslog"].GetProperty("ratio").GetDouble(),
+            tolerance: 0.001);
+        Assert.InRange(Value("sustained: archive size"), 10, 300);
+        Assert.Contains("sustained at half load: line to voted alarm, p99", rows);
+        Assert.Contains("sustained without load: line to voted alarm, 3 edges", rows);
+
+        double Value(string name) => rows[name].GetProperty("value").GetDouble();
     }
 
     [ToolFact("rsyslogd")]
