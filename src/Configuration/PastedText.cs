@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
@@ -7,21 +8,23 @@ namespace Massif.Configuration;
 /// <summary>Finds errors in YAML that come from editors and from copying, and that the parser reports badly or not at all.</summary>
 internal static class PastedText
 {
-    // A space other than U+0020 in the indentation, after a dash or after a key.
-    private static readonly Regex OddSpace = new(
-        @"\A *(?:- +)*(?:-|[\w.-]+:)?([\u00A0\u2000-\u200B\u202F\u205F\u3000])", RegexOptions.NonBacktracking);
+    private const string OddSpaces = "\u00A0\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200A\u200B\u202F\u205F\u3000";
+
+    // A space other than U+0020 in the indentation, after a dash or after a key. Building the expression would slow every startup.
+    private static readonly Lazy<Regex> OddSpace = new(
+        () => new($@"\A *(?:- +)*(?:-|[\w.-]+:)?([{OddSpaces}])", RegexOptions.NonBacktracking));
 
     /// <summary>Returns the first such error; null if there is none.</summary>
     public static ConfigError? FindError(string file, string text)
     {
         var lines = text.Split('\n');
-        if (!lines.Any(line => IsFence(line) || HasTab(line) || OddSpace.IsMatch(line))) return null;
+        if (!lines.Any(line => IsFence(line) || HasTab(line) || MatchOddSpace(line).Success)) return null;
         var literal = LiteralLines(text, out var failure);
         for (var number = 1; number <= lines.Length; number++)
         {
             var line = lines[number - 1];
             if (literal.Contains(number)) continue;
-            if (OddSpace.Match(line) is { Success: true } match)
+            if (MatchOddSpace(line) is { Success: true } match)
             {
                 var space = match.Groups[1].Value[0];
                 var name = space is '\u00A0' or '\u202F' ? "a no-break space" : "a Unicode space";
@@ -37,6 +40,9 @@ internal static class PastedText
 
         return null;
     }
+
+    private static Match MatchOddSpace(string line) =>
+        !Ascii.IsValid(line) && line.Any(OddSpaces.Contains) ? OddSpace.Value.Match(line) : Match.Empty;
 
     private static bool IsFence(string line) => line.AsSpan().TrimStart().StartsWith("```");
 
