@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge.Commands;
@@ -29,8 +30,9 @@ public sealed record EdgeOptions(
     private const long Mebibyte = 1024 * 1024;
     private const long SpoolMebibytesMax = 1024 * 1024 * 1024; // 1 PiB is more than a node has.
 
-    /// <summary>Gets the parsers for messages.</summary>
-    public ParserSet Parsers { get; init; } = ParserSet.Standard;
+    /// <summary>Gets the parsers for messages. The built-in ones are loaded on first use, which most commands never reach.</summary>
+    [AllowNull]
+    public ParserSet Parsers { get => field ?? ParserSet.Standard; init; }
 
     /// <summary>Gets the security probes that watch the events of the inputs.</summary>
     public IReadOnlyList<ProbeOfFile> Probes { get; init; } = [];
@@ -83,15 +85,15 @@ public sealed record EdgeOptions(
         return options;
     }
 
-    private static ParserSet ReadParsers(YamlMap section)
+    private static ParserSet? ReadParsers(YamlMap section)
     {
-        if (!section.Has("parsers")) return ParserSet.Standard;
+        if (!section.Has("parsers")) return null;
         // Relative to the file, as for other paths in it.
         var directory = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(section.File)) ?? "", section.Text("parsers"));
         var errors = new ConfigErrors();
         var parsers = ParserSet.LoadRight(directory, errors);
         foreach (var error in errors.Items) section.Error("parsers", error.Explain());
-        return parsers ?? ParserSet.Standard;
+        return parsers;
     }
 
     /// <summary>Reads the lists of inputs in a section.</summary>

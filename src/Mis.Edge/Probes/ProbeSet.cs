@@ -21,7 +21,7 @@ public static class ProbeSet
     public static IReadOnlyList<ProbeOfFile> Read(YamlMap section, ParserSet? parsers)
     {
         ArgumentNullException.ThrowIfNull(section);
-        var (probes, errors) = (new List<ProbeOfFile>(), new ConfigErrors());
+        var (probes, own, errors) = (new List<ProbeOfFile>(), new List<ProbeOfFile>(), new ConfigErrors());
         foreach (var item in section.List("probes", 0, ItemsMax))
         {
             if (item is not YamlScalar { Text: { Length: > 0 } text })
@@ -30,18 +30,21 @@ public static class ProbeSet
                 continue;
             }
 
-            var found = text.Contains('/', StringComparison.Ordinal) ? Load(DirectoryOf(section, text), errors)
+            var isDirectory = text.Contains('/', StringComparison.Ordinal);
+            var found = isDirectory ? Load(DirectoryOf(section, text), errors)
                 : text == All ? Standard
                 : [.. Standard.Where(one => one.Probe.Name.Text == text)];
             if (found is [])
                 section.Error(item, $"unknown probe \"{text}\"", $"{All}, {Names()}, or a directory path that contains a slash");
             probes.AddRange(found ?? []);
+            if (isDirectory) own.AddRange(found ?? []);
         }
 
         foreach (var same in probes.GroupBy(one => one.Probe.Name.Text).Where(same => same.Count() > 1))
             section.Error("probes", $"\"{same.Key}\" is defined more than once: {string.Join(", ", same.Select(one => one.File))}");
         // Files of parsers can change while the edge runs, and must not prevent its next start. WarningOf reports what they break.
-        foreach (var probe in parsers?.Refused.Count > 0 ? [] : probes)
+        // The built-in probes pass with the built-in parsers, which therefore need not be loaded for them.
+        foreach (var probe in parsers?.Refused.Count > 0 ? [] : own)
             if (!Passes(probe, ParserSet.Standard)) Check(probe, (parsers ?? ParserSet.Standard).Translator, errors);
         foreach (var error in errors.Items) section.Error("probes", error.Explain());
         return probes;
