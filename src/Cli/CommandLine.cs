@@ -69,7 +69,7 @@ internal static class CommandLine
     /// <param name="error">Standard error for usage errors; null for the process's.</param>
     public static async Task<int> RunAsync(string[] arguments, TextWriter? output = null, TextWriter? error = null)
     {
-        var parsed = Create().Parse(arguments, ResponseFiles.CreateConfiguration());
+        var parsed = ParseNodeStart(arguments) ?? Create().Parse(arguments, ResponseFiles.CreateConfiguration());
         var command = parsed.CommandResult.Command;
         var configuration = new InvocationConfiguration
         {
@@ -101,6 +101,25 @@ internal static class CommandLine
             Tell(CommandPage.PathOf(command), failure, configuration.Error);
             return ExitCodes.Failed;
         }
+    }
+
+    /// <summary>Parses a valid command line that starts nodes; returns null for any other, including a request for help.</summary>
+    /// <remarks>Creating all other commands would slow the startup and load assemblies that a node never uses.</remarks>
+    internal static ParseResult? ParseNodeStart(string[] arguments)
+    {
+        var command = arguments switch
+        {
+            _ when Array.Exists(arguments, argument => argument.StartsWith('@')) => null, // A response file may be readable only once.
+            ["up", ..] => UpCommand.Create(ConsoleRun.EmbeddedAsync),
+            ["edge", "-c" or "--config", ..] => NodeCommands.CreateEdge(),
+            ["core", ..] => NodeCommands.CreateCore(),
+            ["relay", ..] => NodeCommands.CreateRelay(),
+            ["gateway", ..] => NodeCommands.CreateGateway(),
+            _ => null,
+        };
+        if (command is null) return null;
+        var parsed = new RootCommand { command }.Parse(arguments, ResponseFiles.CreateConfiguration());
+        return parsed.Action == command.Action && UnknownArguments.Find(parsed, arguments) is null ? parsed : null;
     }
 
     /// <summary>

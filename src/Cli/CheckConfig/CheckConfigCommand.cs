@@ -68,6 +68,37 @@ internal static partial class CheckConfigCommand
         return errors;
     }
 
+    /// <summary>Checks several nodes like <see cref="CheckNode"/>, but compiles identical rule files only once.</summary>
+    public static IReadOnlyList<ConfigError> CheckNodes(IEnumerable<string> paths)
+    {
+        var (errors, valid) = (new List<ConfigError>(), new List<byte[]>());
+        foreach (var path in paths)
+        {
+            errors.AddRange(NodeConfig.Check(path, EdgeOptions.Read));
+            var rules = NodeOptions.RulesFileIn(path);
+            if (!File.Exists(rules)) continue;
+            var content = ReadOrNull(rules);
+            if (content is not null && valid.Exists(known => known.AsSpan().SequenceEqual(content))) continue;
+            var found = CheckRules(rules, examples: false);
+            errors.AddRange(found);
+            if (found.Count == 0 && content is not null) valid.Add(content);
+        }
+
+        return errors;
+    }
+
+    private static byte[]? ReadOrNull(string path)
+    {
+        try
+        {
+            return new FileInfo(path).Length <= YamlDocument.FileBytesMax ? File.ReadAllBytes(path) : null;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null; // The rule loader reports the error.
+        }
+    }
+
     private static IReadOnlyList<ConfigError> Check(string path) => Kind(path) switch
     {
         _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),

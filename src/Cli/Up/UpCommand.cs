@@ -60,7 +60,7 @@ internal static class UpCommand
         ParseResult parse, string directory, string[] only, bool verbose, int? consolePort, ServeConsole serve, CancellationToken cancel)
     {
         if (Choose(directory, only, parse) is not { } chosen) return ExitCodes.Usage;
-        var mistakes = chosen.Nodes.SelectMany(node => CheckConfigCommand.CheckNode(node.File))
+        var mistakes = CheckConfigCommand.CheckNodes(chosen.Nodes.Select(node => node.File))
             .Concat(chosen.Members.SelectMany(member => member.Mistakes))
             .Distinct()
             .ToArray();

@@ -15,7 +15,7 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
 {
     // Shorter than the 30 s after which StopSignals ends this program in any case.
     private static readonly TimeSpan StopTime = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan PauseBetweenLooks = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PauseBetweenLooks = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PauseBetweenChanges = TimeSpan.FromSeconds(1); // Before the directory is looked at again.
     private static readonly TimeSpan SlowStart = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LinkTime = TimeSpan.FromSeconds(15); // Ready nodes may still be connecting their redundant links.
@@ -146,13 +146,15 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
         var (began, isSlow) = (Stopwatch.GetTimestamp(), false);
         while (waiting.Count > 0)
         {
+            var reportsSlow = !isSlow && Stopwatch.GetElapsedTime(began) >= SlowStart;
             foreach (var node in waiting.ToArray())
             {
                 if (node.IsGivenUp || await IsReadyAsync(http, node, stop)) waiting.Remove(node);
+                else if (!reportsSlow) break; // Polling the others would only take CPU time from nodes that are starting.
             }
 
             if (waiting.Count > 0 && !await PausedAsync(PauseBetweenLooks, stop)) return;
-            if (waiting.Count == 0 || isSlow || Stopwatch.GetElapsedTime(began) < SlowStart) continue;
+            if (waiting.Count == 0 || !reportsSlow) continue;
             isSlow = true;
             log.EndStartup();
             log.Say($"still waiting for {string.Join(", ", waiting.Select(node => node.Id))}");
