@@ -11,6 +11,7 @@ internal sealed class FakeCheckout : IDisposable
         case $1 in
           --version) [[ ! -f $FAKE/old-sdk ]] || exit 1; echo 10.0.100 ;;
           --list-sdks) echo "8.0.400 [/usr/share/dotnet/sdk]" ;;
+          --list-runtimes) echo "Microsoft.NETCore.App 10.0.0 [/the runtimes]" ;;
           build)
             if [[ -f $FAKE/hold ]]; then : > "$FAKE/holding"; read -r _ < "$FAKE/pipe"; fi
             if [[ -f $FAKE/broken ]]; then echo "src/A.cs(1,1): error CS1002: ; expected [x]"; exit 1; fi
@@ -22,6 +23,7 @@ internal sealed class FakeCheckout : IDisposable
             if [[ ! -f $FAKE/only || $* == *"$(< "$FAKE/only")"* ]]; then cat "$FAKE/$name.out"; fi
             [[ ! -f $FAKE/$name.fails ]] ;;
           *) [[ ! -f $FAKE/show-streams ]] || for stream in 0 1 2; do readlink /proc/$$/fd/$stream; done > "$FAKE/streams"
+             cat "$1" > "$FAKE/program"
              echo "ran ${1##*/} with [${*:2}] in $PWD" ;;
         esac
         """;
@@ -67,6 +69,18 @@ internal sealed class FakeCheckout : IDisposable
     public void Forget(string name) => File.Delete(_fake[name]);
 
     public string FakePath(string name) => _fake[name];
+
+    /// <summary>Records a compiler as the build does. It prefixes a file with "native", or fails on request.</summary>
+    public void AddCrossgen()
+    {
+        Scripts.Write(_fake["crossgen"], """
+            #!/usr/bin/env bash
+            echo "crossgen ${1##*/}" >> "$FAKE/calls"
+            [[ ! -f $FAKE/crossgen-fails && $* == *"-r /the runtimes/10.0.0/"* ]] || exit 1
+            mkdir -p "${3%/*}" && { printf 'native '; cat "$1"; } > "$3"
+            """);
+        _root.Write("src/Cli/obj/crossgen.path", _fake["crossgen"] + "\n");
+    }
 
     public void RemoveDotnet() => File.Delete(_fake["bin/dotnet"]);
 
