@@ -17,11 +17,11 @@ public sealed class BatchPacker
     private ColumnEncoder? _columns;
 
     /// <summary>Returns the packed bytes, never more than the batch has. They are valid until the next call.</summary>
-    /// <param name="batch">The batch in its binary form.</param>
+    /// <param name="batch">A valid batch in its binary form.</param>
     /// <param name="allowsColumns">Whether the domain is at feature level 2 or above.</param>
     public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns)
     {
-        if (allowsColumns && BatchReader.TryOpen(batch, out var events, out _) && events.Count >= ColumnEventsMin
+        if (allowsColumns && BatchReader.TryOpenStart(batch, out var events) && events.Count >= ColumnEventsMin
             && (_columns ??= new(Level)).TryAdd(batch, events) && _columns.Encode() is var encoded && encoded.Length < batch.Length)
         {
             return encoded.Span;

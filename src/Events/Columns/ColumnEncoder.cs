@@ -47,7 +47,7 @@ public sealed class ColumnEncoder(int level)
         Section(ColumnSection.Shapes).Append(_found.Headers.All);
         var order = OrderByShape();
         var first = 0;
-        foreach (ref readonly var shape in _found.Shapes)
+        foreach (var shape in _found.Shapes)
         {
             var events = order.Slice(first, shape.Events);
             WriteShape(shape);
@@ -76,74 +76,60 @@ public sealed class ColumnEncoder(int level)
     }
 
     /// <summary>Writes the record and the template of a shape, both taken from its first event.</summary>
-    private void WriteShape(in FoundShape shape)
+    private void WriteShape(FoundShape shape)
     {
-        ref readonly var first = ref _found.Events[shape.First];
         var (records, templates) = (Section(ColumnSection.Shapes), Section(ColumnSection.Templates));
-        var header = _found.Headers[shape.Header];
-        var line = _found.Batches.Bytes.AsSpan(first.RawAt, first.RawLength);
-        var bounds = _found.Bounds.AsSpan(first.BoundsAt, 2 * shape.Words);
-        var (headAt, templateAt, values) = (records.Length, templates.Length, EventFormat.ValuesLength(header));
-        records.Append(ColumnFormat.ShapeHeadBytes);
-        Span<int> ends = stackalloc int[shape.Words + 1];
-        var (variables, from) = (0, 0);
-        ends[0] = 0;
-        for (var word = 0; word < shape.Words; word++)
+        var line = _found.Batches.Bytes.AsSpan(shape.First.RawAt, shape.First.RawLength);
+        var (templateAt, from) = (templates.Length, 0);
+        foreach (var variable in shape.Variables)
         {
-            if (!shape.Varies(word)) continue;
-            records.AppendU16(bounds[2 * word] - from);
-            templates.Append(line[from..bounds[2 * word]]);
+            templates.Append(line[from..variable.Start]);
             templates.Append([ColumnFormat.Placeholder]);
-            from = bounds[(2 * word) + 1];
-            ends[++variables] = values + from;
+            from = variable.End;
         }
 
         templates.Append(line[from..]);
-        var head = records.Span[headAt..];
-        BinaryPrimitives.WriteUInt16LittleEndian(head, (ushort)shape.Header);
-        BinaryPrimitives.WriteUInt16LittleEndian(head[2..], (ushort)shape.Events);
-        BinaryPrimitives.WriteUInt16LittleEndian(head[4..], (ushort)(templates.Length - templateAt));
-        head[6] = (byte)variables;
-        var at = first.FieldsAt;
-        for (var mask = ColumnFormat.MaskOf(header); mask != 0; mask &= mask - 1, at += ColumnFormat.EntryBytes)
+        records.AppendU16(shape.Header);
+        records.AppendU16(shape.Events);
+        records.AppendU16(templates.Length - templateAt);
+        records.Append([(byte)shape.Variables.Length]);
+        for (var i = 0; i < shape.Variables.Length; i++)
+            records.AppendU16(shape.Variables[i].Start - (i == 0 ? 0 : shape.Variables[i - 1].End));
+        var numbers = ColumnFormat.NumberEntries(ColumnFormat.MaskOf(_found.Headers[shape.Header]));
+        for (var i = 0; i < shape.Fields.Length; i++)
         {
-            if ((mask & (~mask + 1) & EventFormat.NumberFields) != 0) continue;
-            var start = ColumnFormat.U16(_found.Batches.Bytes, at);
-            WritePosition(start, ends[..(variables + 1)]);
-            WritePosition(start + ColumnFormat.U16(_found.Batches.Bytes, at + 2), ends[..(variables + 1)]);
+            if ((numbers >> i & 1) != 0) continue;
+            var (start, end, startVariable, endVariable) = shape.Fields[i];
+            records.Append([startVariable, (byte)start, (byte)(start >> 8), endVariable, (byte)end, (byte)(end >> 8)]);
         }
     }
 
-    private void WritePosition(int offset, ReadOnlySpan<int> ends)
-    {
-        var variables = ends.Length - 1;
-        while (ends[variables] > offset) variables--;
-        var position = Section(ColumnSection.Shapes).Append(3);
-        position[0] = (byte)variables;
-        BinaryPrimitives.WriteUInt16LittleEndian(position[1..], (ushort)(offset - ends[variables]));
-    }
-
-    private void WriteVariables(in FoundShape shape, ReadOnlySpan<int> rows)
+    private void WriteVariables(FoundShape shape, ReadOnlySpan<int> rows)
     {
         var events = _found.Events;
         var (text, bytes, bounds) = (Section(ColumnSection.Variables), _found.Batches.Bytes, _found.Bounds);
-        for (var word = 0; word < shape.Words; word++)
+        foreach (var variable in shape.Variables)
         {
-            if (!shape.Varies(word)) continue;
             var lengths = Section(ColumnSection.Layout).Append(rows.Length);
+            var (from, length) = (shape.First.RawAt + variable.Start, variable.End - variable.Start);
             for (var row = 0; row < rows.Length; row++)
             {
-                ref readonly var one = ref events[rows[row]];
-                int start = bounds[one.BoundsAt + (2 * word)], length = bounds[one.BoundsAt + (2 * word) + 1] - start;
+                if (row >= variable.SameEvents)
+                {
+                    ref readonly var one = ref events[rows[row]];
+                    var at = one.BoundsAt + (2 * variable.Word);
+                    (from, length) = (one.RawAt + bounds[at], bounds[at + 1] - bounds[at]);
+                }
+
                 if (text.Bytes.Length - text.Length < length + PaddedBuffer.Padding) text.Reserve(length);
-                PaddedBuffer.Copy(bytes, one.RawAt + start, text.Bytes, text.Length, length);
+                PaddedBuffer.Copy(bytes, from, text.Bytes, text.Length, length);
                 text.Length += length;
                 lengths[row] = (byte)length;
             }
         }
     }
 
-    private void WriteFields(in FoundShape shape, ReadOnlySpan<int> rows)
+    private void WriteFields(FoundShape shape, ReadOnlySpan<int> rows)
     {
         var events = _found.Events;
         var header = _found.Headers[shape.Header];

@@ -3,7 +3,7 @@ using System.Collections;
 namespace Massif.Events.Columns;
 
 /// <summary>Finds the events of a loaded <see cref="ColumnReader"/> that may contain a text, without restoring them.</summary>
-/// <remarks>Each result has one bit per row. It includes every event that contains the text, and may include others. Not thread-safe.</remarks>
+/// <remarks>A result has one bit per row: every event that contains the text, and perhaps others. Not thread-safe.</remarks>
 /// <param name="reader">The reader.</param>
 public sealed class ColumnFinder(ColumnReader reader)
 {
