@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace Massif.Events;
 
@@ -94,6 +95,7 @@ internal static class EventFormat
     public static int ValuesLength(ReadOnlySpan<byte> header) => BinaryPrimitives.ReadUInt16LittleEndian(header[ValuesLengthAt..]);
 
     /// <summary>Returns the length of the fields of an event with this header: its table and its values.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int FieldsLength(ReadOnlySpan<byte> header) =>
         (EntryLength(header[ShapeAt]) * BitOperations.PopCount(BinaryPrimitives.ReadUInt64LittleEndian(header[MaskAt..])))
         + ValuesLength(header);
@@ -102,6 +104,7 @@ internal static class EventFormat
     public static ReadOnlySpan<byte> WordAt(ReadOnlySpan<byte> header, int at) => header.Slice(at, EventWord.LengthMax);
 
     /// <summary>Reads one entry: offset and length, or the low and high half of a number.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static (uint First, uint Second) Entry(ReadOnlySpan<byte> fields, byte shape, int index)
     {
         if ((shape & Wide) != 0)
@@ -159,6 +162,7 @@ internal static class EventFormat
 
             var end = (ulong)offset + length;
             fieldBytes += length;
+            if ((bit & TextFields) != 0 && offset >= valuesLength && end <= (ulong)areaLength) continue; // The usual case.
             if (end <= (ulong)valuesLength)
             {
                 if ((bit & AddressFields) != 0 && length is not (4 or 16)) return "an address is not 4 or 16 bytes";

@@ -55,7 +55,7 @@ public sealed class ColumnEncodingTests
     public void The_finder_returns_every_event_that_contains_a_text(int seed)
     {
         var (bytes, reader) = Load(seed);
-        var (random, finder) = (new Random(seed), new ColumnFinder(reader));
+        var (random, finder) = (new Random(seed), new ColumnFinder(reader, () => { }));
         Assert.True(BatchReader.TryOpen(bytes, out var batch, out _));
         for (var round = 0; round < 100; round++)
         {
@@ -85,7 +85,7 @@ public sealed class ColumnEncodingTests
         var batch = Lines(Enumerable.Range(1_000, 500).Select(i => $"login of user{i} from {i % 7}"));
         var reader = new ColumnReader();
         Assert.True(reader.TryLoadBatch(Encode(batch), batch.Length));
-        var rows = new ColumnFinder(reader).WithText("of USER1234 from"u8, ignoresCase: true)!;
+        var rows = new ColumnFinder(reader, () => { }).WithText("of USER1234 from"u8, ignoresCase: true)!;
         Assert.Equal([234], Enumerable.Range(0, 500).Where(number => rows[reader.Rows[number]]));
         Assert.Equal(1, reader.Shapes.Count);
     }

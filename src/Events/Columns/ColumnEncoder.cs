@@ -121,7 +121,7 @@ public sealed class ColumnEncoder(int level)
                     (from, length) = (one.RawAt + bounds[at], bounds[at + 1] - bounds[at]);
                 }
 
-                if (text.Bytes.Length - text.Length < length + PaddedBuffer.Padding) text.Reserve(length);
+                text.Reserve(length);
                 PaddedBuffer.Copy(bytes, from, text.Bytes, text.Length, length);
                 text.Length += length;
                 lengths[row] = (byte)length;

@@ -2,10 +2,11 @@ using System.Collections;
 
 namespace Massif.Events.Columns;
 
-/// <summary>Finds the events of a loaded <see cref="ColumnReader"/> that may contain a text, without restoring them.</summary>
+/// <summary>Finds the events of a <see cref="ColumnReader"/> that may contain a text, without restoring them.</summary>
 /// <remarks>A result has one bit per row: every event that contains the text, and perhaps others. Not thread-safe.</remarks>
-/// <param name="reader">The reader.</param>
-public sealed class ColumnFinder(ColumnReader reader)
+/// <param name="reader">The reader, with at least its texts loaded.</param>
+/// <param name="load">Loads the rest into the reader. It is called only if a variable contains the text.</param>
+public sealed class ColumnFinder(ColumnReader reader, Action load)
 {
     private const int WordBytesMin = 2, ScansMax = 8;
 
@@ -46,6 +47,8 @@ public sealed class ColumnFinder(ColumnReader reader)
         }
 
         var variables = Text(reader.Variables, isFolded);
+        if (variables.IndexOf(word) < 0) return rows;
+        load();
         var starts = reader.Starts;
         for (var (at, variable, shape) = (0, 0, 0); variables[at..].IndexOf(word) is >= 0 and var found; at = starts[++variable])
         {

@@ -1,5 +1,8 @@
 using System.Buffers.Binary;
+using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 
 namespace Massif.Events.Columns;
 
@@ -17,6 +20,7 @@ public sealed class ColumnReader
     private ushort[] _shapeOf = [];
     private long[] _observed = [], _times = [];
     private int _batchBytes;
+    private bool _isOpen, _hasTexts, _isLoaded;
 
     /// <summary>Gets the shapes, after <see cref="TryOpen"/>.</summary>
     public ColumnShapes Shapes { get; } = new();
@@ -40,18 +44,21 @@ public sealed class ColumnReader
     /// <param name="batchBytes">The length of all its batches in bytes, which limits memory and time.</param>
     public bool TryOpen(ReadOnlySpan<byte> encoded, int batchBytes)
     {
-        _batchBytes = batchBytes;
-        if (!Shapes.TryOpen(encoded, batchBytes)) return false;
-        Batches = ColumnFormat.U16(encoded, ColumnFormat.BatchesAt);
-        return true;
+        (_batchBytes, _hasTexts, _isLoaded) = (batchBytes, false, false);
+        _isOpen = Shapes.TryOpen(encoded, batchBytes);
+        Batches = _isOpen ? ColumnFormat.U16(encoded, ColumnFormat.BatchesAt) : 0;
+        return _isOpen;
     }
 
-    /// <summary>Reads the rest of the encoding that was opened. False if it is malformed.</summary>
-    public bool TryLoad(ReadOnlySpan<byte> encoded) =>
-        ColumnShapes.TryRead(encoded, ColumnSection.Variables, _batchBytes, _variables)
-        && ColumnShapes.TryRead(encoded, ColumnSection.Values, _batchBytes, _values) && _values.Length == Shapes.Total.ValuesAt
+    /// <summary>Reads only the variables and values of the encoding that was opened. False if they are malformed.</summary>
+    public bool TryLoadTexts(ReadOnlySpan<byte> encoded) => _hasTexts = _hasTexts || (_isOpen
+        && ColumnShapes.TryRead(encoded, ColumnSection.Variables, _batchBytes, _variables)
+        && ColumnShapes.TryRead(encoded, ColumnSection.Values, _batchBytes, _values) && _values.Length == Shapes.Total.ValuesAt);
+
+    /// <summary>Reads all that is still missing of the encoding that was opened. False if it is malformed.</summary>
+    public bool TryLoad(ReadOnlySpan<byte> encoded) => _isLoaded = _isLoaded || (TryLoadTexts(encoded)
         && ColumnShapes.TryRead(encoded, ColumnSection.Numbers, _batchBytes, _numbers) && _numbers.Length == Shapes.Total.NumbersAt
-        && ColumnShapes.TryRead(encoded, ColumnSection.Layout, _batchBytes, _layout) && TryReadLayout();
+        && ColumnShapes.TryRead(encoded, ColumnSection.Layout, _batchBytes, _layout) && TryReadLayout());
 
     /// <summary>Opens and loads the payload of an edge. False unless it encodes one batch of exactly the claimed length.</summary>
     public bool TryLoadBatch(ReadOnlySpan<byte> encoded, int unpackedLength)
@@ -76,7 +83,7 @@ public sealed class ColumnReader
     {
         ref readonly var one = ref Shapes.All[shape];
         _fields.Reserve(one.FieldsLength);
-        _raw.Reserve(one.TemplateLength + (ColumnFormat.WordBytesMax * one.Variables));
+        _raw.Reserve(one.LineBytesMax);
         var length = WriteLine(one, row, _raw.Bytes, 0);
         view = new(Shapes.HeaderBytes(one.Header), _fields.Bytes.AsSpan(0, one.FieldsLength), _raw.Bytes.AsSpan(0, length), length,
             _observed[row], _times[row]);
@@ -98,7 +105,7 @@ public sealed class ColumnReader
             ref readonly var one = ref shapes[_shapeOf[first + i]];
             var row = _rows[first + i];
             _batch.Length = end;
-            _batch.Reserve(one.TemplateLength + (ColumnFormat.WordBytesMax * one.Variables));
+            _batch.Reserve(one.LineBytesMax);
             var bytes = _batch.Bytes;
             var length = WriteLine(one, row, bytes, end);
             if (one.ValuesLength + length > ushort.MaxValue || !TryWriteFields(one, row, bytes, fieldsAt)) return default;
@@ -146,47 +153,69 @@ public sealed class ColumnReader
             Shapes.HeaderBytes(_usedHeaders[i]).CopyTo(batch[(EventFormat.BatchHead + (i * EventFormat.HeaderLength))..]);
     }
 
-    /// <summary>Writes a raw line into a padded buffer, records where its variables end, and returns its length.</summary>
+    /// <summary>Writes a raw line, records where its variables end, and returns its length.</summary>
+    /// <remarks>
+    /// The loop has no bounds checks, which would double its cost. Loading has verified that the gaps add up to the template and the
+    /// lengths to the variables; the row and the room in the destination are checked here.
+    /// </remarks>
     private int WriteLine(in Shape shape, int row, byte[] destination, int start)
     {
+        if (!_isLoaded || (uint)(row - shape.FirstRow) >= (uint)shape.Rows) throw new InvalidOperationException("The row is not loaded.");
+        ref var line = ref MemoryMarshal.GetReference(destination.AsSpan(start, shape.LineBytesMax + PaddedBuffer.Padding));
+        ref var template = ref Shapes.Templates.Bytes[shape.TemplateAt];
+        ref var variables = ref _variables.Bytes[0];
+        ref var starts = ref _starts[0];
         var gaps = Shapes.GapsOf(shape);
-        var (templates, variables, starts, ends) = (Shapes.Templates.Bytes, _variables.Bytes, _starts, _ends);
-        var (at, from, variable, origin) = (start, shape.TemplateAt, shape.VariablesAt + row - shape.FirstRow, shape.ValuesLength - start);
-        for (var i = 0; i < gaps.Length - 1; i++, variable += shape.Rows)
+        var ends = _ends.AsSpan(1, gaps.Length - 1);
+        var (at, variable, rows, values) = (0, shape.VariablesAt + row - shape.FirstRow, shape.Rows, shape.ValuesLength);
+        for (var i = 0; i < ends.Length; i++, variable += rows)
         {
-            int gap = gaps[i], first = starts[variable], length = starts[variable + 1] - first;
-            PaddedBuffer.Copy(templates, from, destination, at, gap);
-            PaddedBuffer.Copy(variables, first, destination, at + gap, length);
-            (at, from) = (at + gap + length, from + gap + 1);
-            ends[i + 1] = origin + at;
+            int gap = gaps[i], first = Unsafe.Add(ref starts, variable), length = Unsafe.Add(ref starts, variable + 1) - first;
+            CopyPadded(ref template, ref Unsafe.Add(ref line, at), gap);
+            CopyPadded(ref Unsafe.Add(ref variables, first), ref Unsafe.Add(ref line, at + gap), length);
+            template = ref Unsafe.Add(ref template, gap + 1);
+            at += gap + length;
+            ends[i] = values + at;
         }
 
-        PaddedBuffer.Copy(templates, from, destination, at, gaps[^1]);
-        return at + gaps[^1] - start;
+        CopyPadded(ref template, ref Unsafe.Add(ref line, at), gaps[^1]);
+        return at + gaps[^1];
+    }
+
+    /// <summary>Copies whole vectors, and so up to 32 bytes more than needed.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void CopyPadded(ref byte source, ref byte destination, int count)
+    {
+        nuint at = 0;
+        do
+        {
+            Vector128.LoadUnsafe(ref source, at).StoreUnsafe(ref destination, at);
+            Vector128.LoadUnsafe(ref source, at + 16).StoreUnsafe(ref destination, at + 16);
+        }
+        while ((at += 32) < (nuint)count);
     }
 
     /// <summary>Writes the field table and the values of the line that was written last. False if an entry is out of range.</summary>
     private bool TryWriteFields(in Shape shape, int row, byte[] destination, int at)
     {
         var positions = Shapes.FieldsOf(shape);
-        var entries = MemoryMarshal.Cast<byte, int>(destination.AsSpan(at, ColumnFormat.EntryBytes * positions.Length));
-        var (numbers, ends, rows) = (_numbers.Bytes, _ends, shape.Rows);
-        var (number, used) = (shape.NumbersAt + row - shape.FirstRow, 0);
-        for (var i = 0; i < positions.Length; i++)
+        var entries = MemoryMarshal.Cast<byte, int>(destination.AsSpan(at, ColumnFormat.EntryBytes * positions.Length))[..positions.Length];
+        var ends = _ends.AsSpan(0, ColumnFormat.WordsMax + 1);
+        var used = 0;
+        for (var i = 0; i < positions.Length; i++) // The position of a number is all zeros.
         {
-            if ((shape.NumberEntries >> i & 1) != 0)
-            {
-                entries[i] = numbers[number] | (numbers[number + rows] << 8)
-                    | (numbers[number + (2 * rows)] << 16) | (numbers[number + (3 * rows)] << 24);
-                number += ColumnFormat.EntryBytes * rows;
-                continue;
-            }
-
-            var position = positions[i];
+            ref readonly var position = ref positions[i];
             var start = ends[position.StartVariable] + position.Start;
             var length = ends[position.EndVariable] + position.End - start;
             entries[i] = start | (length << 16);
             used |= start | length;
+        }
+
+        var (numbers, number, rows) = (_numbers.Bytes, shape.NumbersAt + row - shape.FirstRow, shape.Rows);
+        for (var left = shape.NumberEntries; left != 0; left &= left - 1, number += ColumnFormat.EntryBytes * rows)
+        {
+            entries[BitOperations.TrailingZeroCount(left)] = numbers[number] | (numbers[number + rows] << 8)
+                | (numbers[number + (2 * rows)] << 16) | (numbers[number + (3 * rows)] << 24);
         }
 
         _values.Bytes.AsSpan(shape.ValuesAt + ((row - shape.FirstRow) * shape.ValuesLength), shape.ValuesLength)

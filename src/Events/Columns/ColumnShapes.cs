@@ -216,6 +216,8 @@ internal struct Shape
     public ulong NumberEntries;
 
     public readonly int FieldsLength => (ColumnFormat.EntryBytes * Entries) + ValuesLength;
+
+    public readonly int LineBytesMax => TemplateLength + (ColumnFormat.WordBytesMax * Variables);
 }
 
 /// <summary>The start and the end of a field, each as a distance from the end of a variable (counted from 1; 0 for none).</summary>

@@ -29,10 +29,14 @@ internal sealed class PaddedBuffer
     public void AppendU16(int value) => System.Buffers.Binary.BinaryPrimitives.WriteUInt16LittleEndian(Append(2), (ushort)value);
 
     /// <summary>Makes room for more contents.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Reserve(int count)
     {
-        var needed = Length + count + Padding;
-        if (needed <= Bytes.Length) return;
+        if (Length + count + Padding > Bytes.Length) Grow(Length + count + Padding);
+    }
+
+    private void Grow(int needed)
+    {
         var larger = GC.AllocateUninitializedArray<byte>(Math.Max(needed + (needed / 8), Bytes.Length + (Bytes.Length / 2)));
         Span.CopyTo(larger);
         Bytes = larger;
