@@ -74,6 +74,24 @@ public sealed class ColumnBlockTests(ColumnBlockTests.Mixed mixed) : IClassFixtu
     }
 
     [Fact]
+    public void The_index_excludes_the_chunks_without_a_value()
+    {
+        using var archive = new TestArchive(level: 2);
+        foreach (var user in (string[])["alice", "bob", "carol"])
+        {
+            var lines = Enumerable.Range(0, 1_500).Select(i =>
+                $"<38>Nov 20 12:00:01 host1 sshd[{i * 7_919 % 65_536}]: Failed password for {user} from 192.0.2.1 port {i * 37} ssh2");
+            archive.Add(Samples.Batch(TestArchive.Received, lines.Select(Encoding.UTF8.GetBytes)));
+        }
+
+        archive.Open.Commit(4);
+        archive.Open.Tidy(Later, long.MaxValue);
+        var index = (ColumnIndex)archive.Open.Blocks[0].ReadIndex()!;
+        Assert.Equal([1], Enumerable.Range(0, 3).Where(chunk => index.OfChunk(chunk).MayHave(EventField.UserName, "bob"u8)));
+        Assert.True(index.OfChunk(2).MayHave(EventField.Host, "host1"u8));
+    }
+
+    [Fact]
     public void Blocks_of_level_1_stay_searchable_beside_those_of_level_2()
     {
         using var archive = new TestArchive(level: 1);

@@ -121,7 +121,7 @@ public abstract class SearchTests(int level)
         var (scan, block, counted, wasRead) = (new BlockScan(archive.Open.Blocks, archive.All(where)), archive.Open.Blocks[0], 0L, false);
         if (scan.Count(block) is { } known) counted = known;
         else scan.Read(block, (in _, in _, _) => wasRead = true, default, (in kind) => (counted += kind.Events) > 0);
-        Assert.Equal(expected, wasRead ? null : counted);
+        Assert.Equal(expected, wasRead ? null : (int?)counted);
     }
 
     [Theory]

@@ -23,9 +23,9 @@ internal sealed class ColumnBody
     {
         var inChunks = new Queue<(ColumnChunk Chunk, int Number)>();
         var at = sizeof(int);
-        for (var left = Int(body, 0); left > 0; left--)
+        for (var i = 0; i < Int(body, 0); i++)
         {
-            var chunk = new ColumnChunk(body.Slice(at + ChunkHeadBytes, Int(body, at + 8)), Int(body, at + 4));
+            var chunk = new ColumnChunk(body.Slice(at + ChunkHeadBytes, Int(body, at + 8)), Int(body, at + 4), i);
             for (var number = 0; number < Int(body, at); number++) inChunks.Enqueue((chunk, number));
             at += ChunkHeadBytes + chunk.Encoded.Length;
         }
@@ -76,11 +76,16 @@ internal sealed class ColumnBody
 /// <summary>Batches in the columnar encoding. All their events were found valid when the block was packed.</summary>
 /// <param name="Encoded">The encoding.</param>
 /// <param name="BatchBytes">The unpacked length of the batches.</param>
-internal sealed record ColumnChunk(ReadOnlyMemory<byte> Encoded, int BatchBytes)
+/// <param name="Number">Its number in the block.</param>
+internal sealed record ColumnChunk(ReadOnlyMemory<byte> Encoded, int BatchBytes, int Number)
 {
     /// <summary>Reads the shapes.</summary>
     /// <exception cref="IOException">They cannot be read.</exception>
     public void Open(ColumnReader reader) => Check(reader.TryOpen(Encoded.Span, BatchBytes));
+
+    /// <summary>Reads the variables and values, after <see cref="Open"/>.</summary>
+    /// <exception cref="IOException">They cannot be read.</exception>
+    public void LoadTexts(ColumnReader reader) => Check(reader.TryLoadTexts(Encoded.Span));
 
     /// <summary>Reads the rest, after <see cref="Open"/>.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>

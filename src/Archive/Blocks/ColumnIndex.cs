@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -12,7 +13,8 @@ namespace Massif.Archive.Blocks;
 /// <remarks>
 /// <code>
 /// u32 check value of the rest; i32 length of the value filter
-/// a Bloom filter of field values, with all bits of a value in one 64-bit word
+/// a Bloom filter of field values, with all bits of a value in one 64-bit word. It has each value of the block, and again
+///   each value of each chunk, except for the fields that kinds have
 /// a filter of the case-folded trigrams of templates, and of texts that are in no raw line
 /// a filter of the case-folded trigrams of variables
 /// the names of the channels, each after its length (u8), then 0
@@ -26,6 +28,7 @@ internal sealed class ColumnIndex : IBlockIndex, IKindSource
     public const int TrigramBytes = TrigramBits / 8;
 
     private readonly ReadOnlyMemory<byte> _values, _templates, _variables, _kinds;
+    private int? _chunk;
 
     private ColumnIndex(ReadOnlyMemory<byte> bytes)
     {
@@ -53,6 +56,10 @@ internal sealed class ColumnIndex : IBlockIndex, IKindSource
         return HashOf(field, bytes[..address.Write(bytes)]);
     }
 
+    /// <summary>Returns the hash of a value within one chunk.</summary>
+    public static ulong InChunk(ulong hash, int chunk) =>
+        BitOperations.RotateLeft((hash + (ulong)chunk) * 0xBF58_476D_1CE4_E5B9, 32) ^ hash;
+
     /// <summary>Returns the word of the value filter for a hash, and its five bits there.</summary>
     public static (int Word, ulong Bits) PlaceOf(ulong hash, int words) => (
         (int)(((hash >> 32) * (ulong)words) >> 32),
@@ -63,11 +70,19 @@ internal sealed class ColumnIndex : IBlockIndex, IKindSource
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ushort BitOf(uint bytes) => (ushort)(((bytes | 0x20_2020) * 0x9E37_7900) >> 16);
 
+    /// <summary>Returns an index whose values are those of one chunk.</summary>
+    public IBlockIndex OfChunk(int number)
+    {
+        var index = (ColumnIndex)MemberwiseClone();
+        index._chunk = number;
+        return index;
+    }
+
     public EventKinds? ReadKinds(bool withMessages) => withMessages ? null : EventKinds.Read(_kinds.Span, Channels);
 
-    public bool MayHave(EventField field, ReadOnlySpan<byte> value) => MayHave(HashOf(field, value));
+    public bool MayHave(EventField field, ReadOnlySpan<byte> value) => MayHave(field, HashOf(field, value));
 
-    public bool MayHave(EventField field, IpAddress address) => MayHave(HashOf(field, address));
+    public bool MayHave(EventField field, IpAddress address) => MayHave(field, HashOf(field, address));
 
     public bool MayHave(ReadOnlySpan<byte> part)
     {
@@ -85,7 +100,10 @@ internal sealed class ColumnIndex : IBlockIndex, IKindSource
         return true;
     }
 
-    private bool MayHave(ulong hash)
+    private bool MayHave(EventField field, ulong hash) =>
+        HasBits(hash) && (_chunk is not { } chunk || EventKind.Has(field) || HasBits(InChunk(hash, chunk)));
+
+    private bool HasBits(ulong hash)
     {
         var words = MemoryMarshal.Cast<byte, ulong>(_values.Span); // Processors that run .NET are little-endian, as the format is.
         var (word, bits) = PlaceOf(hash, words.Length);

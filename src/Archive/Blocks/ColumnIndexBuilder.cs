@@ -17,20 +17,20 @@ internal sealed class ColumnIndexBuilder
     private const int NameBytesMax = 64; // A longer host or program name is a variable in its kind.
     private const int HeaderBytesMax = 256;
 
-    private static readonly ulong Indexed =
-        MaskOf(field => IBlockIndex.Has(field) && field is not (EventField.Host or EventField.App));
-
+    private static readonly ulong Indexed = MaskOf(field => IBlockIndex.Has(field) && !EventKind.Has(field));
     private static readonly ulong Addresses = MaskOf(field => FieldNames.KindOf(field) == FieldKind.Address);
     private static readonly ulong Texts = MaskOf(field => FieldNames.KindOf(field) == FieldKind.Text);
 
     private readonly byte[] _templates = new byte[ColumnIndex.TrigramBits]; // A byte for each bit, which is faster to set.
     private readonly byte[] _variables = new byte[ColumnIndex.TrigramBits];
     private readonly List<ulong> _values = [];
-    private readonly ulong[] _recentValues = new ulong[16 * 1024]; // Drops most repeated values, so that the filter stays small.
+    private readonly List<int> _chunkEnds = []; // In the list of values.
+    private readonly ushort[] _seen = new ushort[16 * 1024]; // Bits of recent hashes and their chunks, to estimate the filter's size.
     private readonly ByteSet _headers = new();
     private readonly ByteSet _kinds = new(); // The number of a header (i32), then channel, program and host, each after its length.
     private readonly List<int> _kindOfEvent = [];
     private readonly byte[] _key = new byte[HeaderBytesMax + (3 * (1 + NameBytesMax))];
+    private int _distinct;
 
     /// <summary>Gets the number of events.</summary>
     public int Events => _kindOfEvent.Count;
@@ -38,7 +38,7 @@ internal sealed class ColumnIndexBuilder
     /// <summary>Gets the earliest and the latest time of an event.</summary>
     public (long First, long Last) Times { get; private set; } = (long.MaxValue, long.MinValue);
 
-    /// <summary>Adds the events of a loaded reader. False if one is invalid; none of them counts then.</summary>
+    /// <summary>Adds the events of a loaded reader as the next chunk. False if one is invalid; none of them counts then.</summary>
     public bool TryAdd(ColumnReader reader)
     {
         var (events, times) = (Events, Times);
@@ -52,6 +52,7 @@ internal sealed class ColumnIndexBuilder
 
         AddTrigrams(_templates, reader.Shapes.AllTemplates);
         AddTrigrams(_variables, reader.Variables);
+        _chunkEnds.Add(_values.Count);
         return true;
     }
 
@@ -68,13 +69,7 @@ internal sealed class ColumnIndexBuilder
     /// <summary>Returns the index, and starts the next one.</summary>
     public byte[] Build(ZstdSharp.Compressor packer)
     {
-        var words = new ulong[(_values.Count * BitsPerValue / 64) + 1];
-        foreach (var hash in _values)
-        {
-            var (word, bits) = ColumnIndex.PlaceOf(hash, words.Length);
-            words[word] |= bits;
-        }
-
+        var words = BuildValueFilter();
         var index = new ArrayBufferWriter<byte>((8 * words.Length) + (3 * ColumnIndex.TrigramBytes));
         BinaryPrimitives.WriteInt32LittleEndian(index.GetSpan(ColumnIndex.HeadBytes)[4..], 8 * words.Length);
         index.Advance(ColumnIndex.HeadBytes);
@@ -85,7 +80,9 @@ internal sealed class ColumnIndexBuilder
         var bytes = index.WrittenSpan.ToArray();
         BinaryPrimitives.WriteUInt32LittleEndian(bytes, Crc32C.Of(bytes.AsSpan(4)));
         _values.Clear();
-        Array.Clear(_recentValues);
+        _chunkEnds.Clear();
+        Array.Clear(_seen);
+        _distinct = 0;
         _headers.Clear();
         _kinds.Clear();
         _kindOfEvent.Clear();
@@ -167,11 +164,11 @@ internal sealed class ColumnIndexBuilder
         var host = view.Stored(EventField.Host);
         BinaryPrimitives.WriteInt32LittleEndian(_key, header);
         var length = AddName(sizeof(int), view.Channel);
-        length = AddName(length, NameIn(app, view.Has(EventField.App)));
-        length = AddName(length, NameIn(host, view.Has(EventField.Host)));
+        var appName = NameIn(app, view.Has(EventField.App));
+        var hostName = NameIn(host, view.Has(EventField.Host));
         var known = _kinds.Count;
-        _kindOfEvent.Add(_kinds.Add(_key.AsSpan(0, length)));
-        if (_kinds.Count == known && _key[length - 1] != EventKinds.Variable && app.Length is > 0 and <= NameBytesMax) return;
+        _kindOfEvent.Add(_kinds.Add(_key.AsSpan(0, AddName(AddName(length, appName), hostName))));
+        if (_kinds.Count == known && appName.Length == app.Length && hostName.Length == host.Length) return; // Added with the kind.
         AddValue(ColumnIndex.HashOf(EventField.App, app));
         AddValue(ColumnIndex.HashOf(EventField.Host, host));
     }
@@ -188,8 +185,27 @@ internal sealed class ColumnIndexBuilder
 
     private void AddValue(ulong hash)
     {
-        ref var recent = ref _recentValues[(int)(hash >> 40) & (_recentValues.Length - 1)];
-        if (recent != hash || hash == 0) _values.Add(recent = hash);
+        ref var seen = ref _seen[(int)(hash >> 40) & (_seen.Length - 1)];
+        var tag = (ushort)((hash << 6) | ((uint)_chunkEnds.Count & 63));
+        _distinct += (seen == tag ? 0 : 1) + (seen >> 6 == tag >> 6 ? 0 : 1);
+        seen = tag;
+        _values.Add(hash);
+    }
+
+    private ulong[] BuildValueFilter()
+    {
+        var words = new ulong[(_distinct * BitsPerValue / 64) + 1];
+        var (values, chunk) = (_values.Count, 0);
+        for (var i = 0; i < values; i++)
+        {
+            while (chunk < _chunkEnds.Count && i >= _chunkEnds[chunk]) chunk++;
+            var (word, bits) = ColumnIndex.PlaceOf(_values[i], words.Length);
+            words[word] |= bits;
+            (word, bits) = ColumnIndex.PlaceOf(ColumnIndex.InChunk(_values[i], chunk), words.Length);
+            words[word] |= bits;
+        }
+
+        return words;
     }
 
     private void WriteKinds(ArrayBufferWriter<byte> index, ZstdSharp.Compressor packer)

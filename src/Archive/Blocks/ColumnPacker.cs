@@ -33,14 +33,7 @@ internal sealed class ColumnPacker : IBlockPacker
     {
         var (packed, length) = placed.Batch;
         if (_body.WrittenCount == 0) _body.Write(stackalloc byte[sizeof(int)]); // For the number of chunks.
-        if (IsKept(placed.Batch) && _reader.TryLoadBatch(packed.Span, length) && _index.TryAdd(_reader))
-        {
-            EncodeSmall();
-            AddChunk(new(packed, length), batches: 1);
-            AddPlace(placed, length, isInChunk: true);
-            return;
-        }
-
+        if (IsKept(placed.Batch) && TryKeep(placed)) return;
         var bytes = _unpacker.Unpack(packed.Span, length);
         if (!BatchReader.TryOpen(bytes, out var batch, out _))
         {
@@ -78,6 +71,16 @@ internal sealed class ColumnPacker : IBlockPacker
     private static bool IsKept(in PackedBatch batch) => PackedBatch.IsColumnar(batch.Bytes.Span, batch.UnpackedLength)
         && batch.Count >= KeptEventsMin && 100 * ColumnShapes.StoredLength(batch.Bytes.Span) <= KeptShapesPercentMax * batch.Bytes.Length;
 
+    private bool TryKeep(in PlacedBatch placed)
+    {
+        var (packed, length) = placed.Batch;
+        EncodeSmall();
+        if (!_reader.TryLoadBatch(packed.Span, length) || !_index.TryAdd(_reader)) return false;
+        AddChunk(new(packed, length, _chunks), batches: 1);
+        AddPlace(placed, length, isInChunk: true);
+        return true;
+    }
+
     private void AddPlace(in PlacedBatch placed, int bytes, bool isInChunk)
     {
         placed.Write(_places, isInChunk);
@@ -94,7 +97,7 @@ internal sealed class ColumnPacker : IBlockPacker
     {
         if (_smallBatches == 0) return;
         var length = _small.Length;
-        var chunk = new ColumnChunk(_small.Encode(), length);
+        var chunk = new ColumnChunk(_small.Encode(), length, _chunks);
         chunk.Open(_reader);
         chunk.Load(_reader);
         if (!_index.TryAdd(_reader)) throw new IOException("The archive cannot read back the events that it encoded.");

@@ -12,17 +12,19 @@ internal sealed class ChunkFilter(KindTest? kinds, Chance? chance)
 {
     private readonly byte[] _words = new byte[256];
     private ColumnFinder? _finder;
+    private ColumnChunk? _chunk;
 
     /// <summary>Gets the reader, which has the chunk loaded if <see cref="Select"/> returned rows.</summary>
     public ColumnReader Reader { get; } = new();
 
     /// <summary>Returns the rows that may match; null if there are none.</summary>
     /// <param name="chunk">The chunk.</param>
-    /// <param name="source">The index of its block.</param>
+    /// <param name="index">The index of its block.</param>
     /// <param name="take">Takes shapes whose events all match. The rows of those that it accepts are not returned.</param>
     /// <exception cref="IOException">The chunk cannot be decoded.</exception>
-    public BitArray? Select(ColumnChunk chunk, IKindSource source, TakeKind? take)
+    public BitArray? Select(ColumnChunk chunk, ColumnIndex index, TakeKind? take)
     {
+        if (chance?.In(index.OfChunk(chunk.Number)) is false) return null;
         chunk.Open(Reader);
         var shapes = Reader.Shapes;
         var rows = new BitArray(shapes.Events, defaultValue: true);
@@ -32,14 +34,17 @@ internal sealed class ChunkFilter(KindTest? kinds, Chance? chance)
             var words = _words.AsSpan(0, EventKind.WriteWords(shapes.HeaderOf(shape), _words));
             var kind = new EventKind(
                 count, words, TextOf(shape, EventField.App), TextOf(shape, EventField.Host), TextOf(shape, EventField.Message));
-            var holds = kinds is null ? true : kinds.Holds(kind, source);
+            var holds = kinds is null ? true : kinds.Holds(kind, index);
             if (holds is null || (holds is true && take?.Invoke(kind) is not true)) continue;
             for (var row = first; row < first + count; row++) rows[row] = false;
         }
 
         if (!rows.HasAnySet()) return null;
+        (_chunk = chunk).LoadTexts(Reader);
+        _finder ??= new(Reader, () => _chunk.Load(Reader));
+        if (chance?.In(_finder) is { } some && !rows.And(some).HasAnySet()) return null;
         chunk.Load(Reader);
-        return chance?.In(_finder ??= new(Reader)) is not { } some || rows.And(some).HasAnySet() ? rows : null;
+        return rows;
     }
 
     private ReadOnlySpan<byte> TextOf(int shape, EventField field) => !Reader.Shapes.HeaderOf(shape).Has(field) ? []
