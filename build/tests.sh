@@ -23,7 +23,6 @@ longest=" Client Integration Mis.Edge "
 
 run_project() { # log name, project, filter expression
   local directory=tests/$2/bin/Release/net10.0
-  if [[ $2 == Integration.Tests && $tier != Fast ]]; then directory=$precompiled; fi
   # Not into a pipe, which a leftover process would keep open.
   MASSIF_TEST_TIER=$tier DOTNET_EnableWriteXorExecute=0 "$dotnet" test "$directory/Massif.$2.dll" --nologo --settings tests/tests.runsettings \
     --results-directory "$results" --logger "trx;LogFileName=$1.trx" --filter "$3" -- "xUnit.FailSkips=$fail_skips" >"$results/$1.log" 2>&1 ||
@@ -69,13 +68,12 @@ run_phase() { # phase, lanes, filter expression, projects...
   check_leftovers "$*"
 }
 
-# Nodes start several times faster from the ReadyToRun assemblies that the packages ship, so the process tests use those.
-precompile() {
-  local file published=$root/.build/published
-  rm -rf "$published" "$precompiled"
+# Nodes start several times faster from the program that the packages ship, so the process tests start that.
+publish_program() {
+  local published=$root/.build/published
+  rm -rf "$published"
   packaging/publish "$published" 2>"$results/publish.log" || { cat "$results/publish.log"; return 1; }
-  cp -a tests/Integration.Tests/bin/Release/net10.0 "$precompiled"
-  for file in "$precompiled"/*.dll; do [[ ! -f $published/${file##*/} ]] || cp "$published/${file##*/}" "$file"; done
+  export MASSIF_TEST_PROGRAM=$published
 }
 
 # Building the packages is CPU-bound, so it happens before the timed phase. Without rpmbuild the package tests are skipped.
@@ -101,7 +99,7 @@ mentions() { grep -rqE --include='*.cs' --exclude-dir={bin,obj} "$2" "tests/$1";
 
 run_tier() { # tier, filter
   local tier=$1 filter=$2 expression project projects=() cpu=() timed=() lanes=1 fail_skips=false
-  local results=$root/.build/test-results/$1 precompiled=$root/.build/precompiled
+  local results=$root/.build/test-results/$1
   case $tier in
     Fast) expression='Tier!=System&Tier!=Deep' lanes=2 fail_skips=true ;;
     System) expression='Tier=System&Tier!=Deep' ;;
@@ -123,7 +121,7 @@ run_tier() { # tier, filter
   done
   rm -rf "$results"
   mkdir -p "$results"
-  if [[ $tier != Fast && " ${timed[*]:-} " == *" Integration.Tests "* ]] && ! precompile; then failed=$((failed + 1)); return; fi
+  if [[ $tier != Fast && " ${timed[*]:-} " == *" Integration.Tests "* ]] && ! publish_program; then failed=$((failed + 1)); return; fi
   if [[ $tier == System && -z $filter ]] && ! build_packages; then failed=$((failed + 1)); return; fi
   run_phase cpu "$lanes" "$expression" ${cpu[@]+"${cpu[@]}"}
   [[ $tier == System ]] || expression+='&Load!=Cpu'

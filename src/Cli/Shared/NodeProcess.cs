@@ -35,8 +35,8 @@ internal sealed class NodeProcess(
 /// <summary>How to start this program again as another process.</summary>
 internal static class SelfCommand
 {
-    /// <summary>Gets the beginning of the command line: the program itself, or dotnet and the program's assembly.</summary>
-    public static IReadOnlyList<string> Line { get; } = Find();
+    /// <summary>Gets or sets the beginning of the command line: the program itself, or dotnet and the program's assembly.</summary>
+    public static IReadOnlyList<string> Line { get; set; } = Find();
 
     private static string[] Find()
     {

@@ -117,7 +117,7 @@ public sealed class GetCommandTests
     /// <summary>Runs the program itself, because it reads standard input.</summary>
     private static async Task<List<JsonElement>> TestAsync(string[] lines, params string[] options)
     {
-        var program = Path.Combine(AppContext.BaseDirectory, "massif.dll");
+        var program = PublishedProgram.Assembly;
         const string Line = "dotnet \"$0\" get test --json \"${@:2}\" <<< \"$1\"";
         var result = await Shell.RunAsync("bash", ["-c", Line, program, string.Join('\n', lines), .. options]);
         Assert.Equal((0, ""), (result.Code, result.Error));

@@ -112,7 +112,7 @@ public sealed class PipelineCommandTests : IDisposable
 
     private Task<ShellResult> PreviewOf(string log, params string[] options)
     {
-        var program = Path.Combine(AppContext.BaseDirectory, "massif.dll");
+        var program = PublishedProgram.Assembly;
         const string Line = "dotnet \"$0\" edge preview \"${@:2}\" < \"$1\"";
         return Shell.RunAsync("bash", ["-c", Line, program, log, "-c", _node, .. options]);
     }

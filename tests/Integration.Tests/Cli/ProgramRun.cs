@@ -5,7 +5,7 @@ internal static class ProgramRun
 {
     public static Task<ShellResult> WithAsync(string variable, string value, params string[] arguments) => Shell.RunAsync(
         Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
-        [Path.Combine(AppContext.BaseDirectory, "massif.dll"), .. arguments],
+        [PublishedProgram.Assembly, .. arguments],
         AppContext.BaseDirectory,
         new Dictionary<string, string> { [variable] = value });
 }
