@@ -24,11 +24,10 @@ internal static class SoakBenchmark
         var samples = await Load.DuringAsync(
             stop => Load.SteadyAsync(sender, EventsPerSecond, stop), () => SampleAsync(run, domain, duration, cancel), cancel);
         var sent = sender.Sent;
-        var measured = Measurement.Between(before, await domain.UsedAsync(), sent, sent / samples[^1].Seconds);
-        var row = BenchRow.OfNodes("soak", measured, EventsPerSecond, "the offered load", domain.Memory());
-
         var total = sent + EventsPerSecond; // The sender may be in the middle of a write, so it stops at a later, known count.
         sender.Allow(total);
+        var measured = Measurement.Between(before, await domain.UsedAsync(), sent, sent / samples[^1].Seconds);
+        var row = BenchRow.OfNodes("soak", measured, EventsPerSecond, "the offered load", domain.Memory());
         await Searchable.VerifyAsync(client, await Searchable.WaitAsync(domain, client, total, cancel), total, cancel);
 
         var secondHalf = samples[(samples.Count / 2)..];
