@@ -35,7 +35,7 @@ public sealed class OverloadTests
         Assert.False(sending.IsCompleted);
         var status = await domain.Client.GetStatusAsync(CancellationToken.None);
         Assert.Null(status.Trouble);
-        Assert.Single(status.Warnings);
+        Assert.Contains(status.Warnings, warning => warning.Contains("archives", StringComparison.Ordinal));
         Assert.All(status.Replicas.Skip(2), core => Assert.InRange(core.Report!.Archive!.LagBytes, 6 << 20, 12 << 20));
 
         File.Delete(ArchiveOf("core3"));
