@@ -5,6 +5,7 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Search;
 using Massif.Cep;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Parsers;
@@ -40,7 +41,7 @@ internal sealed class BenchArchive : IDisposable
     {
         _batches = [.. MakeBatches((lines is null ? Varied() : WithOtherNumbers(lines)).Take(DistinctEvents))];
         _directory = Directory.CreateTempSubdirectory("massif-bench-archive-").FullName;
-        _archive = new(new(_directory, Days: 30));
+        _archive = new(new(_directory, Days: 30) { FeatureLevel = FeatureLevels.Newest });
     }
 
     /// <summary>Adds and compacts events until the archive has at least the given number, and returns a row for that work.</summary>
@@ -74,7 +75,7 @@ internal sealed class BenchArchive : IDisposable
     {
         _archive.Dispose();
         var began = Stopwatch.GetTimestamp();
-        _archive = new(new(_directory, Days: 30));
+        _archive = new(new(_directory, Days: 30) { FeatureLevel = FeatureLevels.Newest });
         return Stopwatch.GetElapsedTime(began);
     }
 

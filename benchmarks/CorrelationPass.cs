@@ -80,8 +80,7 @@ internal sealed class CorrelationPass
 
     private static (BatchHeader Header, byte[] Payload) Pack(InstanceId instance, byte[] batch)
     {
-        var packed = new byte[batch.Length];
-        var payload = packed[..PackedBatch.Pack(batch, packed)];
+        var payload = new BatchPacker().Pack(batch, allowsColumns: true).ToArray();
         return (new(instance, 0, payload.Length, batch.Length, Digest.Of(payload), 0, 0, Guid.Empty), payload);
     }
 

@@ -14,7 +14,7 @@ internal sealed class ParseWork(EventTranslator translator, IReadOnlyList<LineBl
     private readonly EventDraft _draft = new();
     private readonly BatchBuilder _batch = new();
     private readonly byte[] _bytes = new byte[BatchBuilder.BytesMax];
-    private readonly byte[] _packed = new byte[BatchBuilder.BytesMax];
+    private readonly BatchPacker _packer = new();
 
     /// <summary>Gets the number of events until now.</summary>
     public long Events { get; private set; }
@@ -38,7 +38,7 @@ internal sealed class ParseWork(EventTranslator translator, IReadOnlyList<LineBl
     private void CloseBatch()
     {
         _batch.Write(_bytes);
-        PackedBatch.Pack(_bytes.AsSpan(0, _batch.Bytes), _packed);
+        _packer.Pack(_bytes.AsSpan(0, _batch.Bytes), allowsColumns: true);
         _batch.Reset();
         _batch.TryAdd(_draft);
     }

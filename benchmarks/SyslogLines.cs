@@ -99,11 +99,13 @@ internal static class SyslogLines
         }
     }
 
+    [ThreadStatic]
+    private static BatchPacker? _packer;
+
     /// <summary>Returns what an edge would publish.</summary>
     internal static PublishedBatch Published(BatchBuilder builder)
     {
         var batch = builder.Build();
-        var packed = new byte[batch.Length];
-        return new(new(packed.AsMemory(0, PackedBatch.Pack(batch, packed)), batch.Length), builder.Count);
+        return new(new((_packer ??= new()).Pack(batch, allowsColumns: true).ToArray(), batch.Length), builder.Count);
     }
 }
