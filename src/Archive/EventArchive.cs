@@ -36,8 +36,7 @@ public sealed class EventArchive : IDisposable
     private readonly ChannelStarts _starts;
     private readonly List<BlockFile> _packed; // Before the fresh ones; those of different channels overlap.
     private readonly List<BlockFile> _fresh;
-    private ImmutableArray<ArchiveBlock> _packedBlocks; // Default if it has to be made again.
-    private volatile State _state = new([], new(1, 0, 0, 0), 0);
+    private volatile State _state = new([], [], new(1, 0, 0, 0));
     private ulong _from; // The first position that the next block covers.
 
     /// <summary>Opens an archive, or makes a new one.</summary>
@@ -68,7 +67,7 @@ public sealed class EventArchive : IDisposable
     public ArchiveRange Range => _state.Range;
 
     /// <summary>Gets the number of full files that are not compacted yet. For any thread.</summary>
-    public int Backlog => _state.Backlog;
+    public int Backlog => Math.Max(0, _state.Fresh.Length - 1);
 
     /// <summary>Gets its blocks in the order of the feed. For any thread.</summary>
     internal ImmutableArray<ArchiveBlock> Blocks => _state.Blocks;
@@ -153,8 +152,9 @@ public sealed class EventArchive : IDisposable
     public void Search(Utf8JsonWriter json, SearchQuestion question, Func<bool> isFull, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(question);
-        var (blocks, range, _) = _state;
-        if (!range.Has(question)) throw new MissingRangeException(range);
+        var state = _state;
+        if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
+        var blocks = state.Blocks;
         if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, isFull, cancel);
         else new SearchRun(blocks, question).Write(json, isFull, cancel);
     }
@@ -174,7 +174,7 @@ public sealed class EventArchive : IDisposable
     }
 
     private bool IsFull(BlockFile fresh) => fresh.Length >= _options.FileBytes || fresh.Blocks.Count >= BlocksPerFile
-        || fresh.Blocks.Sum(block => block.Head.Events) >= 2 * BlockBuilder.EventsMax;
+        || fresh.Events >= 2 * BlockBuilder.EventsMax;
 
     /// <summary>Packs the blocks of a file. The events of channels that are kept apart go to files of their own.</summary>
     private void Pack(BlockFile fresh)
@@ -230,7 +230,6 @@ public sealed class EventArchive : IDisposable
                 : _block.Build(last.Head.First, position, last.Head.Ordered));
         }
 
-        _packedBlocks = default;
         if (file.Blocks.Count == 0) Remove(file);
     }
 
@@ -272,30 +271,35 @@ public sealed class EventArchive : IDisposable
         File.Delete(file.Path);
         _packed.Remove(file);
         _fresh.Remove(file);
-        _packedBlocks = default;
     }
 
     private ulong FirstOfShared()
     {
         var first = _from;
-        foreach (var block in Shared.Reverse().SelectMany(file => file.Blocks.Reverse()))
+        foreach (var file in Shared.Reverse().Where(file => !file.Blocks.IsEmpty))
         {
-            if (block.Head.Last + 1 != first) break;
-            first = block.Head.First;
+            if (file.Blocks[^1].Head.Last + 1 != first) break;
+            first = file.CompleteFrom;
+            if (first != file.Blocks[0].Head.First) break;
         }
 
         return first;
     }
 
+    // This runs at every commit, so its cost depends on the number of files and not on that of blocks.
     private void Publish()
     {
-        if (_packedBlocks.IsDefault) _packedBlocks = [.. _packed.SelectMany(file => file.Blocks).OrderBy(block => block.Head.First)];
-        ImmutableArray<ArchiveBlock> blocks = [.. _packedBlocks, .. _fresh.SelectMany(file => file.Blocks)];
-        var first = FirstOfShared();
-        var bytes = _packed.Concat(_fresh).Sum(file => file.Length);
-        var events = blocks.Sum(block => (long)block.Head.Events);
-        _state = new(blocks, new(first, Next - 1, events, bytes) { Channels = _starts.Firsts(first) }, Math.Max(0, _fresh.Count - 1));
+        var (first, files) = (FirstOfShared(), _packed.Concat(_fresh));
+        var range = new ArchiveRange(first, Next - 1, files.Sum(file => file.Events), files.Sum(file => file.Length));
+        _state = new(
+            [.. _packed.Select(file => file.Blocks)],
+            [.. _fresh.Select(file => file.Blocks)],
+            range with { Channels = _starts.Firsts(first) });
     }
 
-    private sealed record State(ImmutableArray<ArchiveBlock> Blocks, ArchiveRange Range, int Backlog);
+    private sealed record State(ImmutableList<ArchiveBlock>[] Packed, ImmutableList<ArchiveBlock>[] Fresh, ArchiveRange Range)
+    {
+        public ImmutableArray<ArchiveBlock> Blocks =>
+            [.. Packed.SelectMany(blocks => blocks).OrderBy(block => block.Head.First), .. Fresh.SelectMany(blocks => blocks)];
+    }
 }

@@ -30,6 +30,12 @@ internal sealed class BlockFile : IDisposable
     /// <summary>Gets its blocks.</summary>
     public ImmutableList<ArchiveBlock> Blocks { get; private set; } = [];
 
+    /// <summary>Gets the number of events in its blocks.</summary>
+    public long Events { get; private set; }
+
+    /// <summary>Gets the first position from which its blocks have no gap up to the last one.</summary>
+    public ulong CompleteFrom { get; private set; }
+
     /// <summary>Gets whether its blocks are packed.</summary>
     public bool IsPacked => Path.EndsWith(Packed, StringComparison.Ordinal);
 
@@ -65,16 +71,16 @@ internal sealed class BlockFile : IDisposable
             throw;
         }
 
-        Blocks = Blocks.Add(new(this, Length, BlockHead.Read(block)!));
-        Length += block.Length;
+        Add(BlockHead.Read(block)!);
     }
 
     /// <summary>Removes a block and all behind it.</summary>
     public void CutFrom(ArchiveBlock block)
     {
         RandomAccess.SetLength(_file, block.Offset);
-        Length = block.Offset;
-        Blocks = Blocks.RemoveAll(other => other.Offset >= block.Offset);
+        var kept = Blocks.RemoveAll(other => other.Offset >= block.Offset);
+        (Blocks, Length, Events) = ([], 0, 0);
+        foreach (var other in kept) Add(other.Head);
     }
 
     /// <summary>Returns bytes of the file.</summary>
@@ -114,15 +120,19 @@ internal sealed class BlockFile : IDisposable
     {
         var handle = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
         var (file, end) = (new BlockFile(path, handle), RandomAccess.GetLength(handle));
-        var blocks = ImmutableList.CreateBuilder<ArchiveBlock>();
         while (file.Length + BlockHead.Length <= end && BlockHead.Read(file.Read(file.Length, BlockHead.Length)) is { } head)
         {
             if (file.Length + head.TotalLength > end) break;
-            blocks.Add(new(file, file.Length, head));
-            file.Length += head.TotalLength;
+            file.Add(head);
         }
 
-        file.Blocks = blocks.ToImmutable();
         return file;
+    }
+
+    private void Add(BlockHead head)
+    {
+        if (Blocks.IsEmpty || Blocks[^1].Head.Last + 1 != head.First) CompleteFrom = head.First;
+        Blocks = Blocks.Add(new(this, Length, head));
+        (Length, Events) = (Length + head.TotalLength, Events + head.Events);
     }
 }
