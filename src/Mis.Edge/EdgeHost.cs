@@ -340,6 +340,7 @@ public sealed partial class EdgeHost : IInputHost
         }
 
         if (question.InputNumber != EdgeInput.NoInput) ReleaseFor(question, now);
+        _streams.Bulk.OnAwaited();
         AnswerAfterSync(question.Count);
     }
 

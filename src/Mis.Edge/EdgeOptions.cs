@@ -34,6 +34,9 @@ public sealed record EdgeOptions(
     [AllowNull]
     public ParserSet Parsers { get => field ?? ParserSet.Standard; init; }
 
+    /// <summary>Gets how long a busy bulk stream collects events while no sender waits for them (see <see cref="BatchTimer"/>).</summary>
+    public int BusyBatchDelayMilliseconds { get; init; }
+
     /// <summary>Gets the security probes that watch the events of the inputs.</summary>
     public IReadOnlyList<ProbeOfFile> Probes { get; init; } = [];
 
@@ -76,6 +79,7 @@ public sealed record EdgeOptions(
             (int)section.Integer("batch_delay_ms", 1, 1_000, 5),
             section.Integer("partial_frames_mib", 1, 4_096, PartialFrameBytesDefault / Mebibyte) * Mebibyte)
         {
+            BusyBatchDelayMilliseconds = (int)section.Integer("busy_batch_delay_ms", 0, 1_000, 25),
             Parsers = parsers,
             Probes = ProbeSet.Read(section, parsers),
             Pipeline = PipelineSteps.Read(section),

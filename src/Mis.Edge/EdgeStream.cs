@@ -8,18 +8,17 @@ using Massif.Telemetry;
 namespace Massif.Mis.Edge;
 
 /// <summary>One stream of an edge, for the channels of one class: its open batch and its source of the bus.</summary>
-internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in ClockReading now)
+internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockReading now)
 {
     private readonly BatchBuilder _batch = new();
     private readonly byte[] _written = new byte[BatchBuilder.BytesMax];
     private readonly BatchPacker _packer = new();
-    private Instant? _due; // Null while the batch is empty.
 
     /// <summary>Gets the source of the bus.</summary>
     public SourceHost Source { get; } = new(parts, now);
 
     /// <summary>Gets when <see cref="CloseIfDue"/> or the source has something to do.</summary>
-    public Instant? NextDeadline => Instant.Earlier(Source.NextDeadline, _due);
+    public Instant? NextDeadline => Instant.Earlier(Source.NextDeadline, timer.Due);
 
     /// <summary>Gets the number of the batch with the last event.</summary>
     public ulong LastBatch => Source.LastBatch + (_batch.Count > 0 ? 1UL : 0);
@@ -38,26 +37,29 @@ internal sealed class EdgeStream(SourceParts parts, int delayMilliseconds, in Cl
     public void Add(EventDraft draft, long trusted, in ClockReading now)
     {
         while (!_batch.TryAdd(draft)) MakeRoom(trusted, now);
-        _due ??= now.Now.PlusMilliseconds(delayMilliseconds);
+        timer.OnEvent(now.Now);
     }
 
     /// <summary>Adds an event that is encoded already, as <see cref="Add(EventDraft, long, in ClockReading)"/> adds a draft.</summary>
     public void Add(in EventView view, long trusted, in ClockReading now)
     {
         while (!_batch.TryAdd(view)) MakeRoom(trusted, now);
-        _due ??= now.Now.PlusMilliseconds(delayMilliseconds);
+        timer.OnEvent(now.Now);
     }
+
+    /// <inheritdoc cref="BatchTimer.OnAwaited" />
+    public void OnAwaited() => timer.OnAwaited();
 
     /// <summary>Closes the open batch if it has waited long enough.</summary>
     public void CloseIfDue(long trusted, in ClockReading now)
     {
-        if (_due <= now.Now) Close(trusted, now);
+        if (timer.Due <= now.Now) Close(trusted, now);
     }
 
     /// <summary>Publishes the open batch, if it has an event.</summary>
     public void Close(long trusted, in ClockReading now)
     {
-        _due = null;
+        timer.OnClosed(_batch.Count, now.Now);
         if (_batch.Count == 0) return;
         _batch.Write(_written);
         var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns: Source.FeatureLevel >= FeatureLevels.Level2);

@@ -20,7 +20,7 @@ internal sealed class EdgeStreams
     public EdgeStreams(EdgeOptions options, SourceParts parts, in ClockReading now)
     {
         (_options, _parts) = (options, parts = parts with { EmptyPayload = Empty });
-        Bulk = new(parts, options.BatchDelayMilliseconds, now);
+        Bulk = new(parts, new(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds), now);
         All = [Bulk];
         OpenUrgent(parts, now);
     }
@@ -77,7 +77,8 @@ internal sealed class EdgeStreams
 
     private void OpenUrgent(byte channel, in ClockReading now)
     {
-        All = [Bulk, new(_parts with { Channel = channel, Beside = Bulk.Source }, _options.BatchDelayMilliseconds, now)];
+        var timer = new BatchTimer(_options.BatchDelayMilliseconds, busyDelayMilliseconds: 0);
+        All = [Bulk, new(_parts with { Channel = channel, Beside = Bulk.Source }, timer, now)];
         Urgent!.Source.OnLinkChange(now); // The links may be up already.
     }
 
