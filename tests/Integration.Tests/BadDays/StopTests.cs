@@ -11,7 +11,7 @@ public sealed class StopTests
 
     // Read from the running process, because the runtime ignores unknown settings, and the node would then use more than 250 MB
     // under load.
-    private const double Gen0BudgetBytes = 32 * 1024 * 1024;
+    private const double Gen0BudgetBytes = 16 * 1024 * 1024;
 
     [Fact]
     public async Task Every_node_ends_with_0_on_sigterm_is_small_when_idle_and_logs_lines_that_people_and_programs_read()
