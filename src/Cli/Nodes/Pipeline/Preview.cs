@@ -73,7 +73,7 @@ internal static class Preview
 internal sealed class PackedSize
 {
     private readonly BatchBuilder _batch = new();
-    private readonly byte[] _packed = new byte[BatchBuilder.BytesMax];
+    private readonly BatchPacker _packer = new();
     private long _bytes;
     private long _packedBytes;
 
@@ -100,7 +100,7 @@ internal sealed class PackedSize
     {
         if (_batch.Count == 0) return;
         _bytes += _batch.Bytes;
-        _packedBytes += PackedBatch.Pack(_batch.Build(), _packed);
+        _packedBytes += _packer.Pack(_batch.Build(), allowsColumns: true).Length;
         _batch.Reset();
     }
 }
