@@ -1082,6 +1082,46 @@ components:
         code:
           type: string
           description: A stable error code. Cores of version 0.1.0 send none.
+    ArchiveGap:
+      type: object
+      description: Consecutive feed positions that are missing from an archive.
+      required: [first, last, time]
+      properties:
+        first:
+          type: integer
+          description: The first position.
+        last:
+          type: integer
+          description: The last position.
+        events:
+          type: integer
+          description: The number of events. Absent if unknown.
+        time:
+          type: string
+          format: date-time
+          description: When the archive skipped them.
+    ArchiveReport:
+      type: object
+      description: How far the search archive of a core lags behind its feed, and what it has missed.
+      required: [lag_bytes, lag_limit_bytes, gaps]
+      properties:
+        lag_events:
+          type: integer
+          description: The number of events that are not searchable yet. Absent if unknown.
+        lag_seconds:
+          type: integer
+          description: The age of the oldest feed entry that is not archived, in seconds. Absent if unknown.
+        lag_bytes:
+          type: integer
+          description: The number of journal bytes that the archive still needs.
+        lag_limit_bytes:
+          type: integer
+          description: The lag in bytes at which this core accepts no more bulk events, at feature level 2 or higher.
+        gaps:
+          type: array
+          items:
+            $ref: '#/components/schemas/ArchiveGap'
+          description: The feed positions that the core no longer had when its archive reached them, oldest first.
     ArchiveResponse:
       type: object
       description: The range of feed positions in this core's archive.
@@ -1848,6 +1888,9 @@ components:
         archive_trouble:
           type: string
           description: Why new events are not searchable on this core. Absent if healthy.
+        archive:
+          $ref: '#/components/schemas/ArchiveReport'
+          description: The lag and the gaps of its archive. Absent if the archive is disabled.
         order_trouble:
           type: string
           description: Why correlation receives no events. Absent if healthy.
