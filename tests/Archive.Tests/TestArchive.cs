@@ -21,7 +21,7 @@ internal sealed class TestArchive : IDisposable
     private ArchiveOptions _options;
     private readonly List<(ulong Position, byte[] Batch)> _batches = [];
 
-    public TestArchive(int level, long fileBytes = 64 * 1024 * 1024, params KeptChannel[] channels)
+    public TestArchive(int level = 2, long fileBytes = 64 * 1024 * 1024, params KeptChannel[] channels)
     {
         _options = new(Directory, Days: 30) { FileBytes = fileBytes, Channels = channels, FeatureLevel = level };
         Open = new(_options);

@@ -12,8 +12,6 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
     private const string Forms = "auto, mdy, dmy, iso, bsd, clf, unix, unix_ms, fortinet";
     private const int LengthMin = 9;
 
-    private static readonly ReceiveContext NoContext = new();
-
     public override int LengthMax => 48;
 
     public static FieldTarget? Parse(string form, out string? error)
@@ -39,7 +37,7 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
 
     // Otherwise a pattern that begins with a time would fit any line in which an attacker has placed the rest of it.
     public override bool Accepts(ReadOnlySpan<byte> value) =>
-        value.Length >= LengthMin && value.Length <= LengthMax && read(value, in NoContext).Length is > 0 and var length
+        value.Length >= LengthMin && value.Length <= LengthMax && read(value, default).Length is > 0 and var length
         && (length == value.Length || ZoneNames.IsOnlyZone(value[length..]));
 
     public override void SetPair(ReadOnlySpan<byte> value, scoped in ReceiveContext context, EventDraft draft)

@@ -11,7 +11,7 @@ namespace Massif.Mis.Core.Search;
 
 /// <summary>
 /// Keeps the archive of a replica: reads the feed as a client does, and adds the events. Agreement never waits for the archive, but the
-/// edges slow down if the archives of several replicas lag (<see cref="ArchivePacer"/>).
+/// edges slow down if the archives of several replicas lag.
 /// </summary>
 /// <param name="model">Reads the feed.</param>
 /// <param name="settings">The settings of the archive.</param>
@@ -37,7 +37,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the feature level of the domain.</summary>
     public int FeatureLevel { get; init; } = FeatureLevels.Level1;
 
-    /// <summary>Gets the function that passes the arguments of <see cref="ArchivePacer.OnProgress"/> to the host.</summary>
+    /// <summary>Gets the function that tells the host the next position and the location of the last stored batch.</summary>
     public Func<ulong, JournalPlace?, CancellationToken, Task> OnProgress { get; init; } = static (_, _, _) => Task.CompletedTask;
 
     /// <summary>Gets the function that returns whether the lag of this archive reduces the credit of the edges.</summary>

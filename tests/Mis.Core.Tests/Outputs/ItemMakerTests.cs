@@ -50,7 +50,7 @@ public sealed class ItemMakerTests
     [Fact]
     public void A_batch_that_retention_has_deleted_is_gone()
     {
-        var maker = new ItemMaker(Definition("send: events"), (_, _) => null);
+        var maker = new ItemMaker(Definition("send: events"), (_, _) => null, featureLevel: 2);
         Assert.True(maker.TryMake(Entry(Batch), needsPayload: false, out _));
         Assert.False(maker.TryMake(Entry(Batch), needsPayload: true, out _));
     }
@@ -178,14 +178,14 @@ public sealed class ItemMakerTests
 
     private static OutputItem? Make(string setting, OutputItemKind kind, byte[] data)
     {
-        var maker = new ItemMaker(Definition(setting), (_, _) => null);
+        var maker = new ItemMaker(Definition(setting), (_, _) => null, featureLevel: 2);
         Assert.True(maker.TryMake(new(new(kind, 1, default, 0, data.Length, Digest.Of(data)), 0, data), needsPayload: true, out var item));
         return item;
     }
 
     private static OutputItem? Make(string setting, byte[] batch)
     {
-        var maker = new ItemMaker(Definition(setting), (_, _) => batch);
+        var maker = new ItemMaker(Definition(setting), (_, _) => batch, featureLevel: 2);
         Assert.True(maker.TryMake(Entry(batch), needsPayload: true, out var item));
         return item;
     }

@@ -100,6 +100,7 @@ public sealed class ProbeTableTests
         var table = Open("shut: {allow: {badge: open}}\n  open: {allow: {badge: open}}", bytesMax: 1_000);
         Take(table, "badge", 1, host: "a");
         Take(table, "opened", 2, host: "a");
+        table.Advance(100 * Second);
         for (var i = 3; i < 20; i++) Take(table, "badge", i, host: $"h{i}");
         Assert.Equal(["badge 1", "opened 2"], AllLines(table));
 

@@ -4,7 +4,7 @@ using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core;
 
 /// <summary>Measures how far the archive lags in the journal and the feed log, and grants the edges credit accordingly (R15).</summary>
 /// <remarks>
