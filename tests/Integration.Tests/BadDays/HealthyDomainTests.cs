@@ -21,7 +21,7 @@ public sealed class HealthyDomainTests
         await domain.ReadyAsync(all);
         await domain.AgreeAsync();
         await domain.StopHereAsync("edge2"); // It has sent only that it started.
-        await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("much", 8_000, 1_000));
+        await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("much", 12_000, 1_000));
         foreach (var core in domain.Cores)
             await domain.MetricAsync(core, metrics => metrics.Sum("massif_journal_bytes") > 7 * 1024 * 1024, "has too short a journal");
 

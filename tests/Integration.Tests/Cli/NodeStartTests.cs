@@ -1,3 +1,4 @@
+using Massif.Admin;
 using Massif.Cli;
 using Massif.Provisioning;
 
@@ -23,7 +24,7 @@ public sealed class NodeStartTests
     public void Every_invalid_rule_file_is_reported_among_identical_valid_ones()
     {
         using var directory = new TemporaryDirectory();
-        Assert.Empty(DomainMaker.Create(directory["dom"], new() { RulesText = "rules: []\n" }));
+        Assert.Empty(DomainMaker.Create(directory["dom"], new() { RulesText = ShippedRules.Text }));
         string[] invalid = [directory["dom/nodes/core2/rules.yaml"], directory["dom/nodes/core4/rules.yaml"]];
         foreach (var file in invalid) File.WriteAllText(file, "rules: 42\n");
         var errors = CheckConfigCommand.CheckNodes(Enumerable.Range(1, 4).Select(core => directory[$"dom/nodes/core{core}/node.yaml"]));
