@@ -126,6 +126,18 @@ public sealed class ColumnBlockTests(ColumnBlockTests.Mixed mixed) : IClassFixtu
     }
 
     [Fact]
+    public void Batches_that_compress_extremely_well_do_not_make_huge_blocks()
+    {
+        using var archive = new TestArchive(level: 2);
+        var batch = Samples.Batch(TestArchive.Received, Enumerable.Repeat(Enumerable.Repeat((byte)'x', 100_000).ToArray(), 5));
+        for (var i = 0; i < 60; i++) archive.Add(batch);
+        archive.Open.Commit(61);
+        archive.Open.Tidy(Later, long.MaxValue);
+        Assert.Equal(300, archive.Open.Range.Events);
+        Assert.All(archive.Open.Blocks, block => Assert.InRange(block.Head.UnpackedLength, 1, 2 * BlockBuilder.BytesMax));
+    }
+
+    [Fact]
     public void A_damaged_index_is_an_error_and_hides_no_event()
     {
         using var archive = new TestArchive(level: 2);

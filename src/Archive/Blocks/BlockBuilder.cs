@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Events;
 
 namespace Massif.Archive.Blocks;
 
@@ -13,12 +14,13 @@ internal sealed class BlockBuilder
 
     private readonly ArrayBufferWriter<byte> _body = new();
     private int _events;
+    private long _bytes; // Unpacked, because compaction and searches hold a whole block in that form.
 
     /// <summary>Gets whether it has no batch.</summary>
     public bool IsEmpty => _body.WrittenCount == 0;
 
     /// <summary>Gets whether the block has to be written before another batch comes.</summary>
-    public bool IsFull => _events >= EventsMax || _body.WrittenCount >= BytesMax;
+    public bool IsFull => _events >= EventsMax || _bytes >= BytesMax;
 
     /// <summary>Gets when the replicas ordered the last batch.</summary>
     public long Ordered { get; private set; }
@@ -27,7 +29,9 @@ internal sealed class BlockBuilder
     public void Add(in PlacedBatch placed)
     {
         Ordered = placed.Time;
+        var before = _body.WrittenCount;
         placed.Write(_body);
+        _bytes += Math.Max(_body.WrittenCount - before, Math.Min(placed.Batch.UnpackedLength, BatchBuilder.BytesMax));
         _events += placed.Batch.Count;
     }
 
@@ -37,7 +41,7 @@ internal sealed class BlockBuilder
         var (earliest, latest) = IsEmpty ? (long.MaxValue, long.MinValue) : (long.MinValue, long.MaxValue);
         var block = new BlockHead(_events, first, last, ordered, earliest, latest, 0, 0, 0, 0).ToBlock([], _body.WrittenSpan);
         _body.ResetWrittenCount();
-        _events = 0;
+        (_events, _bytes) = (0, 0);
         return block;
     }
 }
