@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
@@ -81,7 +82,8 @@ public sealed class CoreReadModel(
     public async Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
         await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
         && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
-            ? new(stream, seq, new(batch.Payload, header.UnpackedLength))
+            ? new(stream, seq, new(
+                PackedBatch.ReadableAt(domain.FeatureLevel, batch.Payload, header.UnpackedLength), header.UnpackedLength))
             : null;
 
     /// <inheritdoc />

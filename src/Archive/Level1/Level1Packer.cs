@@ -27,7 +27,8 @@ internal sealed class Level1Packer : IBlockPacker
 
     public void Add(in PlacedBatch placed)
     {
-        var bytes = _unpacker.Unpack(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength);
+        var (packed, length) = placed.Batch;
+        var bytes = _unpacker.Unpack(PackedBatch.ReadableAt(1, packed, length).Span, length);
         if (!BatchReader.TryOpen(bytes, out var batch, out _))
         {
             placed.Write(_body); // Of a faulty edge. It has no events, but its place is agreed on.

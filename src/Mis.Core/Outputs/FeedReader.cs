@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
@@ -90,7 +91,11 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
     {
         if (content != OutputContent.Events) return new(position, null, entry.Data) { Time = entry.Head.Time };
         if (stored is null || stored.Read(out var place) is not { } read) return null;
-        var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(read.Payload, entry.Head.UnpackedLength));
+
+        // A columnar batch that was ordered at level 1 has no events in the feed, and must stay unreadable after an upgrade.
+        var length = entry.Head.UnpackedLength;
+        if (entry.Events == 0 && PackedBatch.IsColumnar(read.Payload.Span, length)) length = 0;
+        var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(read.Payload, length));
         return new(position, batch, default) { Time = entry.Head.Time, Place = place };
     }
 }
