@@ -73,6 +73,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     public static async Task<INode> StartAsync(NodeConfig config, NodeSupervisor actors, RuleSet rules, ILogger logger)
     {
         ArgumentNullException.ThrowIfNull(config);
+        if (config.Domain.FeatureLevel >= FeatureLevels.Level2) CorePlatform.Require();
         var node = new CoreNode(config, actors, rules, logger);
         try
         {

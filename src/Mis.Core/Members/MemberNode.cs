@@ -25,6 +25,7 @@ public sealed class MemberNode : INode
     public static MemberNode Start(MemberOptions options, X509Certificate2 certificate, ILogger? logger = null)
     {
         ArgumentNullException.ThrowIfNull(options);
+        CorePlatform.Require();
         var system = MemberSystem.Start(
             options.Listen,
             certificate,
