@@ -29,7 +29,9 @@ internal sealed class OpenSearch : IDisposable
         var directory = Directory.CreateTempSubdirectory("massif-bench-").FullName;
         WriteHome(directory, installation.Home, port);
         var heap = Math.Min(HeapMebibytesMax, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 / 1048576);
-        string[] agent = Directory.Exists(Path.Combine(installation.Home, "agent")) ? ["-javaagent:agent/opensearch-agent.jar"] : [];
+        string[] agent = Directory.Exists(Path.Combine(installation.Home, "agent"))
+            ? ["-javaagent:agent/opensearch-agent.jar"]
+            : ["-Djava.security.manager=allow"]; // Version 2 uses the security manager instead.
         string[] user = Environment.IsPrivilegedProcess ? ["setpriv", $"--reuid={Nobody}", $"--regid={Nobody}", "--clear-groups"] : [];
         Server = new(Name, directory,
         [
