@@ -36,12 +36,14 @@ update_mirror() { # compiler, source directory, mirror
     fi
     [[ -n $told ]] || say "precompiling for a faster startup (MASSIF_PRECOMPILE=0 skips this)"
     told=1
+    # Taken first, because a build may replace the source while it is being compiled.
+    mkdir -p "$to/.part" && touch -r "$from/$name" "$to/.part/time" || return
     if ! "$crossgen" "$from/$name" -o "$to/.part/$name" -O -r "$from/*.dll" ${references[@]+"${references[@]}"} >&2; then
       say "warning: $name could not be precompiled and will start more slowly"
-      mkdir -p "$to/.part" && cp "$from/$name" "$to/.part/$name" || return
+      cp "$from/$name" "$to/.part/$name" || return
     fi
     # Renamed into place, because running nodes have the old file mapped.
-    touch -r "$from/$name" "$to/.part/$name" && mv -f "$to/.part/$name" "$to/$name" || return
+    touch -r "$to/.part/time" "$to/.part/$name" && mv -f "$to/.part/$name" "$to/$name" || return
   done
 }
 
