@@ -8,7 +8,6 @@ internal static class ArchiveScaleBenchmark
     {
         var rows = new List<BenchRow>();
         using var archive = new BenchArchive(run.Request.ArchiveLines);
-        var empty = OwnMemory.Live();
         foreach (var size in (long[])[10_000_000, 30_000_000, 100_000_000])
         {
             var events = size * Math.Min(run.Slices, BenchRequest.SecondsDefault) / BenchRequest.SecondsDefault;
@@ -17,9 +16,8 @@ internal static class ArchiveScaleBenchmark
             OwnMemory.ResetPeak();
             var stored = archive.Fill(run, name, events, cancel);
             var opened = BenchRow.OfTime($"{name}, open", archive.Reopen().TotalMilliseconds);
-            var held = BenchRow.OfRate($"{name}, live memory when open", OwnMemory.Live() - empty, "MiB");
             var searches = archive.Search($"{name}, ", "", cancel);
-            rows.AddRange([stored with { MemoryMebibytes = OwnMemory.Peak() }, opened, held, .. searches]);
+            rows.AddRange([stored with { MemoryMebibytes = OwnMemory.Peak() }, opened, .. searches]);
         }
 
         return Task.FromResult<IReadOnlyList<BenchRow>>(rows);
