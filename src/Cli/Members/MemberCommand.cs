@@ -40,7 +40,7 @@ internal static partial class MemberCommand
         {
             var host = await NodeHost.StartAsync(
                 options.Id, (_, _) => Task.FromResult<INode>(MemberNode.Start(options, certificate!, logger)), logger, ownsProcess: true);
-            LogStarted(logger, options.Id, options.Core.Id, Environment.ProcessId);
+            LogStarted(logger, options.Id, options.Node.Id, Environment.ProcessId);
             if (stopWithInput) NodeCommands.StopWithInput(host);
             await host.WaitForStopAsync();
             code = NodeCommands.Explain(host.Completion.Exception?.GetBaseException(), logger);

@@ -105,13 +105,23 @@ public sealed record ReplicaReport
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class AddedByClientAttribute : Attribute;
 
-/// <summary>A machine that helps a core with correlation.</summary>
+/// <summary>A member of a core or an edge.</summary>
 /// <param name="Id">Its ID. That of a rejected member is unverified and may be empty.</param>
 /// <param name="Address">Its address.</param>
 /// <param name="Trouble">Why it is unavailable. Absent if healthy.</param>
 /// <param name="Load">Its load in percent.</param>
-/// <param name="Batches">Number of batches that it matched against the rules.</param>
-public sealed record MemberReport(string Id = "", string Address = "", string? Trouble = null, int Load = 0, long Batches = 0);
+/// <param name="Batches">Number of batches that it matched against the rules or parsed.</param>
+public sealed record MemberReport(string Id = "", string Address = "", string? Trouble = null, int Load = 0, long Batches = 0)
+{
+    /// <summary>Gets <c>active</c>, <c>spare</c> (on standby) or <c>draining</c>. Absent for a rejected member.</summary>
+    public string? Mode { get; init; }
+
+    /// <summary>Gets why it stores no new blocks, such as a full disk. Absent if healthy.</summary>
+    public string? StoreTrouble { get; init; }
+
+    /// <summary>Gets the bytes of the archive that depend on it. Absent if its node has no archive.</summary>
+    public long? StoredBytes { get; init; }
+}
 
 /// <summary>An output as one core sees it.</summary>
 /// <param name="Name">Its name.</param>

@@ -10,6 +10,12 @@ namespace Massif.Domain;
 /// <param name="Key">SHA-256 of the public key in its certificate. No other one is believed.</param>
 public sealed record MemberAddress(string Id, HostPort Address, Digest Key)
 {
+    /// <summary>Gets whether this member stores nothing, and works only while its node is under load.</summary>
+    public bool IsSpare { get; init; }
+
+    /// <summary>Gets whether this member gets no new work, and its blocks are moved elsewhere.</summary>
+    public bool IsDraining { get; init; }
+
     /// <summary>Returns whether a text can be an id.</summary>
     public static bool IsId(string text) => DomainReader.Name().IsMatch(text);
 
@@ -34,7 +40,8 @@ public sealed record MemberAddress(string Id, HostPort Address, Digest Key)
 
     /// <summary>Returns the map that <see cref="Read"/> reads, in one line.</summary>
     internal string ToYaml() =>
-        $"{{id: {YamlText.Value(Id)}, address: {YamlText.Quoted(Address.ToString())}, key: {YamlText.Quoted(Key.ToString())}}}";
+        $"{{id: {YamlText.Value(Id)}, address: {YamlText.Quoted(Address.ToString())}, key: {YamlText.Quoted(Key.ToString())}"
+        + $"{(IsSpare ? ", spare: true" : "")}{(IsDraining ? ", draining: true" : "")}}}";
 
     private static Digest? ReadKey(string text) =>
         text.Length == 2 * Digest.Length && text.All(char.IsAsciiHexDigit) ? Digest.Read(Convert.FromHexString(text)) : null;

@@ -6,14 +6,18 @@ namespace Massif.Domain;
 
 /// <summary>The settings of a member, in its <c>member.yaml</c>. Its certificate and key are beside the file.</summary>
 /// <param name="Id">Its id.</param>
-/// <param name="Listen">Where it listens for its core.</param>
-/// <param name="Core">The core that it helps.</param>
-public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Core)
+/// <param name="Listen">Where it listens for its node.</param>
+/// <param name="Node">The core or edge that it belongs to.</param>
+/// <param name="Role">The role of that node.</param>
+public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Node, NodeRole Role = NodeRole.Core)
 {
     /// <summary>The names of the files.</summary>
     public const string FileName = "member.yaml", CertificateName = "member.pem", KeyName = "member.key";
 
     private const int Years = 10; // The core believes the key, not the date.
+
+    /// <summary>Returns the data directory of the member with this <c>member.yaml</c>.</summary>
+    public static string DataDirectoryOf(string file) => Path.Combine(Path.GetDirectoryName(Path.GetFullPath(file))!, "data");
 
     /// <summary>Reads the file. If there is a mistake, returns null, and the errors have the reasons.</summary>
     public static MemberOptions? Load(string file, ConfigErrors errors)
@@ -23,11 +27,13 @@ public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Cor
         if (YamlDocument.Load(file, errors) is not { } root) return null;
         var id = root.Text("id", pattern: DomainReader.Name(), allowed: DomainReader.NameForm);
         var listen = root.Value<HostPort?>("listen", MemberAddress.PlaceOf, HostPort.Form);
-        var core = root.Map("core");
-        var address = core is null ? null : MemberAddress.Read(core);
-        core?.End();
+        var role = root.Has("edge") ? NodeRole.Edge : NodeRole.Core;
+        if (role == NodeRole.Edge) root.Refuse("core", "cannot be combined with edge: a member belongs to one node");
+        var node = root.Map(KeyOf(role));
+        var address = node is null ? null : MemberAddress.Read(node);
+        node?.End();
         root.End();
-        return errors.Count == before ? new(id, listen!.Value, address!) : null;
+        return errors.Count == before ? new(id, listen!.Value, address!, role) : null;
     }
 
     /// <summary>Finds every mistake in the file, its certificate and its key.</summary>
@@ -63,10 +69,10 @@ public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Cor
 
     /// <summary>Returns the text of the file.</summary>
     public string ToYaml() => string.Concat(
-        $"# A member of {Core.Id}. Run it with: massif member -c {FileName}\n",
+        $"# A member of {Node.Id}. Run it with: massif member -c {FileName}\n",
         $"id: {YamlText.Value(Id)}\n",
         $"listen: {YamlText.Quoted(Listen.ToString())}\n",
-        $"core: {Core.ToYaml()}\n");
+        $"{KeyOf(Role)}: {Node.ToYaml()}\n");
 
     /// <summary>Makes a key and a certificate for a member.</summary>
     /// <param name="domain">The name of the domain.</param>
@@ -85,4 +91,6 @@ public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Cor
             CertificateForm.NewSerial());
         return (made.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem(), MemberAddress.KeyOf(made));
     }
+
+    private static string KeyOf(NodeRole role) => role == NodeRole.Edge ? "edge" : "core";
 }

@@ -28,7 +28,7 @@ internal sealed partial class CoreWatch(MemberOptions options, MemberSystem syst
     public void OnHeard()
     {
         (_last, _metBefore) = (time.GetTimestamp(), null);
-        if (_told is not null) LogAsks(logger, options.Core.Id);
+        if (_told is not null) LogAsks(logger, options.Node.Id);
         _told = null;
     }
 
@@ -36,15 +36,15 @@ internal sealed partial class CoreWatch(MemberOptions options, MemberSystem syst
     public void OnTick()
     {
         var silence = time.GetElapsedTime(_last);
-        if (_metBefore is { } before && silence >= AnswerWithin) Tell(isRefused: system.Met(options.Core.Address) > before);
+        if (_metBefore is { } before && silence >= AnswerWithin) Tell(isRefused: system.Met(options.Node.Address) > before);
         if (silence < SilentAfter) return;
-        (_last, _metBefore) = (time.GetTimestamp(), system.Met(options.Core.Address));
-        system.Send(options.Core.Address, MatchMessages.OfReady(0, 0));
+        (_last, _metBefore) = (time.GetTimestamp(), system.Met(options.Node.Address));
+        system.Send(options.Node.Address, MatchMessages.OfReady(0, 0));
     }
 
     private void Tell(bool isRefused)
     {
-        var (id, core) = (options.Id, options.Core);
+        var (id, core) = (options.Id, options.Node);
         var news = isRefused
             ? $"{core.Id} rejects {id}: its {MemberList.FileName} does not have the key of {id}. If {id} was removed, stop it. Otherwise "
                 + $"one of the two machines has old files"

@@ -29,7 +29,7 @@ public sealed class MemberNode : INode
         var system = MemberSystem.Start(
             options.Listen,
             certificate,
-            [options.Core],
+            [options.Node],
             members => new MatchWorker(
                 members, MatchMessages.Build, logger is null ? null : new(options, members, logger, TimeProvider.System)),
             MemberOptions.FileName,
