@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Search;
@@ -24,7 +25,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly CoreHost _host;
     private readonly ILogger _logger;
     private readonly OperatorCertificates _operators;
-    private readonly MatchByMembers _members;
+    private readonly NodeMembers _members;
     private CoreApi? _api;
     private ArchiveKeeper? _archive;
     private VoterState _said = VoterState.Starting;
@@ -50,8 +51,9 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             _runtime.Counters);
         _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null);
         _runtime.OnShown = shown => _ = _runtime.AskAsync(HostInput.OfRequest(new ShownNext(shown)), default).AsTask();
-        _members = new(config.Domain, ReadOwn(options.RulesFile));
-        _host.Correlation.Ahead = _members;
+        var memberFile = Path.Combine(Path.GetDirectoryName(config.Options.File)!, MemberList.FileName);
+        _members = new(memberFile, config.Options.Id, () => config.Identity.Certificate, CoreMember.Build, logger);
+        _host.Correlation.Ahead = new MatchByMembers(config.Domain, ReadOwn(options.RulesFile), _members);
         if (_host.Pacer?.Budget.SafeJournalBytes is { } safe && options.JournalLimitBytes < safe)
             LogSmallJournal(logger, (long)Math.Ceiling(safe / (1024.0 * 1024)));
         CoreMemory.AddTo(_runtime.Memory, config.Domain, rules, _host.Replica);
@@ -83,7 +85,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             var model = new CoreReadModel(
                 node._runtime.AskAsync, node._host.Feed, config.Domain, config.Options.Descriptions, version)
             {
-                Members = () => node._members.Members,
+                Members = () => node._members.Reports,
                 Features = node.Features,
             };
             if (config.Options.Core!.Archive is { } settings)
@@ -100,9 +102,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                 node._runtime.Start(new("archive", archive.RunAsync) { ShowsInHealth = false });
             }
 
-            var home = Path.GetDirectoryName(config.Options.File)!;
-            var watch = new MemberWatch(Path.Combine(home, MemberList.FileName), config.Identity, node._members, logger);
-            node._runtime.Start(new("members", watch.RunAsync) { ShowsInHealth = false });
+            node._runtime.Start(node._members.Service);
             var trust = new DomainTrust(config.Domain, config.Identity.Authority);
             node._runtime.Start(await Service.OpenServerAsync(
                 "api",
@@ -181,6 +181,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     [
         Metric.By("reason", "massif_api_refused_total", _api?.Refused ?? NoRefusals),
         _operators.ToMetric(),
+        .. _members.Metrics(),
         .. _archive?.Metrics() ?? [],
         .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],
     ];

@@ -79,7 +79,16 @@ public static class MetricHelp
             new("massif_pair_together", Edge, [], "1 if acknowledged events are durable on both machines of a paired edge, otherwise 0."),
             new("massif_pair_copied_batches", Edge, [], "Batches of the partner that this machine holds until the cores have stored them."),
             new("massif_pair_refused_total", Edge, [], "Messages from the partner that were rejected."),
+            new("massif_pair_reachable", Edge, [], "1 if both machines are in one cluster and the partner is reachable, otherwise 0."),
+            new("massif_pair_link_rejected_total", Edge, ["reason"], "Connections and messages rejected on the link to the partner."),
             new("massif_pair_turn", Edge, [], "Number of run-once inputs of a paired edge that are active on this machine."),
+        ]),
+        new("Members",
+        [
+            new("massif_member_available", Core | Edge, ["member"], "1 if a member is in the cluster and reachable, otherwise 0."),
+            new("massif_member_requests_total", Core | Edge, ["outcome"],
+                "Requests to members. The outcome is ok, error, timeout, unavailable, busy or too_large."),
+            new("massif_member_link_rejected_total", Core | Edge, ["reason"], "Connections and messages rejected on the links to members."),
         ]),
         new("Agents",
         [

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Security.Cryptography.X509Certificates;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
@@ -39,7 +40,7 @@ internal static partial class MemberCommand
         try
         {
             var host = await NodeHost.StartAsync(
-                options.Id, (_, _) => Task.FromResult<INode>(MemberNode.Start(options, certificate!, logger)), logger, ownsProcess: true);
+                options.Id, (_, _) => Task.FromResult(Start(options, certificate!, file, logger)), logger, ownsProcess: true);
             LogStarted(logger, options.Id, options.Node.Id, Environment.ProcessId);
             if (stopWithInput) NodeCommands.StopWithInput(host);
             await host.WaitForStopAsync();
@@ -56,6 +57,9 @@ internal static partial class MemberCommand
             return StartFailure.CodeOf(taken);
         }
     }
+
+    private static INode Start(MemberOptions options, X509Certificate2 certificate, string file, ILogger logger) =>
+        CoreMember.Start(options, certificate, MemberOptions.DataDirectoryOf(file), logger);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "member {Id} of {Core} runs as process {ProcessId}")]
     private static partial void LogStarted(ILogger logger, string id, string core, int processId);

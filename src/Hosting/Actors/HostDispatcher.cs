@@ -27,6 +27,8 @@ public sealed class HostDispatcher : MessageDispatcher
     /// </summary>
     private const int SpinsBeforeSleep = 20;
 
+    private static long _busyTicks;
+
     private readonly ConcurrentQueue<IRunnable> _work = new();
     private readonly WakeSignal _wake = new();
     private readonly Func<bool> _hasWork;
@@ -43,6 +45,9 @@ public sealed class HostDispatcher : MessageDispatcher
         Throughput = TurnQueue.InputsPerTurn + 1; // A complete turn, including its end.
         _hasWork = () => !_work.IsEmpty || _stopping;
     }
+
+    /// <summary>Gets how long the hosts of this process have been running turns.</summary>
+    internal static TimeSpan BusyTime => TimeSpan.FromTicks(Interlocked.Read(ref _busyTicks));
 
     /// <summary>Sets the time of the next callback, which replaces the previous one. Only the actor itself may call this.</summary>
     /// <param name="nanoseconds">Time from now; null for no callback.</param>
@@ -85,7 +90,9 @@ public sealed class HostDispatcher : MessageDispatcher
         {
             if (_work.TryDequeue(out var work))
             {
+                var began = Stopwatch.GetTimestamp();
                 work.Run();
+                Interlocked.Add(ref _busyTicks, Stopwatch.GetElapsedTime(began).Ticks);
                 spins.Reset();
             }
             else if (_deadline <= Stopwatch.GetTimestamp())

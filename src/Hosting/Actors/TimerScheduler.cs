@@ -11,9 +11,10 @@ namespace Massif.Hosting;
 /// Akka's own scheduler checks its list at every tick, which alone wakes an idle node more often than all its links. This scheduler
 /// wakes the node only when something is due.
 /// </remarks>
-public sealed class TimerScheduler(Config config, ILoggingAdapter log) : SchedulerBase(config, log)
+public sealed class TimerScheduler(Config config, ILoggingAdapter log) : SchedulerBase(config, log), IDisposable
 {
     private readonly long _start = Stopwatch.GetTimestamp();
+    private volatile bool _isDisposed;
 
     /// <inheritdoc />
     public override TimeSpan MonotonicClock => Stopwatch.GetElapsedTime(_start);
@@ -23,6 +24,9 @@ public sealed class TimerScheduler(Config config, ILoggingAdapter log) : Schedul
 
     /// <inheritdoc />
     protected override DateTimeOffset TimeNow => DateTimeOffset.UtcNow;
+
+    /// <summary>Ends the repeating timers, which would keep a terminated actor system in memory. Akka calls it last.</summary>
+    public void Dispose() => _isDisposed = true;
 
     /// <inheritdoc />
     protected override void InternalScheduleTellOnce(
@@ -56,7 +60,7 @@ public sealed class TimerScheduler(Config config, ILoggingAdapter log) : Schedul
     {
         void OnDue(object? timer)
         {
-            var isCancelled = cancelable?.IsCancellationRequested == true;
+            var isCancelled = _isDisposed || cancelable?.IsCancellationRequested == true;
             if (isCancelled || interval == Timeout.InfiniteTimeSpan) ((Timer)timer!).Dispose();
             if (isCancelled) return;
             try

@@ -1,88 +1,63 @@
 using System.Security.Cryptography.X509Certificates;
-using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
-using Massif.Hosting.Members;
+using Massif.Hosting.Clustering;
+using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Pairs;
 
-/// <summary>
-/// The connection between the two machines of an edge: Akka.Remote with pinned keys, as for members of a core (decision 0021).
-/// </summary>
-/// <param name="options">The two machines.</param>
-/// <param name="certificate">The certificate of this one with its key; it is disposed of with this object.</param>
-/// <param name="take">Takes a message for the host, or drops it if there is no room.</param>
-/// <param name="files">The positions of inputs.</param>
-/// <param name="logger">The log of the node.</param>
-internal sealed partial class PairLink(
-    PairOptions options,
-    X509Certificate2 certificate,
-    Action<PairMessageKind, ulong, ReadOnlyMemory<byte>> take,
-    PairedFiles files,
-    ILogger logger) : IPartner, IDisposable
+/// <summary>The connection between the two machines of an edge, which form a cluster (decision 0022).</summary>
+internal sealed partial class PairLink : IPartner, IDisposable
 {
     /// <summary>Most messages of the other machine that wait for the host. What does not fit comes again.</summary>
     public const int MessagesMax = 32;
 
-    private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
-    private volatile MemberSystem? _system;
+    private readonly X509Certificate2 _certificate;
+    private readonly PairCluster _cluster;
+    private readonly ILogger _logger;
 
-    /// <summary>Gets the service that keeps the connection.</summary>
-    public Service Service => new("pair", RunAsync);
-
-    /// <inheritdoc />
-    public void Send(PairMessageKind kind, ulong number, ReadOnlyMemory<byte> body) =>
-        _system?.Send(options.Partner.Address, new((byte)kind, number, body));
-
-    /// <inheritdoc />
-    public void Log(string news, bool isTrouble) => LogNews(logger, isTrouble ? LogLevel.Warning : LogLevel.Information, news);
-
-    /// <inheritdoc />
-    public void Dispose() => certificate.Dispose();
-
-    private async Task RunAsync(CancellationToken cancel)
+    /// <summary>Creates the link. Nothing runs until <see cref="Service"/> does.</summary>
+    /// <param name="options">The two machines.</param>
+    /// <param name="certificate">The certificate of this one with its key; it is disposed of with this object.</param>
+    /// <param name="take">Takes a message for the host, or drops it if there is no room.</param>
+    /// <param name="files">The positions of inputs.</param>
+    /// <param name="logger">The log of the node.</param>
+    public PairLink(
+        PairOptions options,
+        X509Certificate2 certificate,
+        Action<PairMessageKind, ulong, ReadOnlyMemory<byte>> take,
+        PairedFiles files,
+        ILogger logger)
     {
-        while (!cancel.IsCancellationRequested)
-        {
-            await using var system = MemberSystem.Start(
-                options.Listen, certificate, [options.Partner], _ => new Role(this), PairOptions.FileName, logger);
-            _system = system;
-            try
-            {
-                await system.Completion.WaitAsync(cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
-            finally
-            {
-                _system = null;
-            }
+        (_certificate, _logger) = (certificate, logger);
+        _cluster = new(options, certificate, Take, () => files.Send(this), logger);
 
-            if (cancel.IsCancellationRequested) return;
-            LogEnded(logger, options.Partner.Address.ToString());
-            await Task.Delay(Again, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        void Take(PartnerMessage message)
+        {
+            if ((PairMessageKind)message.Kind == PairMessageKind.File) files.Take(message.Body);
+            else take((PairMessageKind)message.Kind, message.Number, message.Body);
         }
     }
 
-    private void Take(MemberMessage message)
-    {
-        if ((PairMessageKind)message.Kind == PairMessageKind.File) files.Take(message.Body);
-        else take((PairMessageKind)message.Kind, message.Number, message.Body);
-    }
+    /// <summary>Gets the service that keeps the connection.</summary>
+    public Service Service => new("pair", _cluster.RunAsync);
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Address} is not this edge's partner, or it closed the connection; retrying")]
-    private static partial void LogEnded(ILogger logger, string address);
+    /// <summary>Gets whether the failure detector of the cluster has lost the partner. Thread-safe.</summary>
+    public bool IsUnreachable => _cluster.IsUnreachable;
+
+    /// <summary>Returns the metrics.</summary>
+    public IEnumerable<Metric> Metrics() => _cluster.Metrics();
+
+    /// <inheritdoc />
+    public void Send(PairMessageKind kind, ulong number, ReadOnlyMemory<byte> body) => _cluster.Send(new((byte)kind, number, body));
+
+    /// <inheritdoc />
+    public void Log(string news, bool isTrouble) => LogNews(_logger, isTrouble ? LogLevel.Warning : LogLevel.Information, news);
+
+    /// <inheritdoc />
+    public void Dispose() => _certificate.Dispose();
 
     [LoggerMessage(EventName = "pair_changed", Message = "{News}")]
     private static partial void LogNews(ILogger logger, LogLevel level, string news);
-
-    private sealed class Role(PairLink link) : IMemberRole
-    {
-        public void Take(MemberMessage message, HostPort from) => link.Take(message);
-
-        public void OnTick() => link.SendFiles();
-    }
-
-    private void SendFiles() => files.Send(this);
 }

@@ -1,17 +1,17 @@
 using Akka.Actor;
 using Akka.Serialization;
 
-namespace Massif.Hosting.Members;
+namespace Massif.Hosting.Clustering;
 
-/// <summary>The only message between a node and its members.</summary>
-/// <param name="Kind">What it is; each pair of actors has its own kinds.</param>
+/// <summary>A message of the copy protocol between the machines of a paired edge. Its bytes are those of release 0.1.0.</summary>
+/// <param name="Kind">What it is.</param>
 /// <param name="Number">Connects an answer with its question.</param>
 /// <param name="Body">The rest.</param>
-public sealed record MemberMessage(byte Kind, ulong Number, ReadOnlyMemory<byte> Body);
+public sealed record PartnerMessage(byte Kind, ulong Number, ReadOnlyMemory<byte> Body);
 
-/// <summary>The bytes of a <see cref="MemberMessage"/>.</summary>
+/// <summary>The bytes of a <see cref="PartnerMessage"/>.</summary>
 /// <remarks>It makes no other object, whatever the bytes are.</remarks>
-public sealed class MemberSerializer(ExtendedActorSystem system) : Serializer(system)
+public sealed class PartnerSerializer(ExtendedActorSystem system) : Serializer(system)
 {
     private const int HeadBytes = 1 + sizeof(ulong);
 
@@ -24,7 +24,7 @@ public sealed class MemberSerializer(ExtendedActorSystem system) : Serializer(sy
     /// <inheritdoc />
     public override byte[] ToBinary(object obj)
     {
-        var message = (MemberMessage)obj;
+        var message = (PartnerMessage)obj;
         var bytes = new byte[HeadBytes + message.Body.Length];
         bytes[0] = message.Kind;
         BitConverter.TryWriteBytes(bytes.AsSpan(1), message.Number);
@@ -37,6 +37,6 @@ public sealed class MemberSerializer(ExtendedActorSystem system) : Serializer(sy
     {
         ArgumentNullException.ThrowIfNull(bytes);
         if (bytes.Length < HeadBytes) throw new System.Runtime.Serialization.SerializationException("The message is too short.");
-        return new MemberMessage(bytes[0], BitConverter.ToUInt64(bytes, 1), bytes.AsMemory(HeadBytes));
+        return new PartnerMessage(bytes[0], BitConverter.ToUInt64(bytes, 1), bytes.AsMemory(HeadBytes));
     }
 }

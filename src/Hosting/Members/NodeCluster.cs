@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using Akka.Actor;
+using Akka.Cluster;
+using Massif.Hosting.Clustering;
+
+namespace Massif.Hosting.Members;
+
+/// <summary>The cluster that a node founds for its members. The node downs those that it cannot reach, and nobody downs the node.</summary>
+internal sealed class NodeCluster : IAsyncDisposable
+{
+    private const int DownAfterSeconds = 5; // A member has no state to lose, so downing it costs only a rejoin.
+
+    private readonly ActorSystem _system;
+    private readonly Cluster _cluster;
+    private readonly BlockPlacement _placement;
+    private readonly IActorRef _entrance;
+    private readonly IActorRef _router;
+    private IActorRef _region = ActorRefs.Nobody;
+    private Dictionary<UniqueAddress, int> _unreachableSeconds = [];
+
+    private NodeCluster(PinnedEndpoint endpoint, IOwner owner)
+    {
+        endpoint.Cluster = Nonces.Next();
+        _system = ClusterSystem.Start(endpoint, EndpointRole.Node);
+        _cluster = Cluster.Get(_system);
+        _placement = new(owner.CanStore);
+        _entrance = _system.ActorOf(Props.Create(() => new Entrance(owner)), ClusterSystem.Entrance);
+        _router = MemberRouter.Start(_system, owner.Choose);
+    }
+
+    /// <summary>What the cluster needs from its node. Called on any thread.</summary>
+    public interface IOwner
+    {
+        /// <summary>Takes a reply or a status report.</summary>
+        void Take(object message, Address from);
+
+        /// <summary>Returns the member for a routed request; null if it has failed.</summary>
+        Address? Choose(WorkMessage request, IReadOnlyCollection<Address> reachable);
+
+        /// <summary>Returns whether a member can get new blocks.</summary>
+        bool CanStore(Address member);
+    }
+
+    /// <summary>Gets whether Cluster Sharding leads to a member that can store.</summary>
+    public bool CanPlace => _placement.IsReady;
+
+    /// <summary>Gets whether the node has lost its cluster, which only a faulty member can cause.</summary>
+    public bool HasEnded => _cluster.IsTerminated || _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Joining);
+
+    /// <summary>Founds the cluster.</summary>
+    public static async Task<NodeCluster> StartAsync(PinnedEndpoint endpoint, IOwner owner, CancellationToken cancel)
+    {
+        var founded = new NodeCluster(endpoint, owner);
+        try
+        {
+            founded._cluster.Join(founded._cluster.SelfAddress);
+            founded._region = await founded._placement.StartRegionAsync(founded._system, founded._system.DeadLetters);
+            while (founded._cluster.SelfMember.Status != MemberStatus.Up) await Task.Delay(20, cancel);
+            return founded;
+        }
+        catch
+        {
+            await founded.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Sends a request through the cluster-aware router.</summary>
+    public void Route(WorkMessage request) => _router.Tell(request, _entrance);
+
+    /// <summary>Sends a request through Cluster Sharding.</summary>
+    public void Place(WorkMessage request) => _region.Tell(request, _entrance);
+
+    /// <summary>Sends a message to one member.</summary>
+    public void Send(MemberView member, WorkMessage message) =>
+        ClusterSystem.EntranceOf(_system, member.Listed.Address).Tell(message, _entrance);
+
+    /// <summary>Copies Akka's membership and reachability into the views.</summary>
+    public void Update(ImmutableArray<MemberView> views)
+    {
+        var members = _cluster.State.Members;
+        foreach (var view in views)
+        {
+            var up = members.FirstOrDefault(member => member.Address == view.Address && member.Status == MemberStatus.Up);
+            var incarnation = up is null ? 0 : (1L << 32) | (uint)up.UniqueAddress.Uid;
+            if (view.Incarnation != incarnation && view.Incarnation != 0) (view.Status, view.Sent) = (null, default);
+            (view.Incarnation, view.IsReachable) = (incarnation, _cluster.FailureDetector.IsAvailable(view.Address));
+        }
+    }
+
+    /// <summary>Downs the members that are no longer listed or have been unreachable too long. Called once a second.</summary>
+    /// <remarks>Calls are counted instead of time, so that a node that was suspended first hears from its members again.</remarks>
+    public void DownLost(ImmutableArray<MemberView> views)
+    {
+        var others = _cluster.State.Members.Where(one => one.Address != _cluster.SelfAddress && one.Status != MemberStatus.Down).ToList();
+        _unreachableSeconds = others.Where(member => !_cluster.FailureDetector.IsAvailable(member.Address))
+            .ToDictionary(member => member.UniqueAddress, member => _unreachableSeconds.GetValueOrDefault(member.UniqueAddress) + 1);
+        foreach (var member in others)
+        {
+            var isListed = views.Any(view => view.Address == member.Address);
+            if (!isListed || _unreachableSeconds.GetValueOrDefault(member.UniqueAddress) > DownAfterSeconds) _cluster.Down(member.Address);
+        }
+    }
+
+    /// <inheritdoc />
+    public async ValueTask DisposeAsync() => await _system.Terminate();
+
+    private sealed class Entrance : ReceiveActor
+    {
+        public Entrance(IOwner owner) => ReceiveAny(message => owner.Take(message, Sender.Path.Address));
+    }
+}

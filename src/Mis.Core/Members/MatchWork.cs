@@ -1,0 +1,47 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Text;
+using Massif.Cep;
+using Massif.Hosting.Members;
+using Massif.Replicated.Rules;
+
+namespace Massif.Mis.Core.Members;
+
+/// <summary>A member's part of correlation: it finds the matches of the batches that its core sends. Its only state is the rules.</summary>
+internal sealed class MatchWork : IMemberWork
+{
+    /// <summary>Returns the setup for a set of rules: a line with their digest, a line with the channels, and their text.</summary>
+    public static byte[] SetupOf(RuleSet rules, string text, IEnumerable<string> channels) =>
+        Encoding.UTF8.GetBytes($"{Convert.ToHexString(rules.Digest.AsSpan())}\n{string.Join(' ', channels)}\n{text}");
+
+    /// <summary>Returns the request for a batch.</summary>
+    public static byte[] RequestOf(int unpackedLength, ReadOnlySpan<byte> payload)
+    {
+        var request = GC.AllocateUninitializedArray<byte>(sizeof(int) + payload.Length);
+        BinaryPrimitives.WriteInt32LittleEndian(request, unpackedLength);
+        payload.CopyTo(request.AsSpan(sizeof(int)));
+        return request;
+    }
+
+    /// <inheritdoc />
+    public Func<IMemberWorker> Prepare(ReadOnlyMemory<byte> setup)
+    {
+        if (Encoding.UTF8.GetString(setup.Span).Split('\n', 3) is not [var digest, var channels, var text])
+            throw new InvalidDataException("the rules are incomplete");
+        var rules = text.Length == 0 ? RuleSet.Empty : RuleFile.Parse("rules", text, new());
+        if (rules is null || Convert.ToHexString(rules.Digest.AsSpan()) != digest)
+            throw new InvalidDataException("the text of the rules differs from the rules of the core");
+        return () => new Worker(new(rules, [.. channels.Split(' ')]));
+    }
+
+    private sealed class Worker(EventMatcher matcher) : IMemberWorker
+    {
+        public ReadOnlyMemory<byte> Process(ReadOnlyMemory<byte> request)
+        {
+            var (found, reply) = (new BatchMatches(), new ArrayBufferWriter<byte>());
+            matcher.FindPacked(request.Span[sizeof(int)..], BinaryPrimitives.ReadInt32LittleEndian(request.Span), found);
+            found.Write(reply);
+            return reply.WrittenMemory;
+        }
+    }
+}
