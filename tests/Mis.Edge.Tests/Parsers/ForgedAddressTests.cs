@@ -107,7 +107,7 @@ public sealed partial class ForgedAddressTests
         "haproxy" => Escaped(text, "\"", "#22"),
         "iis" => Escaped(text, " ", "+"),
         "exim" when field == "email.from.address" => Escaped(text, " ", "\\ "), // An address needs quotes or backslashes for spaces.
-        "postgresql" when sample.Has("UTC,") => Escaped(text, "\"", "\"\""),
+        "postgresql" when sample.Has(",\"") => Escaped(text, "\"", "\"\""), // csvlog doubles quotes.
         "keycloak" when sample.Has("=\"") => Escaped(text, "\"", "\\\""),
         "auditd" or "auditd.journal" => Convert.ToHexString(Encoding.UTF8.GetBytes(text)),
         "bind" or "unbound" => Escaped(text, " ", "\\032"),
