@@ -19,7 +19,10 @@ public static class YamlDocument
     /// <summary>
     /// Reads a file whose root must be a map. If there is a mistake, returns null and adds the reason to <paramref name="errors"/>.
     /// </summary>
-    public static YamlMap? Load(string path, ConfigErrors errors)
+    public static YamlMap? Load(string path, ConfigErrors errors) => ReadText(path, errors) is { } text ? Parse(path, text, errors) : null;
+
+    /// <summary>Reads the text of a file for <see cref="Parse"/>. On an error, returns null and adds the reason.</summary>
+    public static string? ReadText(string path, ConfigErrors errors)
     {
         string text;
         try
@@ -46,7 +49,7 @@ public static class YamlDocument
         }
 
         // Not in Parse: replicas must accept and reject signed texts with the same words as every earlier release.
-        if (PastedText.FindError(path, text) is not { } error) return Parse(path, text, errors);
+        if (PastedText.FindError(path, text) is not { } error) return text;
         errors.Add(error);
         return null;
     }

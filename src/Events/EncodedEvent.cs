@@ -1,5 +1,11 @@
 namespace Massif.Events;
 
+/// <summary>The words in the header of an event, as objects.</summary>
+/// <param name="Action">The action; null if it is unknown.</param>
+/// <param name="Dataset">The kind of source.</param>
+/// <param name="ParserName">The name of the parser; null if none read the message.</param>
+public readonly record struct HeaderWords(EventWord? Action, EventWord Dataset, EventWord? ParserName);
+
 /// <summary>
 /// A copy of one event in its binary form, outside of a batch: its header, its fields and its raw line. Conditions can test it, and a draft
 /// can continue with it. The memory is reused for the next event; not thread-safe.
@@ -83,6 +89,20 @@ public sealed class EncodedEvent
         ArgumentNullException.ThrowIfNull(draft);
         draft.Set(View);
         (draft.Action, draft.Dataset, draft.ParserName) = (Action, Dataset, ParserName);
+    }
+
+    /// <summary>Copies an event that was opened without its raw line to a place in the memory. False if it does not fit.</summary>
+    internal bool TrySet(in EventView view, ReadOnlySpan<byte> raw, in HeaderWords words, int at)
+    {
+        (_at, _fieldsLength, _rawLength) = (at, view.FieldBytes.Length, raw.Length);
+        if (Length > _bytes.Length - at) return false;
+        (Action, Dataset, ParserName) = words;
+        (_timeObserved, _time) = (view.TimeObserved, view.TimeStored);
+        var bytes = _bytes.AsSpan(at);
+        view.HeaderBytes.CopyTo(bytes);
+        view.FieldBytes.CopyTo(bytes[EventFormat.HeaderLength..]);
+        raw.CopyTo(bytes[(EventFormat.HeaderLength + _fieldsLength)..]);
+        return true;
     }
 
     /// <summary>Copies the event of a draft to a place in the memory. If it does not fit, only <see cref="Length"/> is valid.</summary>

@@ -130,6 +130,9 @@ public readonly ref struct EventView
     /// <summary>Gets the encoded fields.</summary>
     internal ReadOnlySpan<byte> FieldBytes => _fields;
 
+    /// <summary>Gets the length of the raw line, also if the batch was opened without it.</summary>
+    internal int RawLength => _rawLength;
+
     /// <summary>Gets the column of the time in the line.</summary>
     internal long TimeStored => _time;
 

@@ -56,7 +56,7 @@ public sealed partial class EdgeHost
         var isCut = (frame.Flags & EventFlags.Truncated) != 0;
         if (known.Report is not null)
         {
-            _waiting?.PassAll();
+            PassWaiting();
             // The steps see only the fields of an alert, so they cannot tell what they would hide of its lines.
             if (AgentReport.TryFill(text, known, connection.Context, withLines: _pipeline?.Hides != true, _draft))
             {

@@ -1,7 +1,9 @@
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
+using Massif.Get.Recognition;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pipeline;
 using Massif.Reb.Kernel;
 
@@ -9,14 +11,20 @@ namespace Massif.Mis.Edge;
 
 /// <content>
 /// The way of a message to its batch: parsers, sources, probes and pipeline. With access points, messages wait until the host does
-/// anything else, at most until the end of the turn. The events and their order are the same as without them.
+/// anything else, at most until the end of the turn. With members, they wait across turns, until the reply comes or the edge makes an event
+/// of its own. The events and their order are the same in all cases.
 /// </content>
 public sealed partial class EdgeHost
 {
     private readonly EncodedEvent _event = new(); // The event of the draft.
     private readonly AuditRecords _audit = new();
     private readonly WaitingMessages? _waiting; // Null without access points.
+    private readonly RoutedMessages? _routed; // Null if the edge cannot have members. At most one of the two has messages.
     private readonly Telemetry.Counters.Counter _parsedAhead;
+    private ClockReading _now; // The latest reading.
+
+    /// <summary>Gets why the members cannot be given the parsers; null if they can.</summary>
+    public string? MemberWarning => _routed?.Warning;
 
     private void ReadMessages(SenderConnection connection, in ClockReading now)
     {
@@ -43,7 +51,7 @@ public sealed partial class EdgeHost
         Now = now,
         Context = sender with
         {
-            Trusted = Read(now),
+            Trusted = ReadClock(now),
             ReceivedWallNanoseconds = now.WallNanoseconds,
             Failures = _sources.Failures,
             Audit = _audit,
@@ -52,17 +60,28 @@ public sealed partial class EdgeHost
 
     private void Take(ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt)
     {
-        if (_waiting is not null)
+        // The year of a line of an old log depends on the line before it.
+        if (receipt.Context.Years is not null || _sources.Failures.LeavesOutAny)
         {
-            // The year of a line of an old log depends on the line before it.
-            if (receipt.Context.Years is not null || _sources.Failures.LeavesOutAny) _waiting.PassAll();
-            else if (_waiting.TryAdd(message, flags, isCut, receipt, isSameReceipt, _sources.Parsers.Translator)) return;
+            PassWaiting();
+        }
+        else if (_routed is { IsUsed: true }
+            ? _routed.TryAdd(message, flags, isCut, receipt, isSameReceipt)
+            : _waiting?.TryAdd(message, flags, isCut, receipt, isSameReceipt, _sources.Parsers.Translator) == true)
+        {
+            return;
         }
 
-        PassEvent(Translate(message, flags, receipt), isCut, receipt);
+        PassEvent(Translate(message, flags, receipt), isCut, receipt, receipt.Context.Trusted.Nanoseconds, receipt.Now);
     }
 
-    /// <summary>Takes the events that an access point has made by now, and makes the others.</summary>
+    private void PassWaiting()
+    {
+        _waiting?.PassAll();
+        _routed?.PassAll();
+    }
+
+    /// <summary>Takes the events that an access point or a member has made by now, and makes the others.</summary>
     private void PassBundle(MessageBundle bundle)
     {
         for (var (number, read) = (0, 0); number < bundle.Count; number++)
@@ -72,10 +91,13 @@ public sealed partial class EdgeHost
             ref readonly var receipt = ref bundle.ReceiptOf(message);
             var parsed = number < read && !_sources.Failures.LeavesOutAny ? bundle.EventOf(number) : null;
             if (parsed is not null) _parsedAhead.Add();
+            var adjustsTime = bundle.IsRouted && ParseRequest.DefersTime(receipt);
             var one = parsed is null ? Translate(bundle.BytesOf(message), message.Flags, receipt)
-                : AuditRecords.Completes(parsed.Dataset) ? CompleteAudit(parsed, receipt)
+                : adjustsTime || AuditRecords.Completes(parsed.Dataset) ? Complete(parsed, receipt, adjustsTime)
                 : parsed;
-            PassEvent(one, message.IsCut, receipt);
+            // Batches were closed while the bundle was away, and their times must not go back.
+            if (bundle.IsRouted) PassEvent(one, message.IsCut, receipt, _trusted.Nanoseconds, _now);
+            else PassEvent(one, message.IsCut, receipt, receipt.Context.Trusted.Nanoseconds, receipt.Now);
         }
     }
 
@@ -87,48 +109,54 @@ public sealed partial class EdgeHost
         return _event;
     }
 
-    private EncodedEvent CompleteAudit(EncodedEvent parsed, in Receipt receipt)
+    private EncodedEvent Complete(EncodedEvent parsed, in Receipt receipt, bool adjustsTime)
     {
         parsed.CopyTo(_draft);
         _audit.Complete(_draft, receipt.Context.PeerAddress);
+        if (adjustsTime) EventTranslator.AdjustTime(_draft, receipt.Context);
+        _draft.Time ??= receipt.DefaultTime;
         _event.Set(_draft);
         return _event;
     }
 
     /// <summary>Passes on an event. It needs a draft only if there are steps, which can change it.</summary>
-    private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt)
+    /// <param name="one">The event.</param>
+    /// <param name="isCut">Whether the input has cut its message.</param>
+    /// <param name="receipt">How the message arrived. Sources, probes and pipeline use this time.</param>
+    /// <param name="batchTime">The trusted time for a batch that gets full, nanoseconds since 1970 UTC.</param>
+    /// <param name="now">The time for the batch.</param>
+    private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
     {
-        ref readonly var now = ref receipt.Now;
-        var trusted = receipt.Context.Trusted;
+        var arrived = receipt.Now.Now;
         var input = _inputs[receipt.Input];
         input.Count(isCut);
         _events.Add();
         var view = one.View;
-        var source = _sources.Take(one, view, input.Number, receipt.Context, now.Now);
-        _probes?.Take(one, view, now.Now);
+        var source = _sources.Take(one, view, input.Number, receipt.Context, arrived);
+        _probes?.Take(one, view, arrived);
         if (_pipeline is null && _commands.Settings.Pipeline is null)
         {
-            _streams.Bulk.Add(view, trusted.Nanoseconds, now);
+            _streams.Bulk.Add(view, batchTime, now);
         }
         else
         {
             if (one != _event) one.CopyTo(_draft);
-            var arrival = new Arrival(now.Now, input.IsAwaited) { Source = source, Input = input.Number };
+            var arrival = new Arrival(arrived, input.IsAwaited) { Source = source, Input = input.Number };
             var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
             if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
-            if (result.GoesOn) Add(trusted, now);
+            if (result.GoesOn) Add(batchTime, now);
             else if (result.Result == StepResult.Dropped) source.Dropped++;
         }
 
-        AddAlerts(trusted, now);
+        AddAlerts(receipt.Context.Trusted, batchTime, now);
     }
 
-    private void AddAlerts(in TrustedTime trusted, in ClockReading now)
+    private void AddAlerts(in TrustedTime trusted, long batchTime, in ClockReading now)
     {
         while (_probes?.TryRead(_draft, trusted) == true)
         {
             _internalEvents.Add();
-            Add(trusted, now);
+            Add(batchTime, now);
         }
     }
 }

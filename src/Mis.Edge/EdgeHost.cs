@@ -1,8 +1,10 @@
 using Massif.Events;
 using Massif.Get.Audit;
+using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Pipeline;
@@ -37,6 +39,7 @@ public sealed partial class EdgeHost : IInputHost
     private readonly SenderConnections _connections;
     private readonly Queue<(ulong Bulk, ulong Urgent, long Question)> _questions = []; // The batches never go down.
     private readonly List<(PipelineMark Mark, long Question)> _positions = []; // They wait for the pipeline; one for each input.
+    private readonly Queue<(long Bundle, EdgeInput Question)> _deferred = []; // They came after messages that members are parsing.
     private readonly InputState[] _inputs;
     private readonly TrustedClock _clock;
     private readonly InternalEvents _internal;
@@ -61,6 +64,7 @@ public sealed partial class EdgeHost : IInputHost
     /// <param name="now">The time.</param>
     /// <param name="enforcement">Where commands take effect; null if they only have to be reported.</param>
     /// <param name="accessPoints">Parse messages beside the host; null if it parses all of them itself.</param>
+    /// <param name="members">Parse messages on other machines; null if the edge cannot have any.</param>
     /// <exception cref="StorageFormatException">The spool has another format version.</exception>
     public EdgeHost(
         EdgeOptions options,
@@ -68,7 +72,8 @@ public sealed partial class EdgeHost : IInputHost
         PairParts? pair,
         in ClockReading now,
         IEnforcement? enforcement = null,
-        IAccessPoints? accessPoints = null)
+        IAccessPoints? accessPoints = null,
+        IMembers? members = null)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(parts);
@@ -91,6 +96,7 @@ public sealed partial class EdgeHost : IInputHost
         _holding = parts.Counters.Of("massif_edge_holding_back");
         _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
         if (accessPoints is not null) _waiting = new(accessPoints, PassBundle);
+        if (members is not null) _routed = new(members, options.Parsers, parts.Counters, PassBundle);
         _trusted = Read(now);
         Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
@@ -142,7 +148,9 @@ public sealed partial class EdgeHost : IInputHost
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => Instant.Earlier(
-        Instant.Earlier(Instant.Earlier(_lookForRoom, _pipeline?.NextRelease), Instant.Earlier(_sources.NextCheck, _probes?.NextDeadline)),
+        Instant.Earlier(
+            Instant.Earlier(_lookForRoom, _sources.NextCheck),
+            _routed?.NextDeadline ?? Instant.Earlier(_pipeline?.NextRelease, _probes?.NextDeadline)), // These wait for the messages.
         Instant.Earlier(
             Instant.Earlier(_streams.Bulk.NextDeadline, _streams.Urgent?.NextDeadline),
             Instant.Earlier(Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline), Agents.NextCheck)));
@@ -156,6 +164,7 @@ public sealed partial class EdgeHost : IInputHost
         bound.Add("incomplete messages (partial_frames_mib)", partial);
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
         if (_waiting is not null) bound.Add("messages queued for parser workers", WaitingMessages.MemoryBytes);
+        if (_routed is { HasMembers: true }) bound.Add("messages sent to members", RoutedMessages.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
         bound.Add("watched agents", AgentWatch.MemoryBytes);
         bound.Add("audit records", AuditRecords.MemoryBytes);
@@ -170,6 +179,7 @@ public sealed partial class EdgeHost : IInputHost
     public void Step(in EdgeInput input, in ClockReading now)
     {
         if (!input.IsOfSender) _waiting?.PassAll();
+        if (!Accepts && AcceptsUrgent) PassWaiting();
         Overflowed = false;
         switch (input.Kind)
         {
@@ -180,13 +190,13 @@ public sealed partial class EdgeHost : IInputHost
             case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
             case EdgeInputKind.Lost: OnLost(input, now); break;
             case EdgeInputKind.Gap: ReportGap(input, now); break;
-            case EdgeInputKind.Durable: Ask(input, now); break;
+            case EdgeInputKind.Durable: AskOrDefer(input, now); break;
             case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.Agent: OnAgentAtPartner(input, now); break;
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
 
-        if (!Accepts && AcceptsUrgent) _waiting?.PassAll(); // Overflowed must refer to this sender.
+        if (!Accepts && AcceptsUrgent) PassWaiting(); // Overflowed must refer to this sender.
     }
 
     /// <summary>
@@ -213,7 +223,10 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Ends a turn: everything published in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
+        _now = now;
         _waiting?.PassAll();
+        _routed?.EndTurn(now.Now);
+        AskDeferred(now);
         Release(now);
         PassPositions();
         _commands.EndTurn(now);
@@ -241,7 +254,7 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Continues in the next epoch. Senders and their connections notice nothing.</summary>
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
-        _waiting?.PassAll();
+        PassWaiting();
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
         _commands.ChangeDomain(_parts = parts, now.Now);
@@ -252,16 +265,15 @@ public sealed partial class EdgeHost : IInputHost
     public void ChangeParsers(ParserChange change, in ClockReading now)
     {
         ArgumentNullException.ThrowIfNull(change);
-        _waiting?.PassAll();
         _trusted = Read(now);
         _sources.ChangeParsers(change);
+        _routed?.ChangeParsers(change.Parsers);
         Report(EventActions.ConfigurationChanged, change.Text, now);
     }
 
     /// <summary>Reports that new parsers were refused, so that the ones before go on.</summary>
     public void RefuseParsers(string reason, in ClockReading now)
     {
-        _waiting?.PassAll();
         _trusted = Read(now);
         Report(EventActions.Refused, reason, now);
     }
@@ -286,7 +298,8 @@ public sealed partial class EdgeHost : IInputHost
     public void Flush(in ClockReading now)
     {
         _connections.CloseAll(now);
-        _waiting?.PassAll();
+        PassWaiting();
+        AskDeferred(now);
         Release(now, KeptEvents.All);
         Report(EventActions.Stopped, "edge stopped", now);
         foreach (var stream in _streams.All) stream.Close(_trusted.Nanoseconds, now);
@@ -329,6 +342,18 @@ public sealed partial class EdgeHost : IInputHost
         _connections.Open(new(input.Connection, state, state.Options.NewFraming(), context));
     }
 
+    /// <summary>A question covers the messages before it, so it waits until these have become events.</summary>
+    private void AskOrDefer(in EdgeInput question, in ClockReading now)
+    {
+        if (_routed is null || (_routed.IsEmpty && _deferred.Count == 0)) Ask(question, now);
+        else _deferred.Enqueue((_routed.Await(), question));
+    }
+
+    private void AskDeferred(in ClockReading now)
+    {
+        while (_deferred.TryPeek(out var oldest) && _routed!.HasPassed(oldest.Bundle)) Ask(_deferred.Dequeue().Question, now);
+    }
+
     private void Ask(in EdgeInput question, in ClockReading now)
     {
         if (question.CanWait)
@@ -367,41 +392,54 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Adds the events that the pipeline has kept until now, and the alerts of probes whose time has passed.</summary>
     private void Release(in ClockReading now, KeptEvents which = KeptEvents.Due)
     {
-        if (_probes?.NextDeadline <= now.Now)
+        // For probes and pipeline, time stops at the oldest message that they have not seen.
+        var oldest = _routed?.Oldest;
+        var until = oldest?.Arrived ?? now.Now;
+        if (_probes?.NextDeadline <= until)
         {
-            _trusted = Read(now);
-            _probes.Advance(now.Now);
-            AddAlerts(_trusted, now);
+            var alerted = oldest?.Trusted ?? Read(now);
+            _probes.Advance(until);
+            AddAlerts(alerted, _trusted.Nanoseconds, now);
         }
 
-        if (_pipeline?.NextRelease is not { } next || (next > now.Now && which == KeptEvents.Due)) return;
-        var trusted = Read(now);
-        while (_pipeline.TryRelease(_draft, now.Now, which))
+        if (_pipeline?.NextRelease is not { } next || (next > until && which == KeptEvents.Due)) return;
+        var trusted = oldest?.Trusted ?? Read(now);
+        while (_pipeline.TryRelease(_draft, until, which))
         {
             // They were made now; their first and last time are those of the messages.
             (_draft.TimeObserved, _draft.Quality, _draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
-            Add(now);
+            Add(_trusted.Nanoseconds, now);
         }
     }
 
     /// <summary>Adds an event that is not that of a waiting message, and so must not overtake one.</summary>
     private void Add(in ClockReading now)
     {
-        Invariant.Holds(_waiting?.IsEmpty != false);
-        Add(_trusted, now);
+        Invariant.Holds(_waiting?.IsEmpty != false && _routed?.IsEmpty != false);
+        Add(_trusted.Nanoseconds, now);
     }
 
-    private void Add(in TrustedTime trusted, in ClockReading now)
+    private void Add(long batchTime, in ClockReading now)
     {
         var stream = _streams.Of(_draft.Channel);
         Overflowed |= !Accepts && stream == _streams.Bulk;
-        stream.Add(_draft, trusted.Nanoseconds, now);
+        stream.Add(_draft, batchTime, now);
     }
 
+    /// <summary>Returns the time for an event of the edge itself. The waiting messages are earlier, so they are passed on first.</summary>
     private TrustedTime Read(in ClockReading now)
     {
+        PassWaiting();
+        return ReadClock(now);
+    }
+
+    private TrustedTime ReadClock(in ClockReading now)
+    {
+        _now = now;
         _trusted = _clock.Read(now.WallNanoseconds, now.Now.Nanoseconds, (TimeQuality)now.Quality, now.ErrorMicroseconds);
-        if (_clock.StepNanoseconds != 0) ReportStep(_clock.StepNanoseconds, now);
+        if (_clock.StepNanoseconds == 0) return _trusted;
+        _routed?.PassAll();
+        ReportStep(_clock.StepNanoseconds, now);
         return _trusted;
     }
 }

@@ -56,4 +56,7 @@ public readonly record struct ReceiveContext
 
     /// <summary>Gets whether the listener is in mode replay. The time in the line is then the event time.</summary>
     public bool Replay { get; init; }
+
+    /// <summary>Gets whether the time of the event is adjusted later, by the machine that has the <see cref="Zones"/>.</summary>
+    public bool DefersTime { get; init; }
 }

@@ -65,6 +65,13 @@ public sealed class EventTranslator(ParserList parsers)
         if (isInRecord) draft.SetText(EventField.Message, record);
         if (context.Known is not null) draft.RenameAttributesLikeFields();
         context.Audit?.Complete(draft, context.PeerAddress);
+        if (!context.DefersTime) AdjustTime(draft, context);
+    }
+
+    /// <summary>Applies the time zones and years of a context to the time of an event. It is the last step of a translation.</summary>
+    public static void AdjustTime(EventDraft draft, in ReceiveContext context)
+    {
+        if ((draft.Flags & EventFlags.Empty) != 0) return;
         context.Zones?.Apply(draft, context);
         if ((draft.Flags & EventFlags.TimeZoneName) != 0) AmbiguousZones.Apply(draft, context);
         context.Years?.Take(draft);

@@ -1,5 +1,6 @@
 using Massif.Events;
 using Massif.Get.Parsers;
+using Massif.Get.Recognition;
 
 namespace Massif.Mis.Edge.AccessPoints;
 
@@ -25,13 +26,12 @@ public sealed class AccessPoint
     public void Read(MessageBundle bundle, int most = MessageBundle.MessagesMax)
     {
         ArgumentNullException.ThrowIfNull(bundle);
-        var (read, count, receipt, context) = (0, Math.Min(most, bundle.Count), -1, default(ReceiveContext));
+        var (read, count, number, receipt) = (0, Math.Min(most, bundle.Count), -1, default(Receipt));
         for (var hasRoom = !bundle.IsTakenBack; read < count && hasRoom;)
         {
             ref readonly var message = ref bundle[read];
-            if (message.Receipt != receipt)
-                (receipt, context) = (message.Receipt, bundle.ReceiptOf(message).Context with { Failures = _limits, Audit = null });
-            hasRoom = bundle.SetEvent(read++, TryTranslate(bundle, message, context) ? _draft : null);
+            if (message.Receipt != number) (number, receipt) = (message.Receipt, WithoutState(bundle.ReceiptOf(message)));
+            hasRoom = bundle.SetEvent(read++, Translate(bundle.Translator, bundle.BytesOf(message), message.Flags, receipt));
             if (read % ShownTogether != 0) continue;
             bundle.Show(read);
             if (bundle.IsTakenBack) break;
@@ -41,17 +41,22 @@ public sealed class AccessPoint
         bundle.Release();
     }
 
-    private bool TryTranslate(MessageBundle bundle, in BundleMessage message, in ReceiveContext context)
+    /// <summary>Returns a receipt for <see cref="Translate"/>, which does not refer to the state of the host.</summary>
+    internal Receipt WithoutState(in Receipt receipt) =>
+        receipt with { Context = receipt.Context with { Failures = _limits, Audit = null } };
+
+    /// <summary>Returns the event of a message, valid until the next call; null if the message is left to the host.</summary>
+    internal EventDraft? Translate(EventTranslator translator, ReadOnlySpan<byte> message, EventFlags flags, in Receipt receipt)
     {
         try
         {
-            bundle.Translator.Translate(bundle.BytesOf(message), context, _draft, message.Flags);
-            _draft.Time ??= bundle.ReceiptOf(message).DefaultTime;
-            return _overLimit is null;
+            translator.Translate(message, receipt.Context, _draft, flags);
+            _draft.Time ??= receipt.DefaultTime;
+            return _overLimit is null ? _draft : null;
         }
         catch (ParserFailedException)
         {
-            return false;
+            return null;
         }
         finally
         {

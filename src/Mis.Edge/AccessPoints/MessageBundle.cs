@@ -55,7 +55,7 @@ public sealed class MessageBundle
     private readonly byte[] _text = new byte[TextBytesMax];
     private readonly BundleMessage[] _messages = new BundleMessage[MessagesMax];
     private readonly Receipt[] _receipts = new Receipt[MessagesMax];
-    private readonly EncodedEvents _events = new(MessagesMax, EventBytesMax);
+    private readonly EncodedEvents _events;
     private readonly bool[] _hasEvent = new bool[MessagesMax];
     private int _textUsed;
     private int _factsUsed;
@@ -64,8 +64,17 @@ public sealed class MessageBundle
     private volatile bool _isTakenBack;
     private volatile bool _isOffered;
 
+    /// <summary>Creates a bundle for the access points of the edge.</summary>
+    internal MessageBundle() => _events = new(MessagesMax, EventBytesMax);
+
+    /// <summary>Creates a bundle for members. Such bundles share the memory for events, because the host reads one reply at a time.</summary>
+    internal MessageBundle(EncodedEvents shared) => (_events, IsRouted) = (shared, true);
+
     /// <summary>Gets the number of messages.</summary>
     public int Count { get; private set; }
+
+    /// <summary>Gets whether it is a bundle for members.</summary>
+    internal bool IsRouted { get; }
 
     /// <summary>Gets the parsers that held when the messages arrived.</summary>
     internal EventTranslator Translator { get; private set; } = EventTranslator.Standard;
@@ -133,6 +142,14 @@ public sealed class MessageBundle
     {
         _hasEvent[number] = draft is not null && _events.TrySet(number, draft);
         return draft is null || _hasEvent[number];
+    }
+
+    /// <summary>Stores the event that a member has made of a message. False if it is invalid or belongs to another message.</summary>
+    internal bool SetEvent(int number, in EventView view, in HeaderWords words)
+    {
+        ref readonly var message = ref _messages[number];
+        return _hasEvent[number] = view.TimeObserved == ReceiptOf(message).Context.Trusted.Nanoseconds
+            && _events.TrySet(number, view, BytesOf(message), words);
     }
 
     /// <summary>Shows the host the events of so many messages.</summary>

@@ -22,6 +22,9 @@ public sealed record ParserOfFile(string File, Versioned<IMessageParser> Parser,
     /// <summary>Gets when the file was changed, see <see cref="ParserDirectory"/>; empty for a parser of the program.</summary>
     public string Stamp { get; init; } = "";
 
+    /// <summary>Gets the text from which it was read, for the members of the edge; null for a parser of the program.</summary>
+    public string? Text { get; init; }
+
     /// <summary>Gets the name of the code that reads its lines first; null if only the file describes them.</summary>
     public string? Builtin { get; init; }
 
@@ -50,10 +53,11 @@ public static class ParserFile
     /// <param name="text">The text.</param>
     /// <param name="errors">Gets the mistakes.</param>
     public static ParserOfFile? Parse(string file, string text, ConfigErrors errors) =>
-        Read(YamlDocument.Parse(file, text, errors), errors);
+        Read(YamlDocument.Parse(file, text, errors), errors) is { } parser ? parser with { Text = text } : null;
 
     /// <summary>Reads a file.</summary>
-    public static ParserOfFile? Load(string path, ConfigErrors errors) => Read(YamlDocument.Load(path, errors), errors);
+    public static ParserOfFile? Load(string path, ConfigErrors errors) =>
+        YamlDocument.ReadText(path, errors) is { } text ? Parse(path, text, errors) : null;
 
     /// <summary>Checks the examples of a file. Every difference becomes a mistake at the line of its example.</summary>
     /// <param name="parser">The parser.</param>

@@ -149,6 +149,7 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
                 return ParserFile.Parse(name, reader.ReadToEnd(), errors);
             })
             .OfType<ParserOfFile>()
+            .Select(file => file with { Text = null })
             .ToList();
         return errors.None ? Of(files) : throw new InvalidDataException($"A built-in parser is invalid: {errors.Items[0]}");
     }

@@ -40,6 +40,7 @@ public static class PluginFile
         {
             Dataset = plugin.Name,
             Fields = [.. plugin.Fields],
+            Text = text,
         };
     }
 }
