@@ -67,7 +67,7 @@ public sealed class MessageBundle
     /// <summary>Creates a bundle for the access points of the edge.</summary>
     internal MessageBundle() => _events = new(MessagesMax, EventBytesMax);
 
-    /// <summary>Creates a bundle for members. Such bundles share the memory for events, because the host reads one reply at a time.</summary>
+    /// <summary>Creates a bundle for members. These share their memory for events, as the host reads one reply at a time.</summary>
     internal MessageBundle(EncodedEvents shared) => (_events, IsRouted) = (shared, true);
 
     /// <summary>Gets the number of messages.</summary>

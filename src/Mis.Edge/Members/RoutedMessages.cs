@@ -24,7 +24,7 @@ internal sealed class RoutedMessages
     /// <summary>How long the oldest bundle may hold up the others.</summary>
     public const int WaitMilliseconds = 250;
 
-    /// <summary>How long members are not used after such a wait. It gives the cluster time to find the member that is unreachable.</summary>
+    /// <summary>How long members are not used after such a wait. The cluster needs time to detect an unreachable member.</summary>
     public const int PauseMilliseconds = 1_000;
 
     /// <summary>Most memory in bytes: each bundle with its request and its reply, and the events of one.</summary>

@@ -225,7 +225,7 @@ public sealed class MemberParsingTests : IDisposable
         edge.EndTurn();
         edge.EndTurn();
         var logins = SentEvents.Of(edge.Links).Where(one => one.GetProperty("event.dataset").GetString() == "sshd");
-        Assert.Equal(40, logins.Sum(one => one.TryGetProperty("event.count", out var count) ? count.GetInt32() : 1));
+        Assert.Equal(40, logins.Sum(one => one.TryGetProperty("massif.count", out var count) ? count.GetInt32() : 1));
         Assert.InRange(logins.Count(), 1, 2);
     }
 
