@@ -80,6 +80,9 @@ internal sealed class BenchDomain : IDisposable
     /// <summary>Returns the path of a node's <c>node.yaml</c>.</summary>
     public string NodeFile(string id) => Path.Combine(_directory, "nodes", id, "node.yaml");
 
+    /// <summary>Returns the data directory of a node.</summary>
+    public string DataDirectoryOf(string id) => _options[id].DataDirectory;
+
     /// <summary>Creates a domain with one edge, without starting any node.</summary>
     public static BenchDomain Create(BenchRequest request, int replicas, int relays, ChannelPaths paths, int gateways = 0)
     {

@@ -41,11 +41,11 @@ internal static class CorrelateBenchmark
     }
 
     /// <summary>Returns the lines of the request, or realistic ones: the examples of all parsers.</summary>
-    public static IReadOnlyList<string> MixedLines(BenchRun run) => run.Request.ArchiveLines
+    private static IReadOnlyList<string> MixedLines(BenchRun run) => run.Request.ArchiveLines
         ?? [.. ParserSet.Standard.Files.SelectMany(parser => parser.Examples).Select(one => one.Example.Line)];
 
     /// <summary>Returns batches of lines, a thousand a second, which repeat until there are enough events.</summary>
-    public static List<byte[]> MakeBatches(IReadOnlyList<string> lines, int count)
+    private static List<byte[]> MakeBatches(IReadOnlyList<string> lines, int count)
     {
         var (batches, draft, builder, audit) = (new List<byte[]>(), new EventDraft(), new BatchBuilder(), new AuditRecords());
         for (var i = 0; i < count; i++)

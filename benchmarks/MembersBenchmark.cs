@@ -1,119 +1,116 @@
 using System.Diagnostics;
-using System.Globalization;
 using Massif.Domain;
-using Massif.Replicated.Detection;
 
 namespace Massif.Benchmarks;
 
-/// <summary>The rules of one core that has members, without agreement and disk; and what members cost without events.</summary>
+/// <summary>The CPU time that a node's own process needs for an event, alone and with two members.</summary>
 internal static class MembersBenchmark
 {
-    private const int MembersMost = 2;
-    private const int EventsWanted = 1_000_000; // Of one pass.
-    private const double WaitsSeconds = 0.5; // So much may wait, at the rate without members. A batch is due after 0.15 s.
-    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(15); // Then the compiler is idle.
+    /// <summary>The names on the command line.</summary>
+    public const string CoreName = "members", EdgeName = "members-edge";
 
-    /// <summary>Measures each number of members in turns, so that all of them see the same machine.</summary>
-    public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
+    private const int Members = 2;
+    private const int EdgeEventsPerSecondOfRun = 50_000;
+    private static readonly TimeSpan JoinTime = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan StallTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Measures the first core under the load of <c>sustained</c>, and where its archive is stored.</summary>
+    public static async Task<IReadOnlyList<BenchRow>> CoreAsync(BenchRun run, CancellationToken cancel)
     {
-        var rules = CorrelateBenchmark.RulesOf(run);
-        var processors = Processors.Own();
-        using var nodes = BenchDomain.Create(run.Request, replicas: 4, relays: 0, ChannelPaths.One); // Only described: none starts.
-        await using var core = HelpedCore.Start(run, nodes.Domain, MembersMost);
-        try
-        {
-            run.Request.Progress($"members: {core.UseProcessors(processors)}");
-            var correlation = new Correlation(WithIdleEdge(nodes.Domain), rules, new()) { Ahead = core.Matches };
-            await core.UseAsync(MembersMost, cancel);
-            var idle = await IdleAsync(run, core, cancel);
-            var batches = CorrelateBenchmark.MakeBatches(CorrelateBenchmark.MixedLines(run), EventsWanted);
-            var waiting = batches.Count / (EventsWanted / WaitsSeconds);
-            var passes = await MeasureAsync(run, core, new(core, nodes.Domain, correlation, batches), waiting, cancel);
-            string NameOf(int members) => Text(
-                $"members: {rules.Rules.Length} rules, {Name(members)}{(members < processors.Count ? "" : " (share processors)")}");
-            return
-            [
-                .. passes.SelectMany((results, members) => Rows(run, members > 0 ? core.Memory() : null, NameOf(members), results)),
-                .. idle,
-            ];
-        }
-        finally
-        {
-            Processors.Use(Environment.ProcessId, processors);
-        }
+        using var load = PreparedLoad.OfVariedLines((long)run.Slices * SustainedBenchmark.EventsPerSecondOfRun, cancel);
+        var alone = await MeasureCoreAsync(run, load, 0, null, cancel);
+        return [.. alone, .. await MeasureCoreAsync(run, load, Members, alone[0].Value, cancel)];
     }
 
-    /// <summary>Batches wait only if another edge may have an earlier one, and members use that time.</summary>
-    private static DomainDescription WithIdleEdge(DomainDescription domain)
+    /// <summary>Measures an edge with OSSIM plug-ins.</summary>
+    public static async Task<IReadOnlyList<BenchRow>> EdgeAsync(BenchRun run, CancellationToken cancel)
     {
-        var idle = domain.Edges[0] with { Index = new((ushort)domain.Nodes.Count), Id = "idle-edge" };
-        return new(
-            domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo,
-            [.. domain.Nodes, idle], domain.Channels, domain.Protocol, domain.FeatureLevel);
+        using var load = new PreparedLoad(GeneratedPlugins.Lines(run.Slices * EdgeEventsPerSecondOfRun), cancel);
+        var alone = await MeasureEdgeAsync(run, load, 0, null, cancel);
+        return [.. alone, .. await MeasureEdgeAsync(run, load, Members, alone[0].Value, cancel)];
     }
 
-    /// <summary>Returns the results for each number of members.</summary>
-    /// <param name="run">The benchmark run.</param>
-    /// <param name="core">The core with its members.</param>
-    /// <param name="pass">One measurement.</param>
-    /// <param name="waiting">How many batches may wait, for each event per second without members.</param>
-    /// <param name="cancel">Ends it.</param>
-    private static async Task<List<PassResult>[]> MeasureAsync(
-        BenchRun run, HelpedCore core, CorrelationPass pass, double waiting, CancellationToken cancel)
+    private static async Task<List<BenchRow>> MeasureCoreAsync(
+        BenchRun run, PreparedLoad load, int count, double? cpuAlone, CancellationToken cancel)
     {
-        var results = Enumerable.Range(0, MembersMost + 1).Select(_ => new List<PassResult>()).ToArray();
-        for (var slice = -1; slice < run.Slices; slice++)
+        using var domain = BenchDomain.CreateDefault(run.Request);
+        var core = domain.Domain.Replicas[0];
+        var name = NameOf(CoreName, core, count);
+        run.Request.Progress($"{name}: {load.Events:N0} varied lines, until all are searchable");
+        using var members = new BenchMembers(run.Request, domain, core, count);
+        await domain.StartAllAsync(cancel);
+        using var client = new OperatorClient(domain);
+        await UntilJoinedAsync(members, async () => (await client.Voting.GetStatusAsync(cancel)).Replicas
+            .Single(replica => replica.Id == core.Id).Report?.Members.Count(member => member.Trouble is null) == count, cancel);
+        var before = members.Used();
+        var measured = await Searchable.MeasureAsync(domain, load, [domain.Syslog], cancel);
+        var rows = Rows(name, core, measured, Measurement.Between(before, members.Used(), load.Events, 0), cpuAlone);
+        var stored = members.Stored();
+        stored.Add(core.Id, BenchMembers.BytesUnder(Path.Combine(domain.DataDirectoryOf(core.Id), "archive")));
+        var total = (double)Math.Max(1, stored.Values.Sum()) / load.Events;
+        rows.AddRange(stored.Select(one =>
+            BenchRow.OfRate($"{name}: archive at {one.Key}", (double)one.Value / load.Events, "B/event", total, "whole archive")));
+        return rows;
+    }
+
+    private static async Task<List<BenchRow>> MeasureEdgeAsync(
+        BenchRun run, PreparedLoad load, int count, double? cpuAlone, CancellationToken cancel)
+    {
+        const string Parsed = "massif_member_parsed_events_total", Received = "massif_events_received_total";
+        using var domain = BenchDomain.CreateDefault(run.Request);
+        var edge = domain.Domain.Edges[0];
+        var name = NameOf(EdgeName, edge, count);
+        run.Request.Progress($"{name}: {load.Events:N0} lines for {GeneratedPlugins.Count} OSSIM plug-ins, after a warm-up");
+        GeneratedPlugins.Write(Path.Combine(Path.GetDirectoryName(domain.NodeFile(edge.Id))!, "plugins"));
+        domain.Change(edge.Id, "\nedge:\n", "\nedge:\n  parsers: plugins\n");
+        using var members = new BenchMembers(run.Request, domain, edge, count);
+        await domain.StartAllAsync(cancel);
+        using var connections = new Connections([domain.Syslog]);
+        await UntilJoinedAsync(members, async () => await SendAsync() > 0 || count == 0, cancel);
+        await SendAsync(); // For the JIT compiler of the members, and for those that joined later.
+        var (before, beforeMembers, watch) = (await domain.UsedAsync(), members.Used(), Stopwatch.StartNew());
+        var parsed = await SendAsync();
+        var perSecond = load.Events / watch.Elapsed.TotalSeconds;
+        var measured = Measurement.Between(before, await domain.UsedAsync(), load.Events, perSecond);
+        var rows = Rows(name, edge, measured, Measurement.Between(beforeMembers, members.Used(), load.Events, 0), cpuAlone);
+        if (count > 0) rows.Add(BenchRow.OfRate($"{name}: parsed by members", 100 * parsed / load.Events, "%"));
+        return rows;
+
+        // Returns how many of the lines the members have parsed.
+        async Task<double> SendAsync()
         {
-            for (var members = 0; members <= MembersMost; members++)
+            var first = await domain.MetricsAsync(edge.Id, cancel);
+            return await Load.UntilAsync(stop => load.SendAsync(connections.Sockets, stop), WaitAsync, cancel);
+
+            async Task<double> WaitAsync(CancellationToken stop)
             {
-                await core.UseAsync(members, cancel);
-                var result = await pass.RunAsync(cancel);
-                run.Request.Progress(Text($"  {Name(members)}: {result.PerSecond:N0} events/s, {result.Found:F0} % found by members"));
-                if (slice >= 0) results[members].Add(result); // The first ones are for the compiler.
-                else if (members == 0) pass.WaitingMost = (int)(result.PerSecond * waiting);
+                for (var (last, stalled) = (0.0, Stopwatch.StartNew()); ; await Task.Delay(PollInterval, stop))
+                {
+                    var now = await domain.MetricsAsync(edge.Id, stop);
+                    var done = now.Sum(Received) - first.Sum(Received);
+                    if (done >= load.Events) return now.Sum(Parsed) - first.Sum(Parsed);
+                    if (done > last) (last, stalled) = (done, Stopwatch.StartNew());
+                    if (stalled.Elapsed > StallTime) throw new BenchException($"{edge.Id} stalled at {done} of {load.Events} events");
+                }
             }
         }
-
-        return results;
     }
 
-    private static IEnumerable<BenchRow> Rows(
-        BenchRun run, Dictionary<string, double>? memory, string name, List<PassResult> results)
+    private static async Task UntilJoinedAsync(BenchMembers members, Func<Task<bool>> haveJoined, CancellationToken cancel)
     {
-        var cpu = results[0].Cpu.Keys.ToDictionary(
-            id => id, id => Math.Round(Measurement.Median(results.Select(result => result.Cpu[id])), 3));
-        var row = BenchRow.OfEvents(
-            name,
-            Measurement.Median(results.Select(result => result.PerSecond)),
-            cpu.Values.Sum(),
-            run.Machine.MemoryCopy / SyslogLines.LineBytes,
-            "memory copy of the lines",
-            memory);
-        yield return row with { CpuMicrosecondsPerEventByNode = cpu };
-        yield return BenchRow.OfRate($"{name}: CPU of the core", cpu[HelpedCore.Id], "us/event");
-        if (memory is null) yield break;
-        yield return BenchRow.OfRate(
-            $"{name}: batches in which they found the matches", Measurement.Median(results.Select(result => result.Found)), "%");
+        for (var watch = Stopwatch.StartNew(); !await haveJoined(); await Task.Delay(PollInterval, cancel))
+            if (watch.Elapsed > JoinTime) throw new BenchException($"the members did not join: {members.LastWords}");
     }
 
-    private static async Task<IReadOnlyList<BenchRow>> IdleAsync(BenchRun run, HelpedCore core, CancellationToken cancel)
-    {
-        run.Request.Progress("members: no events");
-        await Task.Delay(SettleTime, cancel);
-        var (began, before) = (Stopwatch.GetTimestamp(), core.Cpu());
-        await Task.Delay(TimeSpan.FromSeconds(run.Slices), cancel);
-        var (seconds, after, memory) = (Stopwatch.GetElapsedTime(began).TotalSeconds, core.Cpu(), core.Memory());
-        return
-        [
-            .. after.Select(node => BenchRow.OfRate(
-                $"members: no events, {node.Key}", (node.Value - before[node.Key]).TotalMilliseconds / seconds, "ms of CPU/s") with
-            {
-                MemoryMebibytes = memory.Where(one => one.Key == node.Key).ToDictionary(),
-            }),
-        ];
-    }
+    /// <summary>Returns the rows of a measurement. The first has the CPU time of the node's own process.</summary>
+    private static List<BenchRow> Rows(string name, DomainNode node, Measurement nodes, Measurement members, double? cpuAlone) =>
+    [
+        BenchRow.OfRate($"{name}: own CPU", nodes.CpuByNode[node.Id], "us/event", cpuAlone, cpuAlone is null ? null : "alone"),
+        .. members.CpuByNode.Select(member => BenchRow.OfRate($"{name}: CPU of {member.Key}", member.Value, "us/event")),
+        BenchRow.OfRate(name, Math.Round(nodes.PerSecond), "events/s"),
+    ];
 
-    private static string Name(int members) => members switch { 0 => "none", 1 => "1 member", _ => Text($"{members} members") };
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    private static string NameOf(string benchmark, DomainNode node, int members) =>
+        $"{benchmark}: {node.Id} {(members == 0 ? "alone" : $"with {members} members")}";
 }

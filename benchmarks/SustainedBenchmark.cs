@@ -6,7 +6,8 @@ internal static class SustainedBenchmark
     /// <summary>The name on the command line.</summary>
     public const string Name = "sustained";
 
-    private const int EventsPerSecondOfRun = 500_000;
+    /// <summary>The size of the load for each second of <c>--seconds</c>.</summary>
+    public const int EventsPerSecondOfRun = 500_000;
 
     /// <summary>Measures the domain, then the requested peers with the same lines, then alarms without load.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
