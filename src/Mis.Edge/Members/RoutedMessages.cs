@@ -2,7 +2,6 @@ using Massif.Events;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Parsers;
-using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 
