@@ -2,7 +2,9 @@ using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pairs;
 using Massif.Reb.Links;
 using Massif.Reb.Source;
@@ -24,6 +26,7 @@ public sealed partial class EdgeNode : INode
     private readonly EdgeSources _sources;
     private readonly EdgeParsers _parsers;
     private readonly EdgeCommandServices _commands;
+    private readonly NodeMembers _members;
     private readonly PairLink? _pair; // Null if the edge has one machine.
 
     private EdgeNode(NodeConfig config, PairOptions? pair, X509Certificate2? certificate, NodeSupervisor actors, ILogger logger)
@@ -53,7 +56,9 @@ public sealed partial class EdgeNode : INode
         var parts = _pair is null ? null : new PairParts(machine, Nonces.Next(), pair!.IsAwaited, _pair);
         _commands = new(_runtime, options.Commands, logger);
         var accessPoints = AccessPointActors.Start(actors, Environment.ProcessorCount);
-        _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints);
+        var membersFile = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config.Options.File))!, MemberList.FileName);
+        _members = new(membersFile, config.Options.Id, () => config.Identity.Certificate, EdgeMember.Build, logger);
+        _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints, _members);
         _sources = new(_runtime, config.Options.DataDirectory, logger);
         _sources.Restore(_host);
         var hold = new HoldLog(logger);
@@ -86,6 +91,7 @@ public sealed partial class EdgeNode : INode
             await node._commands.OpenAsync(default);
             foreach (var service in node._commands.Services) node._runtime.Start(service);
             if (node._pair is { } pairLink) node._runtime.Start(pairLink.Service);
+            node._runtime.Start(node._members.Service); // Before the inputs, so that it stops after them.
             var inputs = EdgeOptions.Of(config.Options).Inputs;
             foreach (var service in node._inputs.Open(inputs, InputsOf(config), () => node._host.HoldsTurn, logger))
                 node._runtime.Start(service);
@@ -93,7 +99,7 @@ public sealed partial class EdgeNode : INode
             if (node._parsers.Service is { } watch) node._runtime.Start(watch);
             var pages = node._sources.Pages.Concat(node._parsers.Pages).ToDictionary();
             await node._runtime.ServeMetricsAsync(
-                () => node._inputs.Metrics().Concat(node._sources.Metrics()), node.Trouble, pages, node.Warning);
+                () => node._inputs.Metrics().Concat(node._sources.Metrics()).Concat(node._members.Metrics()), node.Trouble, pages, node.Warning);
             return node;
         }
         catch
@@ -183,7 +189,8 @@ public sealed partial class EdgeNode : INode
     private string? Warning()
     {
         var holding = _host.Source.IsHoldingBack ? HoldLog.Reason : null;
-        var warnings = string.Join("; ", new[] { holding, _host.PairWarning, _host.BlockingTrouble, _parsers.Warning }.OfType<string>());
+        string?[] all = [holding, _host.PairWarning, _host.BlockingTrouble, _parsers.Warning, _members.Warning, _host.MemberWarning];
+        var warnings = string.Join("; ", all.OfType<string>());
         return warnings.Length > 0 ? warnings : null;
     }
 
