@@ -1,5 +1,6 @@
 using System.Collections.ObjectModel;
 using System.Globalization;
+using Massif.Archive.Members;
 using Massif.Archive.Search;
 
 namespace Massif.Archive;
@@ -23,6 +24,12 @@ public sealed record ArchiveOptions(string Directory, int Days)
 
     /// <summary>Gets the feature level of the domain, which limits the formats that the archive may write. Default 1.</summary>
     public int FeatureLevel { get; init; } = 1;
+
+    /// <summary>Gets the members of the core; null if it cannot have any. They get blocks only from feature level 2.</summary>
+    public IArchiveMembers? Members { get; init; }
+
+    /// <summary>Gets the events in a file for a member while the archive is small. Later files have up to eight times as many.</summary>
+    public int UnitEvents { get; init; } = 16 * 1024;
 }
 
 /// <summary>How long the events of a channel are kept.</summary>
@@ -42,6 +49,9 @@ public sealed record ArchiveRange(ulong First, ulong Last, long Events, long Byt
     /// Gets the first position from which it has everything of a channel, for channels where this is not <see cref="First"/>.
     /// </summary>
     public IReadOnlyDictionary<string, ulong> Channels { get; init; } = ReadOnlyDictionary<string, ulong>.Empty;
+
+    /// <summary>Gets the part of <see cref="Bytes"/> that is on members.</summary>
+    public long MemberBytes { get; init; }
 
     /// <summary>Returns whether it has everything that a question is about.</summary>
     public bool Has(SearchQuestion question)

@@ -7,9 +7,12 @@ namespace Massif.Cep;
 /// <summary>A condition on events in the language of rules, for users other than rules.</summary>
 public sealed class EventFilter
 {
-    private EventFilter(Condition condition) => Condition = condition;
+    private EventFilter(Condition condition, IReadOnlyList<string> sources) => (Condition, Sources) = (condition, sources);
 
     internal Condition Condition { get; }
+
+    /// <summary>Gets the texts that it was parsed from. It is true if all of them are.</summary>
+    public IReadOnlyList<string> Sources { get; }
 
     /// <summary>Gets the words in <c>tags</c> that it tests, without the flags.</summary>
     public IEnumerable<string> Tags => Condition.Tags;
@@ -20,7 +23,7 @@ public sealed class EventFilter
         (filter, error) = (null, null);
         if (PredicateParser.TryParse(text, out var condition, out var mistake))
         {
-            filter = new(condition);
+            filter = new(condition, [text]);
             return true;
         }
 
@@ -29,7 +32,7 @@ public sealed class EventFilter
     }
 
     /// <summary>Returns a condition that is true if both are.</summary>
-    public EventFilter And(EventFilter other) => new(new AllOf([Condition, other.Condition]));
+    public EventFilter And(EventFilter other) => new(new AllOf([Condition, other.Condition]), [.. Sources, .. other.Sources]);
 
     /// <summary>Returns whether the condition is true for a valid event.</summary>
     public bool Holds(in EventView view) => Condition.Holds(view);

@@ -172,7 +172,7 @@ public abstract class EventArchiveTests(int level)
         var blocks = archive.Open.Blocks.ToList();
         archive.Open.Tidy(Now, 0);
         var scan = new BlockScan(blocks, new(1, 2));
-        Assert.Equal(4, scan.Each((block, _) => block.ReadBatches().Sum(batch => batch.Batch.Count), default).Sum());
+        Assert.Equal(4, scan.Blocks.Sum(block => block.ReadBatches().Sum(batch => batch.Batch.Count)));
     }
 
     /// <summary>A search may have to wait for its turn, and files are deleted meanwhile. Then it must not answer from the rest.</summary>

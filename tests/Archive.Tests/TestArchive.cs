@@ -75,6 +75,13 @@ internal sealed class TestArchive : IDisposable
         Reopen();
     }
 
+    /// <summary>Closes the archive, and opens it with members that get a file for every 8 events.</summary>
+    public void Reopen(FakeMembers members)
+    {
+        _options = _options with { Members = members, UnitEvents = 8 };
+        Reopen();
+    }
+
     /// <summary>Returns the answer to a question.</summary>
     public string Ask(SearchQuestion question, long bytesMax = long.MaxValue, CancellationToken cancel = default)
     {

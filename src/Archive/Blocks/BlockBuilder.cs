@@ -22,6 +22,9 @@ internal sealed class BlockBuilder
     /// <summary>Gets whether the block has to be written before another batch comes.</summary>
     public bool IsFull => _events >= EventsMax || _bytes >= BytesMax;
 
+    /// <summary>Gets the number of events and the stored length of the batches so far.</summary>
+    public (int Events, int Bytes) Size => (_events, _body.WrittenCount);
+
     /// <summary>Gets when the replicas ordered the last batch.</summary>
     public long Ordered { get; private set; }
 

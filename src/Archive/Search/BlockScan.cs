@@ -16,8 +16,6 @@ internal delegate bool TakeKind(in EventKind kind);
 /// <summary>Finds the events of blocks that match a question.</summary>
 internal sealed class BlockScan
 {
-    private const int Ahead = 2; // Blocks that are read at the same time. Each has up to 16 MiB, packed and unpacked.
-
     private readonly SearchQuestion _question;
     private readonly Chance? _chance;
     private readonly KindTest? _kinds;
@@ -45,27 +43,6 @@ internal sealed class BlockScan
 
     /// <summary>Gets the blocks that may have such events, in the order of the question.</summary>
     public IReadOnlyList<ArchiveBlock> Blocks { get; }
-
-    /// <summary>Returns a result for each block, in the order of the question. Some blocks are read ahead, on other threads.</summary>
-    public IEnumerable<T> Each<T>(Func<ArchiveBlock, CancellationToken, T> read, CancellationToken cancel)
-    {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var running = new Queue<Task<T>>();
-        try
-        {
-            foreach (var block in Blocks)
-            {
-                running.Enqueue(Task.Run(() => read(block, end.Token), end.Token));
-                if (running.Count > Ahead) yield return running.Dequeue().GetAwaiter().GetResult();
-            }
-
-            while (running.TryDequeue(out var last)) yield return last.GetAwaiter().GetResult();
-        }
-        finally
-        {
-            end.Cancel(); // The caller may have enough.
-        }
-    }
 
     /// <summary>Counts the events of a block that match, if its head and index are enough for that. Otherwise null.</summary>
     /// <exception cref="IOException">The disk cannot be read, or the index is damaged.</exception>

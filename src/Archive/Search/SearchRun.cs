@@ -32,7 +32,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         switch (question.Result)
         {
             case SearchResult.Events: WriteEvents(json, isFull, cancel); break;
-            case SearchResult.Count: json.WriteNumber("count", _scan.Each(Count, cancel).Sum()); break;
+            case SearchResult.Count: json.WriteNumber("count", Each(Count, reader => reader.ReadInt64(), cancel).Sum()); break;
             case SearchResult.Values: WriteValues(json, cancel); break;
             default: WriteTimes(json, cancel); break;
         }
@@ -40,11 +40,30 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         json.WriteEndObject();
     }
 
+    /// <summary>Searches one block on behalf of a core, which merges the result exactly as if it had read the block itself.</summary>
+    /// <returns>The number of events that the result lists.</returns>
+    public int WriteResult(BinaryWriter writer, ArchiveBlock block, CancellationToken cancel)
+    {
+        var events = question.Result == SearchResult.Events ? Events(block, cancel) : [];
+        switch (question.Result)
+        {
+            case SearchResult.Events: BlockResults.WriteEvents(writer, events); break;
+            case SearchResult.Count: writer.Write(Count(block, cancel)); break;
+            case SearchResult.Values: BlockResults.WriteCounts(writer, Values(block, cancel), writer.Write); break;
+            default: BlockResults.WriteCounts(writer, Times(block, cancel), writer.Write); break;
+        }
+
+        return events.Count;
+    }
+
+    private IEnumerable<T> Each<T>(Func<ArchiveBlock, CancellationToken, T> read, Func<BinaryReader, T> decode, CancellationToken cancel) =>
+        RemoteScan.Each(_scan.Blocks, question, read, decode, cancel);
+
     private void WriteEvents(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
     {
         var (written, next) = (0, default(FeedPlace?));
         json.WriteStartArray("events");
-        foreach (var (place, text) in InOrder(_scan.Each(Events, cancel)))
+        foreach (var (place, text) in InOrder(Each(Events, BlockResults.ReadEvents, cancel)))
         {
             if (written == question.Limit || isFull())
             {
@@ -109,7 +128,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
 
     private void WriteValues(Utf8JsonWriter json, CancellationToken cancel)
     {
-        var values = Sum(_scan.Each(Values, cancel), StringComparer.Ordinal);
+        var values = Sum(Each(Values, reader => BlockResults.ReadCounts(reader, reader.ReadString), cancel), StringComparer.Ordinal);
         json.WriteStartArray("values");
         foreach (var (value, count) in values
             .OrderByDescending(one => one.Value).ThenBy(one => one.Key, StringComparer.Ordinal).Take(question.Limit))
@@ -162,8 +181,9 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
 
     private void WriteTimes(Utf8JsonWriter json, CancellationToken cancel)
     {
+        var blocks = Each(Times, reader => BlockResults.ReadCounts(reader, reader.ReadInt64), cancel);
         json.WriteStartArray("times");
-        foreach (var (time, count) in Sum(_scan.Each(Times, cancel), EqualityComparer<long>.Default).OrderBy(one => one.Key))
+        foreach (var (time, count) in Sum(blocks, EqualityComparer<long>.Default).OrderBy(one => one.Key))
         {
             json.WriteStartObject();
             json.WriteString("time", Rfc3339.ToString(time));

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.Globalization;
 using Massif.Archive.Level1;
 using Massif.Events;
 using Massif.Storage;
@@ -11,16 +10,18 @@ namespace Massif.Archive.Blocks;
 /// <param name="File">The file.</param>
 /// <param name="Offset">Where it begins.</param>
 /// <param name="Head">What it has.</param>
-internal sealed record ArchiveBlock(BlockFile File, long Offset, BlockHead Head)
+/// <param name="IndexCheck">The CRC-32C of its index alone; known only for blocks on members.</param>
+internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Head, uint? IndexCheck = null)
 {
     /// <summary>Gets the length of index and body together.</summary>
     public int ContentLength => Head.IndexLength + Head.BodyLength;
 
-    /// <summary>Reads the index; null if there is none. It is small, and damage to it would only be seen with the body.</summary>
+    /// <summary>Reads the index; null if there is none. Without <see cref="IndexCheck"/>, damage is only seen with the body.</summary>
     public IBlockIndex? ReadIndex()
     {
         if (Head.IndexLength == 0) return null;
         var bytes = File.Read(Offset + BlockHead.Length, Head.IndexLength);
+        if (IndexCheck is { } check && Crc32C.Of(bytes) != check) throw Damaged();
         return Head.Version == BlockHead.ColumnVersion ? ColumnIndex.Read(bytes) ?? throw Damaged() : new Level1Index(bytes, Head.Version);
     }
 
@@ -58,5 +59,5 @@ internal sealed record ArchiveBlock(BlockFile File, long Offset, BlockHead Head)
         }
     }
 
-    private IOException Damaged() => new(string.Create(CultureInfo.InvariantCulture, $"{File.Path} is damaged at byte {Offset}."));
+    private IOException Damaged() => File.DamagedAt(Offset);
 }

@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Win32.SafeHandles;
 
 namespace Massif.Archive.Blocks;
 
-/// <summary>A file of blocks. One thread appends, any thread reads.</summary>
-internal sealed class BlockFile : IDisposable
+/// <summary>A file of blocks on the disk of the core. One thread appends, any thread reads.</summary>
+internal sealed class BlockFile : ArchiveFile, IDisposable
 {
     private const string Fresh = ".new";
     private const string Packed = ".events";
@@ -13,28 +12,14 @@ internal sealed class BlockFile : IDisposable
     private readonly SafeFileHandle _file;
 
     private BlockFile(string path, SafeFileHandle file)
-    {
+        : base(System.IO.Path.GetFileName(path).Split('.') is [_, var channel, _] ? channel : ChannelSplitter.Others) =>
         (Path, _file) = (path, file);
-        Channel = System.IO.Path.GetFileName(path).Split('.') is [_, var channel, _] ? channel : ChannelSplitter.Others;
-    }
 
-    /// <summary>Gets its path.</summary>
-    public string Path { get; }
+    /// <inheritdoc />
+    public override string Path { get; }
 
-    /// <summary>Gets the channel whose events it has, or <see cref="ChannelSplitter.Others"/>. New files have those of all.</summary>
-    public string Channel { get; }
-
-    /// <summary>Gets its length in bytes.</summary>
-    public long Length { get; private set; }
-
-    /// <summary>Gets its blocks.</summary>
-    public ImmutableList<ArchiveBlock> Blocks { get; private set; } = [];
-
-    /// <summary>Gets the number of events in its blocks.</summary>
-    public long Events { get; private set; }
-
-    /// <summary>Gets the first position from which its blocks have no gap up to the last one.</summary>
-    public ulong CompleteFrom { get; private set; }
+    /// <summary>Gets or sets whether nothing may be appended, because it is being copied to members.</summary>
+    public bool IsSealed { get; set; }
 
     /// <summary>Gets whether its blocks are packed.</summary>
     public bool IsPacked => Path.EndsWith(Packed, StringComparison.Ordinal);
@@ -79,22 +64,12 @@ internal sealed class BlockFile : IDisposable
     {
         RandomAccess.SetLength(_file, block.Offset);
         var kept = Blocks.RemoveAll(other => other.Offset >= block.Offset);
-        (Blocks, Length, Events) = ([], 0, 0);
+        Clear();
         foreach (var other in kept) Add(other.Head);
     }
 
-    /// <summary>Returns bytes of the file.</summary>
-    /// <exception cref="IOException">They are not there.</exception>
-    public byte[] Read(long offset, int length)
-    {
-        var bytes = GC.AllocateUninitializedArray<byte>(length);
-        Read(offset, bytes);
-        return bytes;
-    }
-
-    /// <summary>Fills a buffer with bytes of the file.</summary>
-    /// <exception cref="IOException">They are not there.</exception>
-    public void Read(long offset, Span<byte> bytes)
+    /// <inheritdoc />
+    public override void Read(long offset, Span<byte> bytes)
     {
         for (var read = 0; read < bytes.Length;)
         {
@@ -119,20 +94,8 @@ internal sealed class BlockFile : IDisposable
     private static BlockFile Open(string path)
     {
         var handle = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
-        var (file, end) = (new BlockFile(path, handle), RandomAccess.GetLength(handle));
-        while (file.Length + BlockHead.Length <= end && BlockHead.Read(file.Read(file.Length, BlockHead.Length)) is { } head)
-        {
-            if (file.Length + head.TotalLength > end) break;
-            file.Add(head);
-        }
-
+        var file = new BlockFile(path, handle);
+        file.ReadHeads(RandomAccess.GetLength(handle));
         return file;
-    }
-
-    private void Add(BlockHead head)
-    {
-        if (Blocks.IsEmpty || Blocks[^1].Head.Last + 1 != head.First) CompleteFrom = head.First;
-        Blocks = Blocks.Add(new(this, Length, head));
-        (Length, Events) = (Length + head.TotalLength, Events + head.Events);
     }
 }

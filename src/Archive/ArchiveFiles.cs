@@ -1,0 +1,245 @@
+using Massif.Archive.Blocks;
+using Massif.Archive.Level1;
+using Massif.Archive.Members;
+
+namespace Massif.Archive;
+
+/// <summary>The files of an archive, on the core and on its members, and their crash-safe replacement. Not thread-safe.</summary>
+/// <remarks>
+/// A replacement is made durable before the original is removed. If a crash leaves both, the catalog wins over local files, and new blocks
+/// win over local packed ones.
+/// </remarks>
+internal sealed class ArchiveFiles : IDisposable
+{
+    private readonly ArchiveOptions _options;
+    private readonly Retention _retention;
+    private readonly IBlockPacker _packer;
+    private readonly ChannelSplitter _splitter;
+    private readonly List<ArchiveFile> _packed;
+    private readonly List<BlockFile> _fresh;
+
+    /// <summary>Opens the files, and repairs what a crash has left.</summary>
+    /// <exception cref="IOException">The directory cannot be used, or another version wrote it.</exception>
+    public ArchiveFiles(ArchiveOptions options, Retention retention)
+    {
+        (_options, _retention) = (options, retention);
+        _packer = options.FeatureLevel > 1 ? new ColumnPacker() : new Level1Packer();
+        _splitter = new(options.Channels.Select(channel => channel.Name));
+        Catalog = new(options.Directory, options.Members);
+        List<BlockFile> packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];
+        _fresh = [.. BlockFile.OpenAll(options.Directory, arePacked: false)];
+        if (_fresh.Count > 0) _fresh[^1].CutIncomplete();
+        CutCataloged(packed.Concat(_fresh));
+        var unpacked = _fresh.Find(file => file.Blocks.Count > 0)?.First;
+        foreach (var files in packed.GroupBy(file => file.Channel)) Repair(files.Last(), unpacked);
+        _packed = [.. packed.Concat<ArchiveFile>(Catalog.Files.Values).OrderBy(file => file.First)];
+        Remove([.. All.Where(file => file.Blocks.Count == 0)]);
+        Open = _fresh.LastOrDefault();
+    }
+
+    /// <summary>Gets the catalog of the files on members.</summary>
+    public Catalog Catalog { get; }
+
+    /// <summary>Gets the packed files by first position. They precede the fresh ones; those of different channels overlap.</summary>
+    public IReadOnlyList<ArchiveFile> Packed => _packed;
+
+    /// <summary>Gets the files of new blocks, oldest first.</summary>
+    public IReadOnlyList<BlockFile> Fresh => _fresh;
+
+    /// <summary>Gets all files.</summary>
+    public IEnumerable<ArchiveFile> All => _packed.Concat(_fresh);
+
+    /// <summary>Gets the last fresh file if it takes more blocks; otherwise null.</summary>
+    public BlockFile? Open { get; private set; }
+
+    /// <summary>Gets the number of fresh files that take no more blocks.</summary>
+    public int Closed => _fresh.Count - (Open is null ? 0 : 1);
+
+    /// <summary>Gets the files that were removed from members or moved to them, and that running searches may still read.</summary>
+    public Queue<ArchiveFile> Retired { get; } = [];
+
+    /// <summary>Closes the open file.</summary>
+    public void Close() => Open = null;
+
+    /// <summary>Appends a new block that begins at a position.</summary>
+    public void Append(ulong first, byte[] block)
+    {
+        if (Open is null) _fresh.Add(Open = BlockFile.Create(_options.Directory, first));
+        Open.Append(block);
+    }
+
+    /// <summary>Packs the oldest fresh file on the core.</summary>
+    public void Pack()
+    {
+        var fresh = _fresh[0];
+        AppendPacked(fresh, Compaction.Pack(fresh, _splitter, _packer));
+        Remove([fresh]);
+    }
+
+    /// <summary>Replaces a file with its copies on members.</summary>
+    public void Replace(ArchiveFile file, List<MemberFile> copies)
+    {
+        Catalog.Change(file is MemberFile held ? [held] : [], copies);
+        if (file is BlockFile) File.Delete(file.Path);
+        Unlist([file]);
+        Retired.Enqueue(file);
+        copies.ForEach(Insert);
+    }
+
+    /// <summary>Replaces a file on a member with its blocks on the core.</summary>
+    public void Replace(MemberFile file, BufferFile blocks)
+    {
+        AppendPacked(file, blocks.Blocks.Select(block => (file.Channel, blocks.BytesOf(block).ToArray())));
+        Remove([file]);
+    }
+
+    /// <summary>Removes files. A search may still read a local one, so it stays open until nobody refers to it.</summary>
+    public void Remove(IReadOnlyList<ArchiveFile> files)
+    {
+        List<MemberFile> held = [.. files.OfType<MemberFile>()];
+        if (held.Count > 0) Catalog.Change(held, []);
+        held.ForEach(Retired.Enqueue);
+        foreach (var file in files.OfType<BlockFile>()) File.Delete(file.Path);
+        Unlist(files);
+    }
+
+    /// <summary>Removes what the files have behind a position.</summary>
+    /// <param name="position">The last position that stays.</param>
+    /// <param name="onLost">Called before a file is removed with earlier positions too, because its member no longer has it.</param>
+    /// <exception cref="MemberException">A block that spans the position is on a member that is unavailable.</exception>
+    public void Rewind(ulong position, Action<ArchiveFile> onLost)
+    {
+        foreach (var file in All.Where(file => file.Last > position).Reverse().ToList())
+        {
+            if (file is BlockFile local) Rewind(local, position);
+            else Rewind((MemberFile)file, position, onLost);
+        }
+    }
+
+    /// <summary>Returns the first position from which the shared channels have no gap before another position.</summary>
+    public ulong FirstOfShared(ulong next)
+    {
+        var first = next;
+        for (var i = _packed.Count + _fresh.Count - 1; i >= 0; i--)
+        {
+            var file = i < _packed.Count ? _packed[i] : _fresh[i - _packed.Count];
+            if (file.Channel != ChannelSplitter.Others || file.Length == 0) continue;
+            if (file.Last + 1 != first) break;
+            first = file.CompleteFrom;
+            if (first != file.First) break;
+        }
+
+        return first;
+    }
+
+    public void Dispose()
+    {
+        foreach (var file in All.Concat(Retired).OfType<BlockFile>()) file.Dispose();
+    }
+
+    // After a crash while a file was being packed, the packed files may have some of its blocks. They are made again.
+    private static void Repair(BlockFile packed, ulong? unpacked)
+    {
+        packed.CutIncomplete();
+        if (packed.Blocks.Find(block => block.Head.First >= unpacked) is { } again) packed.CutFrom(again);
+    }
+
+    // After a crash while a file was moving to or from a member, both may have its blocks.
+    private void CutCataloged(IEnumerable<BlockFile> local)
+    {
+        var starts = Catalog.Files.Values.SelectMany(file => file.Blocks.Select(block => (file.Channel, block.Head.First))).ToHashSet();
+        foreach (var file in local)
+            if (file.Blocks.Find(block => starts.Contains((file.Channel, block.Head.First))) is { } twice) file.CutFrom(twice);
+    }
+
+    /// <summary>Stores the packed blocks of a file on the core. They are appended to preceding files, so that there are few.</summary>
+    private void AppendPacked(ArchiveFile source, IEnumerable<(string Channel, byte[] Block)> blocks)
+    {
+        var target = default(BlockFile);
+        foreach (var (channel, block) in blocks)
+        {
+            if (target?.Channel != channel) target = Preceding(source, channel);
+            if (target is null) target = CreatePacked(source.First, channel, block);
+            else target.Append(block);
+        }
+    }
+
+    private BlockFile? Preceding(ArchiveFile source, string channel) =>
+        _packed.FindLast(file => file.Channel == channel && file.First < source.First) is BlockFile { IsSealed: false } last
+        && last.Length < _options.PackedFileBytes && !_retention.IsLongPacked(last, source.Blocks[0].Head.Ordered) ? last : null;
+
+    private BlockFile CreatePacked(ulong first, string channel, byte[] block)
+    {
+        var file = BlockFile.CreatePacked(_options.Directory, first, channel);
+        try
+        {
+            file.Append(block);
+        }
+        catch (IOException)
+        {
+            file.Dispose();
+            throw;
+        }
+
+        Insert(file);
+        return file;
+    }
+
+    private void Insert(ArchiveFile file) => _packed.Insert(_packed.FindLastIndex(other => other.First <= file.First) + 1, file);
+
+    private void Unlist(IReadOnlyList<ArchiveFile> files)
+    {
+        foreach (var file in files) file.IsRemoved = true;
+        _packed.RemoveAll(file => file.IsRemoved);
+        _fresh.RemoveAll(file => file.IsRemoved);
+        if (Open is { IsRemoved: true }) Open = null;
+    }
+
+    private void Rewind(BlockFile file, ulong position)
+    {
+        var first = file.Blocks.Find(block => block.Head.Last > position)!;
+        var kept = first.Head.First > position ? null : Shorten(first, position, file.IsPacked);
+        file.CutFrom(first);
+        if (kept is not null) file.Append(kept);
+        if (file.Blocks.Count == 0) Remove([file]);
+    }
+
+    private void Rewind(MemberFile file, ulong position, Action<ArchiveFile> onLost)
+    {
+        var first = file.Blocks.Find(block => block.Head.Last > position)!;
+        var rest = file.UpTo(position);
+        try
+        {
+            if (first.Head.First <= position) CreatePacked(first.Head.First, file.Channel, Shorten(first, position, isPacked: true));
+        }
+        catch (MemberException lost) when (lost.IsPermanent)
+        {
+            onLost(file);
+            rest = file.UpTo(0);
+        }
+
+        if (rest.Blocks.IsEmpty)
+        {
+            Remove([file]);
+            return;
+        }
+
+        Catalog.Change([file], [rest]);
+        Unlist([file]);
+        Insert(rest);
+    }
+
+    /// <summary>Returns a block without the batches behind a position.</summary>
+    private byte[] Shorten(ArchiveBlock block, ulong position, bool isPacked)
+    {
+        var fresh = new BlockBuilder();
+        foreach (var batch in block.ReadBatches().Where(batch => batch.Position <= position))
+        {
+            if (isPacked) _packer.Add(batch);
+            else fresh.Add(batch);
+        }
+
+        var (first, ordered) = (block.Head.First, block.Head.Ordered);
+        return isPacked ? _packer.Build(first, position, ordered) : fresh.Build(first, position, ordered);
+    }
+}

@@ -1,0 +1,31 @@
+namespace Massif.Archive.Blocks;
+
+/// <summary>Turns a file of new blocks into packed blocks. A core and its members do this in the same way.</summary>
+internal static class Compaction
+{
+    /// <summary>Returns the packed blocks: first those of the shared channels, then those of each channel that is kept apart.</summary>
+    /// <exception cref="IOException">The file cannot be read, or is damaged.</exception>
+    public static IEnumerable<(string Channel, byte[] Block)> Pack(ArchiveFile fresh, ChannelSplitter splitter, IBlockPacker packer)
+    {
+        var met = new HashSet<string>();
+        foreach (var block in BlocksOf(ChannelSplitter.Others)) yield return (ChannelSplitter.Others, block);
+        foreach (var channel in met.Order(StringComparer.Ordinal).ToList())
+            foreach (var block in BlocksOf(channel)) yield return (channel, block);
+
+        IEnumerable<byte[]> BlocksOf(string channel)
+        {
+            var first = default(ulong?);
+            for (var i = 0; i < fresh.Blocks.Count; i++)
+            {
+                var head = fresh.Blocks[i].Head;
+                first ??= head.First;
+                foreach (var batch in fresh.Blocks[i].ReadBatches())
+                    foreach (var part in splitter.PartsOf(batch, channel, met)) packer.Add(part);
+                var goesOn = i + 1 < fresh.Blocks.Count && fresh.Blocks[i + 1].Head.First == head.Last + 1;
+                if (goesOn && !packer.IsFull) continue;
+                if (!packer.IsEmpty || channel == ChannelSplitter.Others) yield return packer.Build(first.Value, head.Last, head.Ordered);
+                first = null;
+            }
+        }
+    }
+}

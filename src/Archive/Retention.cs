@@ -1,0 +1,84 @@
+using Massif.Archive.Blocks;
+using Massif.Archive.Members;
+
+namespace Massif.Archive;
+
+/// <summary>Decides which files an archive deletes. Not thread-safe.</summary>
+internal sealed class Retention(ArchiveOptions options)
+{
+    private const long NanosecondsPerDay = 86_400_000_000_000;
+    private const int FilesPerAge = 10; // Files are deleted whole. So events may stay a tenth longer than the settings say.
+
+    private long? _heldWhenFull; // The bytes on members when the core's disk became nearly full.
+
+    /// <summary>Returns whether a file of new blocks spans so long a time that later events belong in another one.</summary>
+    public bool IsLongFresh(ArchiveFile file, long time) =>
+        IsLong(file, time, options.Channels.Select(channel => channel.Days).Append(options.Days).Min());
+
+    /// <summary>Returns the same for a packed file.</summary>
+    public bool IsLongPacked(ArchiveFile file, long time) => IsLong(file, time, DaysOf(file.Channel));
+
+    /// <summary>Returns the files to delete.</summary>
+    /// <param name="packed">The packed files, oldest first.</param>
+    /// <param name="fresh">The files of new blocks, oldest first.</param>
+    /// <param name="time">The time in nanoseconds since 1970 UTC.</param>
+    /// <param name="limits">How large all files may be, and how large those on the core's own disk.</param>
+    /// <param name="canPlace">Whether a member accepts blocks.</param>
+    public List<ArchiveFile> Expired(
+        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, long time, (long All, long Local) limits, bool canPlace)
+    {
+        var (expired, kept) = (new List<ArchiveFile>(), new List<ArchiveFile>());
+        var excess = options.Channels.Where(channel => channel.LimitBytes is not null).ToDictionary(
+            channel => channel.Name,
+            channel => packed.Where(file => file.Channel == channel.Name).Sum(file => file.Length) - channel.LimitBytes!.Value);
+        foreach (var file in packed)
+        {
+            var isExpired = file.Ordered < time - (DaysOf(file.Channel) * NanosecondsPerDay) || excess.GetValueOrDefault(file.Channel) > 0;
+            (isExpired ? expired : kept).Add(file);
+            if (isExpired && excess.ContainsKey(file.Channel)) excess[file.Channel] -= file.Length;
+        }
+
+        var held = kept.Where(file => file is MemberFile).Sum(file => file.Length);
+        var local = kept.Concat(fresh).Sum(file => file.Length) - held;
+        limits = WithMembers(limits, held, local, canPlace);
+
+        // A channel does not lose room of its own to others.
+        var shared = kept.Where(file => !excess.ContainsKey(file.Channel));
+        foreach (var file in shared.Concat(kept.Where(file => excess.ContainsKey(file.Channel))).Concat(fresh))
+        {
+            var isTooLarge = held + local > limits.All;
+            if (!isTooLarge && local <= limits.Local) break;
+            if (!isTooLarge && file is MemberFile && file.Channel != ChannelSplitter.Others) continue; // It would free nothing here.
+            expired.Add(file);
+            if (file is MemberFile) held -= file.Length;
+            else local -= file.Length;
+        }
+
+        return expired;
+    }
+
+    private static bool IsLong(ArchiveFile file, long time, int days) =>
+        time - file.Blocks[0].Head.Ordered > days * NanosecondsPerDay / FilesPerAge;
+
+    /// <summary>Adjusts the limits of an archive that has files on members.</summary>
+    /// <remarks>
+    /// The newest files are on the core. Deleting one of them makes all older ones useless, so that is the last resort. Before it, the
+    /// archive stops growing: its oldest files make room on the members for those that wait on the core.
+    /// </remarks>
+    private (long All, long Local) WithMembers((long All, long Local) limits, long held, long local, bool canPlace)
+    {
+        if (held == 0) return limits;
+        var margin = 4 * options.PackedFileBytes;
+        var nearlyFull = Math.Max(limits.Local - margin, options.PackedFileBytes);
+        _heldWhenFull = local > nearlyFull ? Math.Max(_heldWhenFull ?? 0, held) : null;
+        var all = canPlace || _heldWhenFull is null ? limits.All : Math.Min(limits.All, _heldWhenFull.Value + nearlyFull);
+        return (all, nearlyFull + margin);
+    }
+
+    private int DaysOf(string channel)
+    {
+        for (var i = 0; i < options.Channels.Count; i++)
+            if (options.Channels[i].Name == channel) return options.Channels[i].Days;
+        return options.Days;
+    }
+}
