@@ -131,7 +131,7 @@ public static class MetricHelp
             new("massif_archive_bytes", Core, [], "Size of the search archive."),
             new("massif_archive_events", Core, [], "Events in the search archive."),
             new("massif_archive_position", Core, [], "Last feed position whose events are searchable."),
-            new("massif_archive_backlog_files", Core, [], "Full archive files that are not compacted yet."),
+            new("massif_archive_backlog_files", Core, [], "Full archive files that wait to be compacted or moved."),
             new("massif_archive_lag_events", Core, [], "Ordered events that are not searchable yet. Absent if unknown."),
             new("massif_archive_lag_seconds", Core, [], "Age of the oldest feed entry that is not archived. Absent if unknown."),
             new("massif_archive_lag_bytes", Core, [], "Journal bytes that the archive still needs."),

@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text.Json;
 using Massif.Archive;
+using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Contracts;
 using Microsoft.AspNetCore.Http;
@@ -98,6 +99,11 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         catch (SearchException wrong)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, wrong.Message);
+        }
+        catch (MemberException absent)
+        {
+            refused("search_failed");
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, absent.Message);
         }
         catch (IOException damaged)
         {

@@ -2,6 +2,7 @@ using System.Globalization;
 using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
@@ -28,14 +29,18 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     // Each read is a request to the host, so the archive does not follow every cut.
     private static readonly TimeSpan ReadPause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan TidyPause = TimeSpan.FromMinutes(1);
-    private const int ReserveFactor = 20; // A twentieth of the disk stays free for the journal.
+    private static readonly TimeSpan MemberPause = TimeSpan.FromSeconds(1); // Members can be added or drained at any time.
 
     private volatile EventArchive? _archive;
     private volatile ArchiveGaps? _gaps;
     private long _skipped;
+    private bool _hasExplainedLevel;
 
     /// <summary>Gets the feature level of the domain.</summary>
     public int FeatureLevel { get; init; } = FeatureLevels.Level1;
+
+    /// <summary>Gets the members of the core; null if it cannot have any.</summary>
+    public IMembers? Members { get; init; }
 
     /// <summary>Gets the function that tells the host the next position and the location of the last stored batch.</summary>
     public Func<ulong, JournalPlace?, CancellationToken, Task> OnProgress { get; init; } = static (_, _, _) => Task.CompletedTask;
@@ -51,6 +56,15 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     /// <summary>Gets why it does not work; null if it does.</summary>
     public string? Trouble { get; private set; }
+
+    /// <summary>Adds to the report of a listed member how much of the archive depends on it.</summary>
+    /// <remarks>While the archive is not open, that is unknown. It is then 1, because 0 would allow the removal of the member.</remarks>
+    public MemberReport WithStoredBytes(MemberReport member)
+    {
+        ArgumentNullException.ThrowIfNull(member);
+        if (member.Mode is null) return member;
+        return member with { StoredBytes = FeatureLevel < FeatureLevels.Level2 ? 0 : _archive?.BytesOn(member.Id) ?? 1 };
+    }
 
     /// <summary>Runs until it is cancelled.</summary>
     /// <exception cref="IOException">The disk does not take the events.</exception>
@@ -74,6 +88,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         {
             Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
             FeatureLevel = FeatureLevel,
+            Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
         });
         try
         {
@@ -121,9 +136,10 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         Wait(OnProgress(next, last, cancel));
         while (true)
         {
+            if (Exchange(archive)) tidied = null;
             if (reading is null && (archive.HasFullFile || tidied is null || time.GetElapsedTime(tidied.Value) >= TidyPause))
             {
-                archive.Tidy(time.GetUtcNow(), LimitOf());
+                archive.Tidy(time.GetUtcNow(), settings.LimitBytes, LocalLimitOf(archive.Range));
                 gaps.Expire(time.GetUtcNow().AddDays(-settings.Channels.Select(one => one.Days).Append(settings.Days).Max()));
                 tidied = time.GetTimestamp();
             }
@@ -152,7 +168,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             if (isNew) reading ??= time.GetTimestamp();
             if (reading is not { } began)
             {
-                WaitForMore(feed, next, archive.HasFullFile ? ReadPause : TidyPause, cancel);
+                WaitForMore(feed, next, PauseOf(archive), cancel);
                 idle = time.GetTimestamp();
             }
             else if (IsCommitDue(isNew, idle, began))
@@ -167,6 +183,18 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             }
         }
     }
+
+    private bool Exchange(EventArchive archive)
+    {
+        if (FeatureLevel >= FeatureLevels.Level2) return archive.Exchange(time.GetUtcNow());
+        if (_hasExplainedLevel || Members is not { Listed.IsEmpty: false }) return false;
+        _hasExplainedLevel = true;
+        LogLevel1(logger);
+        return false;
+    }
+
+    private TimeSpan PauseOf(EventArchive archive) =>
+        archive.HasFullFile || archive.IsExchanging ? ReadPause : Members is null ? TidyPause : MemberPause;
 
     /// <summary>Returns whether to commit. The time spent on compaction counts as waiting, but not as reading.</summary>
     private bool IsCommitDue(bool hasMore, long idle, long reading) =>
@@ -199,17 +227,17 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     }
 
     // The journal comes first: without room the replica keeps no new batches.
-    private long LimitOf()
-    {
-        var disk = new DriveInfo(settings.Directory);
-        var room = disk.AvailableFreeSpace - (disk.TotalSize / ReserveFactor);
-        return Math.Min(settings.LimitBytes, Math.Max(0, _archive!.Range.Bytes + room));
-    }
+    private long LocalLimitOf(ArchiveRange range) => Math.Max(0, range.Bytes - range.MemberBytes + DiskReserve.RoomIn(settings.Directory));
 
     // The thread has nothing else to do.
     private static void Wait(Task task) => task.GetAwaiter().GetResult();
 
     private static T Wait<T>(Task<T> task) => task.GetAwaiter().GetResult();
+
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "archive: members only match rules at feature level 1. To store blocks on them, run: massif domain upgrade")]
+    private static partial void LogLevel1(ILogger logger);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Trouble}; new events cannot be searched here until this is resolved")]
     private static partial void LogTrouble(ILogger logger, string trouble);

@@ -1,0 +1,44 @@
+using System.Diagnostics.CodeAnalysis;
+using Massif.Archive.Members;
+using Massif.Hosting.Members;
+
+namespace Massif.Mis.Core.Search;
+
+/// <summary>The archive blocks of a core's member, in <c>archive</c> under its data directory.</summary>
+[SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "It has no wait handle.")]
+public sealed class MemberArchive : IMemberStore
+{
+    private const int ReadsAtOnce = 4; // Two searches, a drain and an inventory.
+
+    private readonly BlockStore _store;
+    private readonly SemaphoreSlim _writes = new(Environment.ProcessorCount);
+    private readonly SemaphoreSlim _reads = new(ReadsAtOnce);
+
+    /// <summary>Opens the blocks, or creates their directory.</summary>
+    /// <exception cref="IOException">The directory cannot be used.</exception>
+    public MemberArchive(string dataDirectory)
+    {
+        var directory = Path.GetFullPath(Path.Combine(dataDirectory, "archive"));
+        _store = new(directory, () => DiskReserve.RoomIn(directory));
+    }
+
+    /// <inheritdoc />
+    public string? Trouble => _store.Trouble;
+
+    /// <inheritdoc />
+    public async Task<ReadOnlyMemory<byte>> HandleAsync(ReadOnlyMemory<byte> request, CancellationToken cancel)
+    {
+        var turns = BlockStore.IsWrite(request.Span) ? _writes : _reads;
+        await turns.WaitAsync(cancel);
+        try
+        {
+            // On a thread of its own: it blocks, and the heartbeats of the cluster need the pool.
+            return await Task.Factory.StartNew(
+                () => _store.Handle(request, cancel), cancel, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        }
+        finally
+        {
+            turns.Release();
+        }
+    }
+}
