@@ -17,6 +17,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     private const string NotCovered = "its archive does not cover the whole search";
     private const string InvalidQuery = "HTTP 400: ";
     private const string TimedOut = "HTTP 422: ";
+    private const string MemberFailed = "HTTP 503: member ";
 
     private static readonly string[] Refusals = [InvalidQuery, TimedOut];
     private static readonly TimeSpan LongestSearch = TimeSpan.FromSeconds(40); // A replica stops after 30 s.
@@ -38,9 +39,11 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         var answer = default(SearchAnswer);
         string[] unresponsive = [.. ranges.Where(one => !one.Responded).Select(one => one.Id)];
         var unknown = ranges.Count(one => one.Range is null && one.Trouble != NoArchive);
-        foreach (var scope in ScopesOf(claims))
+        var abstained = new HashSet<string>();
+        foreach (var scope in Scopes().Distinct())
         {
             answer = await AskAsync(request, scope with { Last = Math.Min(scope.Last, request.Scope?.Last ?? scope.Last) }, cancel);
+            abstained.UnionWith(answer.Replicas.Where(replica => LacksMember(replica.Note)).Select(replica => replica.Id));
             // If it is not final, a liar has claimed more than it has.
             if (!answer.IsFinal) continue;
             if (answer.Replicas.Count == 0) answer = answer with { Replicas = states }; // An empty scope needs no request.
@@ -48,6 +51,14 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         }
 
         return answer ?? new(null, new(0, 0), states, $"no {options.OneCorrect} archives have events in common");
+
+        // A core that misses a member claims more than it can search, so the others may have to agree on a scope without it.
+        IEnumerable<SearchScope> Scopes()
+        {
+            foreach (var scope in ScopesOf(claims)) yield return scope;
+            SearchScope[] others = [.. ranges.Where(one => !abstained.Contains(one.Id)).Select(one => one.Range).OfType<SearchScope>()];
+            foreach (var scope in ScopesOf(others).Where(scope => scope.First <= scope.Last)) yield return scope;
+        }
     }
 
     /// <summary>
@@ -119,7 +130,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             answers[number] = (text, trouble);
             var key = text ?? trouble!;
             // If so many have looked at their archives without agreement, the others may be liars that never answer.
-            if (text is not null || trouble == NotCovered) judged++;
+            if (text is not null || trouble == NotCovered || LacksMember(trouble)) judged++;
             // But a correct one that only takes longer has to be heard: otherwise an answer about a shorter time would follow.
             if (agreed is null && judged == replicas.Length - options.Faults) LeaveTime(options.Timeout, 5);
             if (text is null && !IsRefusal(key)) continue;
@@ -188,7 +199,9 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         var error = results < options.OneCorrect
             ? $"too few cores completed the search (completed: {results}, required: {options.OneCorrect})"
             : $"no {options.OneCorrect} cores returned the same result{advice}";
-        return new(null, scope, judged, error)
+        var members = judged.Where(core => LacksMember(core.Note))
+            .Select(core => $"; {core.Id}: member {core.Note![MemberFailed.Length..]}");
+        return new(null, scope, judged, error + string.Concat(members))
         {
             // Then f + 1 correct replicas differ, so the reason is the question.
             IsFinal = results > 2 * options.Faults,
@@ -196,6 +209,8 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     }
 
     private ReplicaStatus Status(int replica, ReplicaState state, string? note) => new(replicas[replica].Address.Id, state, note, null);
+
+    private static bool LacksMember(string? trouble) => trouble?.StartsWith(MemberFailed, StringComparison.Ordinal) is true;
 
     // If f + 1 say what is wrong with the question, that is the answer.
     private static bool IsRefusal(string text) => Array.Exists(Refusals, start => text.StartsWith(start, StringComparison.Ordinal));

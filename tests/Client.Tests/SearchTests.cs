@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using Massif.Archive;
+using Massif.Archive.Members;
 
 namespace Massif.Client.Tests;
 
@@ -109,6 +110,35 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         }
 
         Directory.Delete(directory, recursive: true);
+    }
+
+    [Fact]
+    public async Task Cores_that_miss_a_member_abstain_and_the_error_names_it_if_too_few_are_left()
+    {
+        var directory = Directory.CreateTempSubdirectory("massif-archive-").FullName;
+        using (var whole = Filled(new(Path.Combine(directory, "whole"), Days: 1), last: 1))
+        using (var cut = Filled(new(Path.Combine(directory, "cut"), Days: 1) { Members = new LostMember(directory) }, last: 2))
+        {
+            await using var replicas = await TestReplicas.StartAsync(archive: cut);
+            using var client = new VotingClient(replicas.Options);
+            replicas.OwnArchives[3] = whole;
+            var failed = await client.SearchAsync(new() { Kind = SearchKind.Count }, default);
+            Assert.Null(failed.Json);
+            Assert.Contains("core1: member m1: unreachable", failed.Trouble, StringComparison.Ordinal);
+            replicas.OwnArchives[2] = whole;
+            Assert.Equal("""{"count":2}""", (await client.SearchAsync(new() { Kind = SearchKind.Count }, default)).Json.ToString());
+        }
+
+        Directory.Delete(directory, recursive: true);
+
+        static EventArchive Filled(ArchiveOptions options, ulong last)
+        {
+            var (archive, batch) = (new EventArchive(options with { FeatureLevel = 2, UnitEvents = 1 }), FakeReplica.Logins(0, 2));
+            archive.Add(new(1, 0, "edge1", 7, 1, new(batch, batch.Length)));
+            archive.Commit(last + 1);
+            for (var step = 0; step < 2; step++) archive.Exchange(DateTimeOffset.UnixEpoch);
+            return archive;
+        }
     }
 
     /// <summary>A query in SQL without ORDER BY can have another answer at each replica.</summary>
@@ -263,5 +293,21 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         var vote = new SearchVote(_replicas.Options, []);
         Assert.Equal([new(1, 0)], vote.ScopesOf([new(1, 0), new(1, 0), new(1, 0), new(1, 9)]));
         Assert.Empty(vote.ScopesOf([new(1, 0), new(1, 9)]));
+    }
+
+    /// <summary>Stores blocks, but cannot be reached for searches.</summary>
+    private sealed class LostMember(string directory) : IArchiveMembers
+    {
+        public IReadOnlyList<ArchiveMember> Listed => [new("m1", true, false, 0)];
+
+        public bool CanPlace => true;
+
+        public Task<(string Member, ReadOnlyMemory<byte> Reply)> PlaceAsync(ulong key, ReadOnlyMemory<byte> request) =>
+            Task.FromResult<(string, ReadOnlyMemory<byte>)>(("m1", new BlockStore(directory, () => 1).Handle(request, default)));
+
+        public Task<ReadOnlyMemory<byte>> AskAsync(string member, ReadOnlyMemory<byte> request) =>
+            throw new MemberException(member, "unreachable");
+
+        public void Warn(string problem) => Assert.Fail(problem);
     }
 }
