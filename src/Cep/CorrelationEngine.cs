@@ -111,6 +111,9 @@ public sealed class CorrelationEngine
         set => (_channels, _matcher) = (value, new(_rules, value));
     }
 
+    /// <summary>Gets the rules.</summary>
+    public RuleSet Rules => _rules;
+
     /// <summary>Gets the counters.</summary>
     public CorrelationCounters Counters
     {

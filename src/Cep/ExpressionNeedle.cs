@@ -15,7 +15,8 @@ internal static class ExpressionNeedle
             var next = at + length < expression.Length ? expression[at + length] : '\0';
             if (literal == '|' || length <= 0) return []; // One side is enough, or this is more than is understood here.
             if (next is '*' or '?' or '{') literal = null; // It may be missing.
-            if (literal is { } character && char.IsAscii(character)) run.Append(character);
+            if (literal > 0x7F) literal = null; // Needles are ASCII, because indexes ignore only the case of a to z.
+            if (literal is { } character) run.Append(character);
             if (literal is null || next == '+') End();
             at += length;
             if (next is not ('*' or '?' or '{' or '+')) continue;
@@ -64,7 +65,7 @@ internal static class ExpressionNeedle
     /// <param name="expression">The expression.</param>
     /// <param name="at">Where the part begins.</param>
     /// <param name="literal">The character for which the part stands; <c>|</c> between two sides; null for anything else.</param>
-    private static int Piece(string expression, int at, out char? literal)
+    internal static int Piece(string expression, int at, out char? literal)
     {
         literal = null;
         switch (expression[at])

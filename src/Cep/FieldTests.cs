@@ -5,10 +5,11 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>Creates conditions on events, and checks that the values match the kind of the field.</summary>
-internal sealed class FieldTests : IConditionMaker<Condition, ConditionField>
+/// <param name="needleOf">Returns a text that every match of a regular expression contains.</param>
+internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMaker<Condition, ConditionField>
 {
-    /// <summary>Gets the one instance.</summary>
-    public static FieldTests Maker { get; } = new();
+    /// <summary>Gets the default instance.</summary>
+    public static FieldTests Maker { get; } = new(ExpressionNeedle.Of);
 
     /// <inheritdoc />
     public string Hint => "";
@@ -69,7 +70,7 @@ internal sealed class FieldTests : IConditionMaker<Condition, ConditionField>
     public Condition Matches(ConditionField field, Token op, Token expression)
     {
         if (field.Kind is FieldKind.Set or FieldKind.Attributes) throw NotComparable(field, op);
-        return MatchesExpression.Parse(expression.Text, out var mistake) is { } test
+        return MatchesExpression.Parse(expression.Text, out var mistake, needleOf) is { } test
             ? new TextPasses(field, test)
             : throw new MistakeException(expression, mistake);
     }

@@ -5,12 +5,15 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>Checks one definition and makes a <see cref="Rule"/> of it. All mistakes are reported.</summary>
-internal sealed class RuleCompiler(int index, RuleDefinition definition, ImmutableArray<RuleError>.Builder errors)
+internal sealed class RuleCompiler(int index, RuleDefinition definition, List<RuleError> errors)
 {
     /// <summary>The step of an answer in a rule that waits for one.</summary>
     public const int AnswerStep = 1;
 
     private const int TitleMax = 200, DescriptionMax = 2_000, IdMax = 64, AttackMax = 32;
+
+    /// <summary>Gets what creates the conditions on events.</summary>
+    public FieldTests Tests { get; init; } = FieldTests.Maker;
 
     /// <summary>Returns the rule; null if there is a mistake.</summary>
     public Rule? Compile()
@@ -103,7 +106,8 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, Immutab
 
     private Condition? Read(string property, string text, int step = 0)
     {
-        if (PredicateParser.TryParse(text, out var condition, out var error, RuleDefinition.SearchesMax)) return condition;
+        if (PredicateParser<Condition, ConditionField>.TryParse(text, Tests, out var condition, out var error, RuleDefinition.SearchesMax))
+            return condition;
         errors.Add(new(index, property, error.Column, error.Message, step));
         return null;
     }

@@ -7,7 +7,7 @@ namespace Massif.Cep;
 /// <summary>The rules of a replica, checked and compiled. Replicas with different rules raise different alarms.</summary>
 public sealed class RuleSet
 {
-    private RuleSet(ImmutableArray<Rule> rules)
+    internal RuleSet(ImmutableArray<Rule> rules)
     {
         Rules = rules;
         ReadsTexts = rules.Any(rule => rule.ReadsTexts);
@@ -51,7 +51,7 @@ public sealed class RuleSet
         out ImmutableArray<RuleError> errors)
     {
         ArgumentNullException.ThrowIfNull(definitions);
-        var found = ImmutableArray.CreateBuilder<RuleError>();
+        var found = new List<RuleError>();
         var compiled = ImmutableArray.CreateBuilder<Rule>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
         for (var i = 0; i < definitions.Count; i++)
@@ -60,7 +60,7 @@ public sealed class RuleSet
             if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is a duplicate rule ID"));
         }
 
-        errors = found.ToImmutable();
+        errors = [.. found];
         rules = errors.IsEmpty ? new(compiled.ToImmutable()) : null;
         return rules is not null;
     }

@@ -82,14 +82,15 @@ internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleI
     private const int LengthMax = 1024;
 
     /// <summary>Reads an expression; null with the reason if it cannot be used.</summary>
-    public static MatchesExpression? Parse(string text, out string mistake)
+    public static MatchesExpression? Parse(string text, out string mistake, Func<string, byte[]>? needleOf = null)
     {
         mistake = $"a regular expression has at most {LengthMax} characters";
         if (text.Length > LengthMax) return null;
         try
         {
             var expression = new Regex(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
-            return new(expression, ExpressionNeedle.Of(text), ExpressionNeedle.AlternativesOf(text) is [_, ..] words ? new(words) : null);
+            var needle = (needleOf ?? ExpressionNeedle.Of)(text);
+            return new(expression, needle, ExpressionNeedle.AlternativesOf(text) is [_, ..] words ? new(words) : null);
         }
         catch (ArgumentException wrong)
         {

@@ -19,6 +19,8 @@ public sealed class ExpressionNeedleTests
     [InlineData("(?x) a b c", "")]
     [InlineData(@"a\|bcd", "bcd")]
     [InlineData("ab*?cde", "cde")]
+    [InlineData("ungültiger", "ltiger")]
+    [InlineData(@"abcd\€ef", "abcd")]
     public void The_longest_text_outside_of_groups_is_found(string expression, string expected)
     {
         Assert.Equal(expected, Encoding.ASCII.GetString(ExpressionNeedle.Of(expression)));
@@ -43,12 +45,12 @@ public sealed class ExpressionNeedleTests
     public void It_stands_in_every_text_that_an_expression_matches()
     {
         var random = new Random(7);
-        string[] pieces = ["a", "b", "ab", "a?", "b*", "(a|b)", "[ab]", "b+", "(ab)?", ".", "a{1,2}", "(?:ba)+", "a*?", @"\w"];
+        string[] pieces = ["a", "b", "ab", "a?", "b*", "(a|b)", "[ab]", "b+", "(ab)?", ".", "a{1,2}", "(?:ba)+", "a*?", @"\w", "é", "é+"];
         var matched = 0;
         for (var i = 0; i < 20_000; i++)
         {
             var expression = string.Concat(Enumerable.Range(0, random.Next(1, 6)).Select(_ => pieces[random.Next(pieces.Length)]));
-            var text = string.Concat(Enumerable.Range(0, random.Next(0, 9)).Select(_ => random.Next(2) == 0 ? 'a' : 'b'));
+            var text = string.Concat(Enumerable.Range(0, random.Next(0, 9)).Select(_ => "aabbé"[random.Next(5)]));
             if (!Regex.IsMatch(text, expression)) continue;
             matched++;
             Assert.Contains(Encoding.ASCII.GetString(ExpressionNeedle.Of(expression)), text, StringComparison.Ordinal);

@@ -99,6 +99,25 @@ public sealed class CorrelationTests : IDisposable
         Assert.Equal(1, correlation.Store.Last);
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level1, "ungültiger", 0)]
+    [InlineData(FeatureLevels.Level1, "ltiger Benutzer ä", 1)]
+    [InlineData(FeatureLevels.Level2, "ungültiger", 1)]
+    public void An_expression_with_non_ASCII_text_inside_matches_from_level_2_on(int level, string expression, int alarms)
+    {
+        var text = $"rules: [{{id: x, version: 1, title: X, where: message matches '{expression}', key: [source.ip]}}]\n";
+        var rules = RuleFile.Parse("rules", text, new())!;
+        Correlation[] cores = [new(_test.At(level), rules, new()), new(_test.At(level), Rules, new())];
+        cores[1].Replace(rules, text, 1);
+        foreach (var core in cores)
+        {
+            var member = new CurrentMatcher();
+            core.Ahead = member;
+            Apply(core, 1, FakeReplica.Logins(1, 1, message: "ungültiger Benutzer ä"));
+            Assert.Equal((alarms, alarms), (core.Store.Last, member.Asked));
+        }
+    }
+
     [Fact]
     public void A_rule_with_another_reaction_goes_on_with_what_it_counted()
     {
@@ -187,4 +206,23 @@ public sealed class CorrelationTests : IDisposable
     }
 
     private Correlation Make() => new(_test.Domain, Rules, new());
+
+    /// <summary>Matches like a member, which does not know the feature level.</summary>
+    private sealed class CurrentMatcher : IMatchAhead
+    {
+        private readonly BatchMatches _found = new();
+        private EventMatcher? _matcher;
+
+        public int Asked { get; private set; }
+
+        public void Use(RuleSet rules, string text) => _matcher = new(rules, [EventChannel.DefaultName]);
+
+        public void Ask(in BatchHeader header, ReadOnlyMemory<byte> payload)
+        {
+            Asked++;
+            _matcher!.FindPacked(payload.Span, header.UnpackedLength, _found);
+        }
+
+        public BatchMatches? Take(in BatchHeader header) => _found;
+    }
 }

@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
 using Massif.Cep;
+using Massif.Cep.Level1;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Kernel;
@@ -48,7 +49,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         (_domain, _cases, _raised) = (domain, cases ?? new(counters), raised);
         (Clocks, _inTime) = (new(domain), new(domain));
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
-        _engine = new(rules) { Channels = _channels };
+        _engine = new(AtLevel(rules)) { Channels = _channels };
         Rules = rules;
         _delivered = counters.Of("massif_events_delivered_total");
         _correlated = counters.Of("massif_events_correlated_total");
@@ -112,6 +113,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         }
     }
 
+    /// <summary>Gets <see cref="Ahead"/>, unless the rules match differently at the domain's level, which members do not know.</summary>
+    private IMatchAhead? UsableAhead => _engine.Rules == Rules ? Ahead : null;
+
     /// <inheritdoc />
     public void BeginCut(long time)
     {
@@ -122,7 +126,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        Ahead?.Ask(header, PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength));
+        UsableAhead?.Ask(header, PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength));
         _inTime.Add(header, payload, Correlate);
     }
 
@@ -199,17 +203,19 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         Released?.Invoke(header);
         var stream = StreamNames.Of(_domain, header.Instance.Incarnation);
         payload = PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength);
-        var matches = Ahead?.Take(header) ?? _engine.Find(payload.Span, header.UnpackedLength);
+        var matches = UsableAhead?.Take(header) ?? _engine.Find(payload.Span, header.UnpackedLength);
         Clocks.Take(header.Instance.Stream.Source, matches.Quality);
         if (_engine.OnBatch(stream, header.Instance.Seq, matches, this) == BatchOutcome.Unreadable) _unreadable.Add();
         _delivered.Value = _correlated.Value = _eventsBefore + _engine.Counters.Events;
     }
 
+    private RuleSet AtLevel(RuleSet rules) => _domain.FeatureLevel == FeatureLevels.Level1 ? Level1Needles.ApplyTo(rules) : rules;
+
     private void Use(RuleSet rules)
     {
         _eventsBefore += _engine.Counters.Events;
         _forgottenBefore += _engine.ForgottenKeys;
-        _engine = new(rules) { LatestTime = _engine.LatestTime, Channels = _channels };
+        _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels };
         Rules = rules;
         Ahead?.Use(rules, _rulesText);
     }
