@@ -133,11 +133,8 @@ public sealed class Alarm
         var last = revisions[^1];
         if (revisions.Length == 1) return last;
         var events = revisions.SelectMany(one => one.Events).ToArray();
-        return new(last)
-        {
-            Events = [.. events.Take(eventsMax)],
-            EventsOmitted = revisions.Sum(one => one.EventsOmitted) + Math.Max(0, events.Length - eventsMax),
-        };
+        var omitted = revisions.Sum(one => (long)one.EventsOmitted) + Math.Max(0, events.Length - eventsMax);
+        return new(last) { Events = [.. events.Take(eventsMax)], EventsOmitted = int.CreateSaturating(omitted) };
     }
 
     /// <summary>Returns this revision as the first one, for those who were told of none before.</summary>
@@ -184,15 +181,7 @@ public sealed class Alarm
         destination.WriteInt64(Last);
         destination.WriteInt64(Count);
         destination.WriteInt32(EventsOmitted);
-        destination.WriteInt32(Events.Length);
-        foreach (var listed in Events)
-        {
-            destination.WriteVariable((uint)Edges.IndexOf(listed.Edge));
-            destination.WriteUInt64(listed.Incarnation);
-            destination.WriteVariable(listed.Seq);
-            destination.WriteVariable((uint)listed.Index);
-        }
-
+        WriteEvents(destination, Events, Edges);
         if (isDescribed) destination.WriteText(Description);
         if (!hasTechniques) return;
         destination.WriteInt32(Techniques.Length);
@@ -250,6 +239,19 @@ public sealed class Alarm
         return reader.AtEnd ? alarm : throw new FormatException("There are extra bytes after the alarm.");
     }
 
+    /// <summary>Returns the bytes of a key field; empty if the alarm lacks it.</summary>
+    internal ReadOnlySpan<byte> KeyValue(string name)
+    {
+        var key = _key.AsSpan();
+        foreach (var field in _keyFields)
+        {
+            if (field == name) return key.Slice(1, key[0]);
+            key = key[(1 + key[0])..];
+        }
+
+        return [];
+    }
+
     private static Alarm Of(BuiltInRule rule, string host, long time, SourceStream stream, ImmutableArray<EventId> events)
     {
         Span<byte> key = stackalloc byte[1 + byte.MaxValue];
@@ -275,14 +277,26 @@ public sealed class Alarm
         };
     }
 
-    private static ImmutableArray<string> ReadTexts(ref BinaryFormReader reader)
+    internal static ImmutableArray<string> ReadTexts(ref BinaryFormReader reader)
     {
         var texts = ImmutableArray.CreateBuilder<string>();
         for (var left = reader.ReadCount(sizeof(int)); left > 0; left--) texts.Add(reader.ReadText());
         return texts.ToImmutable();
     }
 
-    private static ImmutableArray<EventId> ReadEvents(ref BinaryFormReader reader, ImmutableArray<string> edges)
+    internal static void WriteEvents(IBufferWriter<byte> destination, ImmutableArray<EventId> events, ImmutableArray<string> edges)
+    {
+        destination.WriteInt32(events.Length);
+        foreach (var listed in events)
+        {
+            destination.WriteVariable((uint)edges.IndexOf(listed.Edge));
+            destination.WriteUInt64(listed.Incarnation);
+            destination.WriteVariable(listed.Seq);
+            destination.WriteVariable((uint)listed.Index);
+        }
+    }
+
+    internal static ImmutableArray<EventId> ReadEvents(ref BinaryFormReader reader, ImmutableArray<string> edges)
     {
         var count = reader.ReadCount(sizeof(ulong) + 3);
         var events = ImmutableArray.CreateBuilder<EventId>(count);

@@ -9,8 +9,8 @@ public static class AlarmFields
     /// <summary>The name of the field with the number of the revision.</summary>
     public const string Revision = "massif.alarm.revision";
 
-    /// <summary>Gets the fields.</summary>
-    public static IReadOnlyList<RecordField<Alarm>> All { get; } =
+    /// <summary>Gets the fields that every alarm has.</summary>
+    internal static IReadOnlyList<RecordField<Alarm>> Own { get; } =
     [
         new("rule.id", FieldKind.Text, alarm => [alarm.RuleId]),
         new("rule.name", FieldKind.Text, alarm => [alarm.Title]),
@@ -23,8 +23,10 @@ public static class AlarmFields
         new("massif.alarm.count", FieldKind.Number, alarm => [Text(alarm.Count)]),
         new("massif.alarm.edges", FieldKind.Set, alarm => alarm.Edges),
         new("massif.alarm.replayed", FieldKind.Word, alarm => [alarm.Replayed ? "true" : "false"]) { Words = ["false", "true"] },
-        .. FieldNames.All.Where(KeyReader.CanRead).Select(OfKey),
     ];
+
+    /// <summary>Gets the fields.</summary>
+    public static IReadOnlyList<RecordField<Alarm>> All { get; } = [.. Own, .. FieldNames.All.Where(KeyReader.CanRead).Select(OfKey)];
 
     private static RecordField<Alarm> OfKey(EventField field) =>
         new(FieldNames.NameOf(field), FieldNames.KindOf(field), alarm => alarm.Key

@@ -12,20 +12,20 @@ internal static class AlarmMaker
     /// <summary>Returns the first revision, of the events of a window.</summary>
     public static Alarm Make(KeyTable table, ReadOnlySpan<byte> key, ReadOnlySpan<Occurrence> window, StreamTable streams, int eventsMax)
     {
-        var listed = window[..Math.Min(window.Length, eventsMax)];
+        var (events, omitted) = EventsOf(table.Rule, window, streams, eventsMax);
         return new(table.Rule, key)
         {
             Id = IdOf(table.Rule.Definition, key, window, streams),
             Closes = window[^1].Time + table.Rule.CloseNanoseconds,
             Stream = streams[window[^1].Stream].Stream,
-            Edges = NamesOf(window, streams, static origin => origin.Stream.Edge),
-            Channels = NamesOf(window, streams, static origin => origin.Channel),
+            Edges = NamesOf(window, streams, static origin => origin.Stream.Edge, static evidence => evidence.Edges),
+            Channels = NamesOf(window, streams, static origin => origin.Channel, static evidence => evidence.Channels),
             Replayed = table.Edge is not null,
-            First = window[0].Time,
+            First = FirstOf(window, streams),
             Last = window[^1].Time,
             Count = table.Rule.SumOf(window),
-            EventsOmitted = window.Length - listed.Length,
-            Events = EventsOf(listed, streams),
+            EventsOmitted = omitted,
+            Events = events,
         };
     }
 
@@ -33,7 +33,7 @@ internal static class AlarmMaker
     public static Alarm Revise(OpenAlarm alarm, StreamTable streams)
     {
         var rule = alarm.Table.Rule;
-        var items = CollectionsMarshal.AsSpan(alarm.Events);
+        var (events, omitted) = EventsOf(rule, CollectionsMarshal.AsSpan(alarm.Events), streams, int.MaxValue);
         return new(rule, alarm.Key)
         {
             Id = alarm.Id,
@@ -46,16 +46,50 @@ internal static class AlarmMaker
             First = alarm.First,
             Last = alarm.Latest.Time,
             Count = alarm.Count,
-            EventsOmitted = alarm.EventsOmitted,
-            Events = EventsOf(items, streams),
+            EventsOmitted = int.CreateSaturating((long)alarm.EventsOmitted + omitted),
+            Events = events,
         };
     }
 
-    private static ImmutableArray<string> NamesOf(ReadOnlySpan<Occurrence> items, StreamTable streams, Func<EventOrigin, string> name)
+    private static ImmutableArray<string> NamesOf(
+        ReadOnlySpan<Occurrence> items,
+        StreamTable streams,
+        Func<EventOrigin, string> name,
+        Func<AlarmEvidence, ImmutableArray<string>> namesOfAlarm)
     {
         var names = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (ref readonly var item in items) names.Add(name(streams[item.Stream]));
+        foreach (ref readonly var item in items)
+        {
+            if (streams.EvidenceOf(item.Stream) is { } evidence) names.UnionWith(namesOfAlarm(evidence));
+            else names.Add(name(streams[item.Stream]));
+        }
+
         return [.. names];
+    }
+
+    private static long FirstOf(ReadOnlySpan<Occurrence> window, StreamTable streams)
+    {
+        var first = window[0].Time;
+        foreach (ref readonly var item in window) first = Math.Min(first, streams.EvidenceOf(item.Stream)?.First ?? first);
+        return first;
+    }
+
+    /// <summary>Returns the events to list, and how many others there are. A counted alarm stands for its events.</summary>
+    private static (ImmutableArray<EventId> Events, int Omitted) EventsOf(
+        Rule rule, ReadOnlySpan<Occurrence> items, StreamTable streams, int eventsMax)
+    {
+        if (!rule.CountsAlarms)
+            return (EventsOf(items[..Math.Min(items.Length, eventsMax)], streams), Math.Max(0, items.Length - eventsMax));
+        var (events, omitted) = (new List<EventId>(), 0);
+        foreach (ref readonly var item in items)
+        {
+            var evidence = streams.EvidenceOf(item.Stream);
+            events.AddRange(evidence?.Events ?? EventsOf([item], streams));
+            omitted += evidence?.EventsOmitted ?? 0;
+        }
+
+        events = [.. events.Distinct()]; // One event can be in the alarms of several rules.
+        return ([.. events.Take(eventsMax)], omitted + Math.Max(0, events.Count - eventsMax));
     }
 
     private static ImmutableArray<EventId> EventsOf(ReadOnlySpan<Occurrence> items, StreamTable streams)
@@ -86,6 +120,7 @@ internal static class AlarmMaker
             bytes.WriteUInt64(stream.Incarnation);
             bytes.WriteUInt64(item.Seq);
             bytes.WriteInt32(item.Index);
+            streams.EvidenceOf(item.Stream)?.Write(bytes);
         }
 
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];

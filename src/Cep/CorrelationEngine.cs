@@ -29,6 +29,9 @@ public interface ICorrelationOutput
 {
     /// <summary>Receives one alarm. After a restart, replayed batches raise the same alarm again.</summary>
     void OnAlarm(Alarm alarm);
+
+    /// <summary>Returns whether an exception suppresses a new alarm, so that other rules do not count it. Equal at all replicas.</summary>
+    bool IsSuppressed(Alarm alarm) => false;
 }
 
 /// <summary>The counters of the engine since its process started; not part of the replicated state.</summary>
@@ -56,6 +59,7 @@ public readonly record struct CorrelationCounters(
 /// which the rule closes its alarms. The event time is the trusted time of the edge; for an event with the flag <c>replayed</c> it is the
 /// time in the line, unless that is in the future. Replayed events have separate tables for each edge, because replays of different
 /// inputs are not merged by time.
+/// Rules that count alarms get each new alarm once, after all rules have seen the event that raised it and before the next event.
 /// Cost: no allocation per event; a matching event in time order costs one look-up and a constant number of steps. Most events are
 /// excluded by their headers, and only the others are checked. Of a faulty edge, an invalid event does not count, and the valid ones
 /// beside it do.
@@ -75,6 +79,7 @@ public sealed class CorrelationEngine
     private readonly CorrelationLimits _limits;
     private ImmutableArray<string> _channels = [EventChannel.DefaultName];
     private readonly BatchMatches _found = new();
+    private readonly Queue<NewAlarm> _uncounted = new(); // Empty between events. RuleChains bounds what one alarm can add.
     private EventMatcher _matcher;
     private EngineState _state;
     private long _batches, _events, _matches, _alarms, _unreadable;
@@ -243,21 +248,48 @@ public sealed class CorrelationEngine
     private void Count(EdgeState edge, StreamProgress stream, BatchMatches matches, ICorrelationOutput output)
     {
         _ = _state.Prefetch(matches.Items, edge);
-        var (channel, origin) = (int.MinValue, 0);
+        var (channel, origin, index) = (int.MinValue, 0, 0);
         foreach (ref readonly var match in matches.Items)
         {
+            if (_uncounted.Count > 0 && match.Index != index) CountAlarms(output);
+            index = match.Index;
             _matches++;
             var time = match.IsReplayed ? edge.TimeOfReplayed(match.Time, LatestTime) : Math.Min(match.Time, LatestTime);
             var table = _state.TableOf(match.Rule, match.IsReplayed ? edge : null);
             if (match.Channel != channel)
                 (channel, origin) = (match.Channel, _state.NumberOf(stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
             var item = new Occurrence(time, origin, stream.LastSeq, match.Index, match.Count, match.Value);
-            var name = matches.KeyOf(match);
-            if (table.Rule.Kind == RuleKind.Absence) Wait(table, name, match.KeyHash, item);
-            else if (FindOpen(table, name, item, output) is { } open) Continue(open, match.KeyHash, item, output);
-            else if (table.Add(name, match.KeyHash, item, out var key, out var window)) Raise(table, key, window, output);
-            _state.KeepWithinLimit();
+            Take(table, matches.KeyOf(match), match.KeyHash, item, output);
         }
+
+        CountAlarms(output);
+    }
+
+    /// <summary>Gives the new alarms to the rules that count them, and then the alarms that those raise.</summary>
+    private void CountAlarms(ICorrelationOutput output)
+    {
+        if (_uncounted.Count == 0) return;
+        Span<byte> key = stackalloc byte[KeyReader.BytesMax];
+        while (_uncounted.TryDequeue(out var next))
+        {
+            var (alarm, last, number) = (next.Alarm, next.Last, -1);
+            var replaying = alarm.Replayed ? _state.EdgeOf(alarm.Stream.Edge) : null;
+            foreach (var (rule, part) in _rules.Counting[alarm.RuleId])
+            {
+                if (part.Value(alarm) is not { } value || part.ReadKey(alarm, key) is not (>= 0 and var length)) continue;
+                if (number < 0) number = _state.NumberOf(next.Origin, AlarmEvidence.Of(alarm));
+                var item = new Occurrence(last.Time, number, last.Seq, last.Index, count: 1, value);
+                Take(_state.TableOf(rule, replaying), key[..length], KeyHash.Of(key[..length]), item, output);
+            }
+        }
+    }
+
+    private void Take(KeyTable table, ReadOnlySpan<byte> name, int hash, in Occurrence item, ICorrelationOutput output)
+    {
+        if (table.Rule.Kind == RuleKind.Absence) Wait(table, name, hash, item);
+        else if (FindOpen(table, name, item, output) is { } open) Continue(open, hash, item, output);
+        else if (table.Add(name, hash, item, out var key, out var window)) Raise(table, key, window, output);
+        _state.KeepWithinLimit();
     }
 
     private static void Wait(KeyTable table, ReadOnlySpan<byte> name, int hash, in Occurrence item)
@@ -268,9 +300,10 @@ public sealed class CorrelationEngine
 
     private void RaiseAbsent(KeyTable?[] tables, long now, ICorrelationOutput output)
     {
-        foreach (var table in tables)
+        // An alarm that is due can be the answer for a rule that is due too.
+        foreach (var rule in _rules.ChainOrder)
         {
-            if (table is null || table.NextDue > now) continue;
+            if (tables[rule] is not { } table || table.NextDue > now) continue;
             for (var key = 0; table.FindOverdue(now, ref key, out var window);)
             {
                 if (FindOpen(table, table.NameOf(key), window[0], output) is not { } open)
@@ -282,6 +315,8 @@ public sealed class CorrelationEngine
                 foreach (ref readonly var item in window) Add(open, item, open.Count + 1);
                 table.Clear(key, window[^1].Time);
             }
+
+            CountAlarms(output);
         }
     }
 
@@ -330,8 +365,7 @@ public sealed class CorrelationEngine
             CountTold = alarm.Count,
         };
         _state.Open.Add(open);
-        output.OnAlarm(alarm);
-        _alarms++;
+        Publish(alarm, table.Rule, window, output);
         if (table.Rule.Kind is RuleKind.Sum or RuleKind.Test)
         {
             foreach (ref readonly var item in table.After(key, window))
@@ -342,13 +376,21 @@ public sealed class CorrelationEngine
     }
 
     private void Add(OpenAlarm alarm, in Occurrence item, long count) =>
-        _state.Open.Continue(alarm, item, count, LatestTime, _state.Streams[item.Stream]);
+        _state.Open.Continue(alarm, item, count, LatestTime, _state.Streams);
 
     private void RaiseEarlier(KeyTable table, int key, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
     {
-        output.OnAlarm(AlarmMaker.Make(table, table.NameOf(key), window, _state.Streams, _limits.EventsPerAlarm));
-        _alarms++;
+        Publish(AlarmMaker.Make(table, table.NameOf(key), window, _state.Streams, _limits.EventsPerAlarm), table.Rule, window, output);
         table.Clear(key, window[^1].Time);
+    }
+
+    private void Publish(Alarm alarm, Rule rule, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
+    {
+        output.OnAlarm(alarm);
+        _alarms++;
+        if (!_rules.Counting.Contains(alarm.RuleId) || output.IsSuppressed(alarm)) return;
+        var time = rule.Kind == RuleKind.Absence ? window[0].Time + rule.WindowNanoseconds : alarm.Last;
+        _uncounted.Enqueue(new(alarm, window[^1] with { Time = time }, _state.Streams[window[^1].Stream]));
     }
 
     private void Tell(OpenAlarm alarm, ICorrelationOutput output)
@@ -362,4 +404,10 @@ public sealed class CorrelationEngine
         if (alarm.Due != OpenAlarm.Never) Tell(alarm, output);
         _state.Open.Remove(alarm);
     }
+
+    /// <summary>An alarm that other rules have yet to count.</summary>
+    /// <param name="Alarm">Its first revision.</param>
+    /// <param name="Last">Its last event, with the time at which the alarm counts.</param>
+    /// <param name="Origin">The origin of that event, whose number may be reused in the meantime.</param>
+    private readonly record struct NewAlarm(Alarm Alarm, Occurrence Last, EventOrigin Origin);
 }

@@ -11,7 +11,7 @@ namespace Massif.Cep;
 /// <code>
 /// "MCEP" version:u8
 /// edges:i32 { edge:text lastReplayed:i64 taken:i32 { class:u8 incarnation:u64 lastSeq:u64 } }
-/// streams:i32 { edge:i32 class:u8 incarnation:u64 channel:text }
+/// streams:i32 { edge:i32 class:u8 incarnation:u64 channel:text, in version 9 also isAlarm:u8 [evidence] }
 /// tables:i32 { rule:32 bytes edge:i32, -1 for live events
 ///   keys:i32 { name:bytes learnsUntil:i64 events:i32 { time stream seq index count value } } }
 /// alarms:i32 { rule:32 bytes edge:i32 key:bytes id:16 bytes revision:i32 first:i64 raised:i64 edges:texts
@@ -19,11 +19,12 @@ namespace Massif.Cep;
 /// </code>
 /// Edges and streams are referred to by their index in the lists above. A stream is listed for each channel with events in a window. The
 /// six numbers of an event have variable length. Time and seq are differences from the previous event, and value is one from count. A busy
-/// key has thousands of events, and replicas write this state every few hundred batches.
+/// key has thousands of events, and replicas write this state every few hundred batches. Version 9 is written only if
+/// a rule counts alarms; each counted alarm is then listed as a stream, with its <see cref="AlarmEvidence"/>.
 /// </remarks>
 internal static class EngineSnapshot
 {
-    private const byte Version = 8;
+    private const byte Version = 8, WithEvidence = 9;
     internal const int LiveEvents = -1;
     private const int ItemBytesMax = 6 * BinaryForm.VariableBytesMax;
 
@@ -32,12 +33,12 @@ internal static class EngineSnapshot
     public static void Write(IBufferWriter<byte> destination, RuleSet rules, EngineState state)
     {
         destination.Write(Magic);
-        destination.WriteByte(Version);
+        destination.WriteByte(rules.HaveChains ? WithEvidence : Version);
         var edges = state.Edges.OrderBy(edge => edge.Edge, StringComparer.Ordinal).ToArray();
         destination.WriteInt32(edges.Length);
         foreach (var edge in edges) WriteEdge(destination, edge);
 
-        var places = WriteStreams(destination, state, edges);
+        var places = WriteStreams(destination, state, edges, rules.HaveChains);
         destination.WriteInt32(state.Tables.Count());
         WriteTables(destination, rules, LiveEvents, state.Live, places);
         for (var edge = 0; edge < edges.Length; edge++) WriteTables(destination, rules, edge, edges[edge].Replayed, places);
@@ -47,14 +48,18 @@ internal static class EngineSnapshot
     public static EngineState Read(ReadOnlySpan<byte> snapshot, RuleSet rules, CorrelationLimits limits, RuleSet? previous)
     {
         if (snapshot.Length < 5 || !snapshot[..4].SequenceEqual(Magic)) throw new FormatException("This is not a correlation snapshot.");
-        if (snapshot[4] != Version)
-            throw new FormatException($"Unsupported correlation snapshot version {snapshot[4]}; this program reads {Version}.");
+        if (snapshot[4] is not (Version or WithEvidence))
+        {
+            throw new FormatException(
+                $"Unsupported correlation snapshot version {snapshot[4]}; this program reads {Version} and {WithEvidence}.");
+        }
 
         var reader = new BinaryFormReader(snapshot[5..]);
         var edges = new EdgeState[reader.ReadCount(itemBytes: 16)];
         for (var i = 0; i < edges.Length; i++) edges[i] = ReadEdge(ref reader, rules, limits);
         var channels = new HashSet<string>(StringComparer.Ordinal);
         var streams = new EventOrigin[reader.ReadCount(itemBytes: 17)];
+        var evidence = new List<(int Number, AlarmEvidence Evidence)>();
         for (var i = 0; i < streams.Length; i++)
         {
             var edge = edges[ReadPlace(reader.ReadInt32(), edges.Length)].Edge;
@@ -62,10 +67,12 @@ internal static class EngineSnapshot
             var channel = reader.ReadText();
             if (!channels.Add(channel)) channels.TryGetValue(channel, out channel!); // One text for all.
             streams[i] = new(stream, channel);
+            if (snapshot[4] == WithEvidence && reader.ReadByte() != 0) evidence.Add((i, AlarmEvidence.Read(ref reader)));
         }
 
         var digests = StoredDigests(rules, previous);
         var state = new EngineState(rules, limits, new(streams), edges);
+        foreach (var (number, one) in evidence) state.Streams.SetEvidence(number, one);
         for (var tables = reader.ReadCount(itemBytes: 44); tables > 0; tables--)
         {
             var rule = IndexOf(digests, reader.ReadBytes());
@@ -106,27 +113,35 @@ internal static class EngineSnapshot
     }
 
     /// <summary>Writes the streams and channels of remembered events, and returns the place of each by its number.</summary>
-    private static int[] WriteStreams(IBufferWriter<byte> destination, EngineState state, EdgeState[] edges)
+    private static int[] WriteStreams(IBufferWriter<byte> destination, EngineState state, EdgeState[] edges, bool withEvidence)
     {
         var used = state.StreamsInWindows();
         var edgePlaces = edges.Index().ToDictionary(edge => edge.Item.Edge, edge => edge.Index);
         var streams = Enumerable.Range(0, used.Length)
             .Where(number => used[number])
             .Select(number => (Number: number, Edge: edgePlaces[state.Streams[number].Stream.Edge], Origin: state.Streams[number]))
-            .GroupBy(entry => (entry.Edge, entry.Origin.Stream.Class, entry.Origin.Stream.Incarnation, entry.Origin.Channel))
+            .GroupBy(entry => (
+                entry.Edge,
+                entry.Origin.Stream.Class,
+                entry.Origin.Stream.Incarnation,
+                entry.Origin.Channel,
+                Alarm: state.Streams.EvidenceOf(entry.Number)?.Id))
             .OrderBy(group => (group.Key.Edge, group.Key.Class, group.Key.Incarnation))
             .ThenBy(group => group.Key.Channel, StringComparer.Ordinal)
+            .ThenBy(group => group.Key.Alarm)
             .ToArray();
 
         var places = new int[used.Length];
         destination.WriteInt32(streams.Length);
         for (var place = 0; place < streams.Length; place++)
         {
-            var (edge, urgency, incarnation, channel) = streams[place].Key;
+            var (edge, urgency, incarnation, channel, alarm) = streams[place].Key;
             destination.WriteInt32(edge);
             destination.WriteByte(urgency);
             destination.WriteUInt64(incarnation);
             destination.WriteText(channel);
+            if (withEvidence) destination.WriteByte(alarm is null ? (byte)0 : (byte)1);
+            state.Streams.EvidenceOf(streams[place].First().Number)?.Write(destination);
             foreach (var entry in streams[place]) places[entry.Number] = place;
         }
 

@@ -82,16 +82,16 @@ internal sealed class EngineState
     public int NumberOf(StreamProgress stream, string channel)
     {
         if (stream.Numbers.TryGetValue(channel, out var number)) return number;
-        var origin = new EventOrigin(stream.Stream, channel);
-        if (!Streams.TryAdd(origin, out number))
-        {
-            var used = StreamsInWindows();
-            foreach (var known in _edges.Values.SelectMany(edge => edge.Streams).SelectMany(one => one.Numbers.Values)) used[known] = true;
-            Streams.Keep(used);
-            Streams.TryAdd(origin, out number);
-        }
-
+        number = Add(new(stream.Stream, channel));
         stream.Numbers.Add(channel, number);
+        return number;
+    }
+
+    /// <summary>Returns a new number for a counted alarm. It lasts until the next new number, and while an occurrence has it.</summary>
+    public int NumberOf(in EventOrigin origin, AlarmEvidence evidence)
+    {
+        var number = Add(origin);
+        Streams.SetEvidence(number, evidence);
         return number;
     }
 
@@ -107,6 +107,16 @@ internal sealed class EngineState
         }
 
         return used;
+    }
+
+    private int Add(in EventOrigin origin)
+    {
+        if (Streams.TryAdd(origin, out var number)) return number;
+        var used = StreamsInWindows();
+        foreach (var known in _edges.Values.SelectMany(edge => edge.Streams).SelectMany(one => one.Numbers.Values)) used[known] = true;
+        Streams.Keep(used);
+        Streams.TryAdd(origin, out number);
+        return number;
     }
 
     private void Evict()

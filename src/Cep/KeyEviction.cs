@@ -100,7 +100,7 @@ internal sealed class KeyEviction
     {
         var (keys, edges, counts) = (_keys, Edges, new int[Edges.Count]);
         var ageOfOnly = KeyWindow.ExtraAge(1, isLearning: false, _rule);
-        var perEvent = _measure switch { TableMeasure.Keys => 0, TableMeasure.Events => 1, _ => KeyTable.EventBytes };
+        var perEvent = _measure switch { TableMeasure.Keys => 0, TableMeasure.Events => 1, _ => _rule.EventBytes };
         var perKey = _measure switch { TableMeasure.Keys => 1, TableMeasure.Events => 0, _ => KeyTable.KeyBytes };
         var countsNames = _measure == TableMeasure.Bytes;
         for (var key = 0; key < keys.Count; key++)

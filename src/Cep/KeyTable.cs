@@ -69,7 +69,7 @@ internal sealed class KeyTable
     public int OccurrenceCount { get; private set; }
 
     /// <summary>Gets the bytes of all keys and events, by which tables are compared.</summary>
-    public long Bytes => ((long)KeyBytes * _keys.Count) + _keys.NameBytes + ((long)EventBytes * OccurrenceCount);
+    public long Bytes => ((long)KeyBytes * _keys.Count) + _keys.NameBytes + ((long)_rule.EventBytes * OccurrenceCount);
 
     /// <summary>Gets the next full second at which a key may have waited long enough, for <see cref="FindOverdue"/>.</summary>
     public long NextDue { get; private set; } = Never;

@@ -19,6 +19,9 @@ internal sealed class OpenAlarm(
     /// <summary>Most events that a revision lists. Others are only counted.</summary>
     public const int EventsMax = 16;
 
+    /// <summary>A revision lists the events of a counted alarm only if it has fewer entries than this before it.</summary>
+    public const int AlarmsMax = 4;
+
     /// <summary>Most memory in bytes, without the key.</summary>
     public const int BytesMax = 300 + (EventsMax * 32);
 
@@ -85,14 +88,16 @@ internal sealed class OpenAlarm(
     /// <param name="count">What the rule has measured with it.</param>
     /// <param name="now">Agreed time.</param>
     /// <param name="origin">Where it came from.</param>
-    public void Add(in Occurrence item, long count, long now, in EventOrigin origin)
+    /// <param name="evidence">The evidence, if it is a counted alarm.</param>
+    public void Add(in Occurrence item, long count, long now, in EventOrigin origin, AlarmEvidence? evidence)
     {
+        if (evidence is not null) (Edges, Channels) = (evidence.Edges.Aggregate(Edges, With), evidence.Channels.Aggregate(Channels, With));
         Edges = With(Edges, origin.Stream.Edge);
         Channels = With(Channels, origin.Channel);
         Count = Math.Min(count, CountMax);
         if (item.Time >= Latest.Time) Latest = item;
-        if (Events.Count < EventsMax) Events.Add(item);
-        else EventsOmitted++;
+        if (Events.Count < (evidence is null ? EventsMax : AlarmsMax)) Events.Add(item);
+        else EventsOmitted = int.CreateSaturating((long)EventsOmitted + (evidence?.Events.Length + evidence?.EventsOmitted ?? 1));
         if (Due != Never) return;
         var wait = Math.Clamp((now - Raised) / 4, SoonNanoseconds, LateNanoseconds);
         Due = Math.Min(now, EventTime.Max - wait) + wait;

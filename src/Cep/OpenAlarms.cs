@@ -42,10 +42,10 @@ internal sealed class OpenAlarms
     public int Changed => _changed.Count;
 
     /// <summary>Adds an event to an alarm.</summary>
-    public void Continue(OpenAlarm alarm, in Occurrence item, long count, long now, in EventOrigin origin)
+    public void Continue(OpenAlarm alarm, in Occurrence item, long count, long now, StreamTable streams)
     {
         var isFirstChange = alarm.Due == OpenAlarm.Never;
-        alarm.Add(item, count, now, origin);
+        alarm.Add(item, count, now, streams[item.Stream], streams.EvidenceOf(item.Stream));
         if (isFirstChange) _changed.Add(alarm);
     }
 

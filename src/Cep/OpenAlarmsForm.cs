@@ -65,7 +65,7 @@ internal static class OpenAlarmsForm
         }
     }
 
-    private static void WriteNames(IBufferWriter<byte> destination, ImmutableArray<string> names)
+    internal static void WriteNames(IBufferWriter<byte> destination, ImmutableArray<string> names)
     {
         destination.WriteInt32(names.Length);
         foreach (var name in names) destination.WriteText(name);

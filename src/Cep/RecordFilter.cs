@@ -29,16 +29,16 @@ public static class RecordFilter
 }
 
 /// <summary>Creates conditions on records with these fields.</summary>
-internal sealed class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : IConditionMaker<Predicate<T>, RecordField<T>>
+internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : IConditionMaker<Predicate<T>, RecordField<T>>
 {
     private const int NamesShown = 8;
 
     /// <inheritdoc />
-    public string Hint => $"; there are {string.Join(", ", fields.Take(NamesShown).Select(one => one.Name))}"
+    public virtual string Hint => $"; there are {string.Join(", ", fields.Take(NamesShown).Select(one => one.Name))}"
         + (fields.Count > NamesShown ? " and others" : "");
 
     /// <inheritdoc />
-    public bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<T> field) =>
+    public virtual bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<T> field) =>
         (field = fields.FirstOrDefault(one => one.Name == name)) is not null;
 
     /// <inheritdoc />
@@ -54,7 +54,7 @@ internal sealed class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICo
     public Predicate<T> Exists(RecordField<T> field) => record => field.Read(record).Any();
 
     /// <inheritdoc />
-    public Predicate<T> Equal(RecordField<T> field, List<Token> values)
+    public virtual Predicate<T> Equal(RecordField<T> field, List<Token> values)
     {
         switch (field.Kind)
         {
@@ -109,7 +109,7 @@ internal sealed class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICo
         : throw new MistakeException(op, $"'has' works only with sets; '{field.Name}' is not a set");
 
     /// <inheritdoc />
-    public Predicate<T> Compare(RecordField<T> field, Token op, Token value)
+    public virtual Predicate<T> Compare(RecordField<T> field, Token op, Token value)
     {
         if (field.Kind != FieldKind.Number)
             throw new MistakeException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");

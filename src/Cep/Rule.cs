@@ -34,22 +34,32 @@ public sealed class Rule
     private const long NanosecondsPerSecond = 1_000_000_000;
 
     internal Rule(
-        RuleDefinition definition, RuleKind kind, Condition where, RuleKey key, ImmutableArray<RulePart> parts, WindowTest? test = null)
+        RuleDefinition definition,
+        RuleKind kind,
+        Condition where,
+        ImmutableArray<string> keyNames,
+        ImmutableArray<RulePart> parts,
+        ImmutableArray<AlarmPart> alarmParts,
+        WindowTest? test = null)
     {
-        (Definition, Kind, Where, Parts, Test) = (definition, kind, where, parts, test);
+        (Definition, Kind, Where, Parts, AlarmParts, Test) = (definition, kind, where, parts, alarmParts, test);
         WhereOfHeader = where.OfHeader();
         WhereBeyondHeader = where.BeyondHeader();
         WindowNanoseconds = definition.WindowSeconds * NanosecondsPerSecond;
         CloseNanoseconds = definition.CloseSeconds * NanosecondsPerSecond;
         LearnNanoseconds = definition.LearnSeconds * NanosecondsPerSecond;
-        KeyNames = key.Names;
-        KeyBytesMax = parts.Max(part => part.Key.BytesMax);
+        KeyNames = keyNames;
+        KeyBytesMax = parts.Select(part => part.Key.BytesMax).Concat(alarmParts.Select(part => part.KeyBytesMax)).DefaultIfEmpty().Max();
+        EventBytes = CountsAlarms ? AlarmEvidence.Bytes : KeyTable.EventBytes;
         ReadsTexts = where.ReadsTexts || parts.Any(part => part.Key.ReadsTexts || part.Value.ReadsTexts);
         Digest = [.. DigestOf(definition)];
     }
 
     /// <summary>Gets the definition of the rule.</summary>
     public RuleDefinition Definition { get; }
+
+    /// <summary>Gets whether it counts the alarms of other rules.</summary>
+    public bool CountsAlarms => !AlarmParts.IsEmpty;
 
     /// <summary>Gets SHA-256 over everything that affects the state of the rule, and its title and severity.</summary>
     public ImmutableArray<byte> Digest { get; }
@@ -65,6 +75,11 @@ public sealed class Rule
     internal Condition? WhereBeyondHeader { get; }
 
     internal ImmutableArray<RulePart> Parts { get; }
+
+    internal ImmutableArray<AlarmPart> AlarmParts { get; }
+
+    /// <summary>Gets what each remembered event or alarm adds to <see cref="KeyTable.Bytes"/>.</summary>
+    internal int EventBytes { get; }
 
     /// <summary>Gets the test of a window; null for the kinds that need none.</summary>
     internal WindowTest? Test { get; }
@@ -122,6 +137,12 @@ public sealed class Rule
         if (definition.Unless is { } unless) WriteStep(bytes, unless);
         bytes.WriteInt32(definition.WindowSeconds);
         bytes.WriteInt32(definition.CloseSeconds);
+        if (definition.CountedRules().Any()) // Other rules have the same digest at all feature levels.
+        {
+            WriteTexts(bytes, definition.AlarmsOf);
+            foreach (var step in definition.Steps.Append(definition.Unless)) WriteTexts(bytes, step?.AlarmsOf ?? []);
+        }
+
         return SHA256.HashData(bytes.WrittenSpan);
     }
 

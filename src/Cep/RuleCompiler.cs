@@ -15,6 +15,9 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
     /// <summary>Gets what creates the conditions on events.</summary>
     public FieldTests Tests { get; init; } = FieldTests.Maker;
 
+    /// <summary>Gets the other rules, whose keys are the fields of their alarms.</summary>
+    public RuleChains? Chains { get; init; }
+
     /// <summary>Returns the rule; null if there is a mistake.</summary>
     public Rule? Compile()
     {
@@ -27,82 +30,109 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         CheckRange("close_seconds", definition.CloseSeconds, 0, RuleDefinition.CloseSecondsMax);
         CheckRange("learn_seconds", definition.LearnSeconds, 0, RuleDefinition.MemorySecondsMax);
         CheckRange("percentile_of", definition.PercentileOf, 1, 100);
-        var key = RuleKey.Parse(definition.Key, message => Report("key", 0, message));
-        CheckReaction(key);
-        var where = definition.Where.Length == 0 && definition.Steps.Count > 0 ? new AllOf([]) : Read("where", definition.Where);
+        var keyNames = definition.CountedRules().Any() ? Alarms.KeyNames() : EventKey.Names;
+        CheckReaction(keyNames);
+        var where = definition.AlarmsOf.Count > 0 ? new AnyOf([]) // No event matches.
+            : definition.Where.Length == 0 && definition.Steps.Count > 0 ? new AllOf([])
+            : Read("where", definition.Where);
         var rule = where is null ? null
-            : definition.Steps.Count > 0 ? OfSteps(where, key)
-            : definition.Unless is { } unless ? OfAbsence(where, key, unless)
-            : OfMeasure(where, key);
+            : definition.Steps.Count > 0 ? OfSteps(where, keyNames)
+            : definition.Unless is { } unless ? OfAbsence(where, keyNames, unless)
+            : OfMeasure(where, keyNames);
         return errors.Count == before ? rule : null;
     }
 
-    private Rule? OfMeasure(Condition where, RuleKey key)
+    private Rule? OfMeasure(Condition where, ImmutableArray<string> keyNames)
     {
-        Rule Make(RuleKind kind, EventValue value, WindowTest? test = null) => new(definition, kind, where, key, [new(key, value)], test);
-        if (definition.Distinct.Length > 0)
-            return Find("distinct", definition.Distinct) is { } field ? Make(RuleKind.Distinct, new TextOfField(field)) : null;
-        if (definition.FirstSeen.Length > 0)
-            return Find("first_seen", definition.FirstSeen) is { } field ? Make(RuleKind.FirstSeen, new TextOfField(field)) : null;
-        if (definition.Sum.Length > 0)
-            return Find("sum", definition.Sum, isNumber: true) is { } field ? Make(RuleKind.Sum, new NumberOfField(field)) : null;
-        if (definition.Average.Length > 0)
+        var (property, name, kind) = definition switch
         {
-            return Find("average", definition.Average, isNumber: true) is { } field
-                ? Make(RuleKind.Test, new NumberOfField(field), new AverageReaches(definition.Threshold))
-                : null;
-        }
-
-        if (definition.Percentile.Length == 0) return Make(RuleKind.Sum, new CountOfEvent());
-        return Find("percentile", definition.Percentile, isNumber: true) is { } one
-            ? Make(RuleKind.Test, new NumberOfField(one), new PercentileReaches(definition.PercentileOf, definition.Threshold))
-            : null;
+            { Distinct.Length: > 0 } => ("distinct", definition.Distinct, RuleKind.Distinct),
+            { FirstSeen.Length: > 0 } => ("first_seen", definition.FirstSeen, RuleKind.FirstSeen),
+            { Sum.Length: > 0 } => ("sum", definition.Sum, RuleKind.Sum),
+            { Average.Length: > 0 } => ("average", definition.Average, RuleKind.Test),
+            { Percentile.Length: > 0 } => ("percentile", definition.Percentile, RuleKind.Test),
+            _ => ("", "", RuleKind.Sum),
+        };
+        var isNumber = kind is RuleKind.Sum or RuleKind.Test;
+        WindowTest? test = property switch
+        {
+            "average" => new AverageReaches(definition.Threshold),
+            "percentile" => new PercentileReaches(definition.PercentileOf, definition.Threshold),
+            _ => null,
+        };
+        if (definition.AlarmsOf.Count > 0)
+            return new(definition, kind, where, keyNames, [], Alarms.OfMeasure(property, name, isNumber), test);
+        EventValue? value = property.Length == 0 ? new CountOfEvent()
+            : Find(property, name, isNumber) is not { } field ? null
+            : isNumber ? new NumberOfField(field)
+            : new TextOfField(field);
+        return value is null ? null : new(definition, kind, where, keyNames, [new(EventKey, value)], [], test);
     }
 
     /// <summary>Steps with equal keys are one part: an event can be of several.</summary>
-    private Rule? OfSteps(Condition where, RuleKey key)
+    private Rule? OfSteps(Condition where, ImmutableArray<string> keyNames)
     {
         var steps = definition.Steps;
         if (steps.Count is < 2 or > RuleDefinition.StepsMax) Report(NameOfSteps, 0, $"must have 2 to {RuleDefinition.StepsMax} steps");
-        var conditions = steps.Select((step, number) => ReadStep(step, number + 1)).ToArray();
-        var keys = steps.Select((step, number) => KeyOf(step, key, number + 1)).ToArray();
-        if (conditions.Contains(null)) return null;
-        var parts = steps.Select((step, number) => (Step: step, Number: number))
-            .GroupBy(step => string.Join(',', step.Step.Key))
-            .Select(same => new RulePart(
-                keys[same.First().Number],
-                new StepsOfEvent([.. same.Select(step => (step.Number, conditions[step.Number]!))])));
+        if (steps.All(step => step.AlarmsOf.Count > 0) && (definition.Where.Length > 0 || definition.AlarmsOf.Count > 0))
+            Report(definition.Where.Length > 0 ? "where" : "alarms_of", 0, "has no effect, because every step has its own alarms_of");
+        foreach (var (number, step) in steps.Index()) CheckStep(step, number + 1);
+        var ofEvents = steps.Index().Where(step => definition.AlarmsOfStep(step.Item).Count == 0)
+            .Select(step => (
+                Step: step.Item,
+                Number: step.Index,
+                Where: Read("where", step.Item.Where, step.Index + 1),
+                Key: KeyOf(step.Item, step.Index + 1)))
+            .ToArray();
+        var ofAlarms = Alarms.OfSteps();
+        if (ofEvents.Any(step => step.Where is null)) return null;
+        var parts = ofEvents.GroupBy(step => string.Join(',', step.Step.Key))
+            .Select(same => new RulePart(same.First().Key, new StepsOfEvent([.. same.Select(step => (step.Number, step.Where!))])));
         ImmutableArray<int> counts = [.. steps.Select(step => step.Count)];
         WindowTest test = definition.InOrder ? new InSequence(counts) : new InAnyOrder(counts);
-        return new(definition, RuleKind.Test, new AllOf([where, new AnyOf([.. conditions!])]), key, [.. parts], test);
+        var any = new AllOf([where, new AnyOf([.. ofEvents.Select(step => step.Where!)])]);
+        return new(definition, RuleKind.Test, any, keyNames, [.. parts], ofAlarms, test);
     }
 
     /// <summary>An event that is both an answer and in need of one is first an answer.</summary>
-    private Rule? OfAbsence(Condition where, RuleKey key, RuleStep unless)
+    private Rule? OfAbsence(Condition where, ImmutableArray<string> keyNames, RuleStep unless)
     {
-        var (condition, keyOfAnswer) = (ReadStep(unless, 1), KeyOf(unless, key, 1));
-        if (condition is not { } answer) return null;
-        ImmutableArray<RulePart> parts =
-        [
-            new(keyOfAnswer, new StepsOfEvent([(AnswerStep, answer)])),
-            new(key, new StepsOfEvent([(0, where)])),
-        ];
-        return new(definition, RuleKind.Absence, new AnyOf([where, answer]), key, parts);
+        CheckStep(unless, 1);
+        var (parts, conditions) = (new List<RulePart>(), new List<Condition>());
+        if (definition.AlarmsOf.Count == 0)
+        {
+            parts.Add(new(EventKey, new StepsOfEvent([(0, where)])));
+            conditions.Add(where);
+        }
+
+        if (unless.AlarmsOf.Count == 0)
+        {
+            var (answer, key) = (Read("where", unless.Where, 1), KeyOf(unless, 1));
+            if (answer is null) return null;
+            parts.Insert(0, new(key, new StepsOfEvent([(AnswerStep, answer)])));
+            conditions.Add(answer);
+        }
+
+        return new(definition, RuleKind.Absence, new AnyOf([.. conditions]), keyNames, [.. parts], Alarms.OfAbsence(unless));
     }
 
     private string NameOfSteps => definition.InOrder ? "sequence" : "all_of";
 
-    private Condition? ReadStep(RuleStep step, int number)
+    private AlarmPartCompiler Alarms => new(index, definition, Chains, errors);
+
+    // Parsed on first use, because a key that only alarms fill can have fields that events lack.
+    private RuleKey EventKey => field ??= RuleKey.Parse(definition.Key, message => Report("key", 0, message));
+
+    private void CheckStep(RuleStep step, int number)
     {
         if (step.Count is < 1 or > RuleStep.CountMax)
             errors.Add(new(index, "count", 0, Range(step.Count, 1, RuleStep.CountMax), number));
         if (step.Key.Count > 0 && step.Key.Count != definition.Key.Count)
             errors.Add(new(index, "key", 0, $"a step's key must have as many fields as the rule's key ({definition.Key.Count})", number));
-        return Read("where", step.Where, number);
     }
 
-    private RuleKey KeyOf(RuleStep step, RuleKey key, int number) =>
-        step.Key.Count == 0 ? key : RuleKey.Parse(step.Key, message => errors.Add(new(index, "key", 0, message, number)));
+    private RuleKey KeyOf(RuleStep step, int number) =>
+        step.Key.Count == 0 ? EventKey : RuleKey.Parse(step.Key, message => errors.Add(new(index, "key", 0, message, number)));
 
     private Condition? Read(string property, string text, int step = 0)
     {
@@ -144,13 +174,13 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             Report("threshold", 0, $"cannot be combined with '{used[0]}'");
     }
 
-    private void CheckReaction(RuleKey key)
+    private void CheckReaction(ImmutableArray<string> keyNames)
     {
         if (definition.Reaction is not { } reaction) return;
         CheckRange("reaction.for", reaction.Seconds, RuleReaction.SecondsMin, RuleReaction.SecondsMax);
         CheckRange("reaction.at_least", reaction.AtLeast, 1, RuleDefinition.AmountMax);
-        if (key.Names.Length != definition.Key.Count) return; // The key has mistakes.
-        var addresses = key.Names.Where(name => FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Address);
+        if (keyNames.Length != definition.Key.Count) return; // The key has mistakes.
+        var addresses = keyNames.Where(name => FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Address);
         if (addresses.Contains(reaction.Deny)) return;
         var allowed = string.Join(", ", addresses);
         Report("reaction.deny", 0, $"'{reaction.Deny}' is not an address field in the rule's key; "

@@ -61,6 +61,15 @@ public sealed record RuleDefinition
     /// <summary>Most steps.</summary>
     public const int StepsMax = 16;
 
+    /// <summary>Most rules in one <see cref="AlarmsOf"/>.</summary>
+    public const int AlarmsOfMax = 100;
+
+    /// <summary>Most rules in a row that count alarms, each those of the one before.</summary>
+    public const int ChainDepthMax = 4;
+
+    /// <summary>Most rules and steps that one alarm can reach, directly or through the alarms that it causes.</summary>
+    public const int PatternsPerAlarmMax = 256;
+
     /// <summary>Gets the name of the rule: 1 to 64 characters of a-z, 0-9 and '-'.</summary>
     public required string Id { get; init; }
 
@@ -78,6 +87,9 @@ public sealed record RuleDefinition
 
     /// <summary>Gets the techniques of MITRE ATT&amp;CK that the rule finds, such as <c>T1110.001</c>.</summary>
     public IReadOnlyList<string> Attack { get; init; } = [];
+
+    /// <summary>Gets the IDs of the rules whose alarms it counts instead of events; empty for events. Needs feature level 2.</summary>
+    public IReadOnlyList<string> AlarmsOf { get; init; } = [];
 
     /// <summary>
     /// Gets the condition for an event, in the language of docs/detect/rules.md; empty for all events that a step accepts.
@@ -138,6 +150,13 @@ public sealed record RuleDefinition
 
     /// <summary>Gets examples, which are checked before the rule is applied. They have no influence on alarms.</summary>
     public IReadOnlyList<RuleExample> Examples { get; init; } = [];
+
+    /// <summary>Returns the IDs of the rules whose alarms one of <see cref="Steps"/> counts; empty if it counts events.</summary>
+    public IReadOnlyList<string> AlarmsOfStep(RuleStep step) => step is { AlarmsOf: [_, ..] own } ? own : AlarmsOf;
+
+    /// <summary>Returns the IDs of the rules whose alarms it counts, once for each pattern that counts them.</summary>
+    public IEnumerable<string> CountedRules() =>
+        (Steps.Count == 0 ? [AlarmsOf] : Steps.Select(AlarmsOfStep)).Append(Unless?.AlarmsOf ?? []).SelectMany(ids => ids.Distinct());
 }
 
 /// <summary>Lines of a log, and the alarms that a rule makes of them.</summary>
@@ -165,6 +184,9 @@ public sealed record ExampleLine(string Text, IReadOnlyDictionary<string, string
 /// <summary>One step of a rule.</summary>
 public sealed record RuleStep
 {
+    /// <summary>Gets the IDs of the rules whose alarms it counts. The rule's own condition does not apply to such a step.</summary>
+    public IReadOnlyList<string> AlarmsOf { get; init; } = [];
+
     /// <summary>Gets the condition for an event, beside the one of the rule.</summary>
     public required string Where { get; init; }
 

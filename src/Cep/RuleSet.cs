@@ -12,6 +12,11 @@ public sealed class RuleSet
         Rules = rules;
         ReadsTexts = rules.Any(rule => rule.ReadsTexts);
         HaveAbsence = rules.Any(rule => rule.Kind == RuleKind.Absence);
+        HaveChains = rules.Any(rule => rule.CountsAlarms);
+        var chains = new RuleChains([.. rules.Select(rule => rule.Definition)]);
+        (IsComplete, ChainOrder) = (chains.IsComplete, [.. chains.Order]);
+        Counting = (from rule in rules.Index() from part in rule.Item.AlarmParts from id in part.Rules select (id, rule.Index, part))
+            .ToLookup(one => one.id, one => (one.Index, one.part), StringComparer.Ordinal);
         Digest = [.. SHA256.HashData(rules.SelectMany(rule => rule.Digest.Concat(rule.Definition.Reaction?.Digest() ?? [])).ToArray())];
     }
 
@@ -23,6 +28,18 @@ public sealed class RuleSet
 
     /// <summary>Gets whether a rule reads a text. Otherwise the raw lines of a batch need not be unpacked.</summary>
     public bool ReadsTexts { get; }
+
+    /// <summary>Gets whether a rule counts the alarms of others, which needs feature level 2.</summary>
+    public bool HaveChains { get; }
+
+    /// <summary>Gets whether every rule whose alarms are counted is in the set. Only a partial set can lack some.</summary>
+    public bool IsComplete { get; }
+
+    /// <summary>Gets the indexes of the rules, each after those whose alarms it counts.</summary>
+    internal ImmutableArray<int> ChainOrder { get; }
+
+    /// <summary>Gets, by the ID of a rule, what counts its alarms, in the order of the file.</summary>
+    internal ILookup<string, (int Rule, AlarmPart Part)> Counting { get; }
 
     /// <summary>Gets whether a rule waits for events that do not come.</summary>
     internal bool HaveAbsence { get; }
@@ -37,30 +54,59 @@ public sealed class RuleSet
     public long StateBytesMax(int edges, CorrelationLimits limits)
     {
         ArgumentNullException.ThrowIfNull(limits);
-        var tables = Rules.Sum(rule => KeyTable.BytesMax(rule, limits) + ((long)StreamTable.BytesPerEvent * limits.Occurrences));
+        var tables = Rules.Sum(rule => KeyTable.BytesMax(rule, limits)
+            + ((long)(StreamTable.BytesPerEvent + (rule.CountsAlarms ? AlarmEvidence.Bytes : 0)) * limits.Occurrences));
         return Math.Min((1 + edges) * tables, KeyTable.BytesMaxInAll(Rules.Length * (1 + edges), limits))
             + (edges * (long)limits.StreamsPerEdge * EdgeState.StreamBytes)
+            + (HaveChains ? OpenAlarms.Most * (1L + OpenAlarm.AlarmsMax) * AlarmEvidence.Bytes : 0)
             + (OpenAlarms.Most * (OpenAlarm.BytesMax + (long)Rules.Select(rule => rule.KeyBytesMax).DefaultIfEmpty().Max()));
     }
 
+    /// <summary>Returns some rules with all those whose alarms they count, directly or not, in the order of evaluation.</summary>
+    /// <param name="wanted">Rules of this set.</param>
+    /// <param name="others">Where to look for counted rules that this set lacks; the first one with an ID is used.</param>
+    public IReadOnlyList<RuleDefinition> WithCounted(IReadOnlyList<RuleDefinition> wanted, IEnumerable<RuleDefinition>? others = null)
+    {
+        ArgumentNullException.ThrowIfNull(wanted);
+        if (!wanted.Any(rule => rule.CountedRules().Any())) return wanted;
+        var own = Rules.Select(rule => rule.Definition).ToList();
+        List<RuleDefinition> all = IsComplete ? own : [.. (others ?? []).ExceptBy(own.Select(rule => rule.Id), rule => rule.Id), .. own];
+        var (byId, needed) = (all.ToDictionary(rule => rule.Id, StringComparer.Ordinal), new HashSet<string>(StringComparer.Ordinal));
+        for (var next = new Stack<string>(wanted.Select(rule => rule.Id)); next.TryPop(out var id);)
+        {
+            if (!needed.Add(id) || !byId.TryGetValue(id, out var found)) continue;
+            foreach (var counted in found.CountedRules()) next.Push(counted);
+        }
+
+        return all.FindAll(rule => needed.Contains(rule.Id));
+    }
+
     /// <summary>Checks and compiles rules; all mistakes are reported together.</summary>
+    /// <param name="definitions">The rules.</param>
+    /// <param name="rules">Gets the set.</param>
+    /// <param name="errors">Gets the mistakes.</param>
+    /// <param name="isPartial">Whether they may count the alarms of rules that are not among them.</param>
     /// <returns>Whether there were no mistakes.</returns>
     public static bool TryCreate(
         IReadOnlyList<RuleDefinition> definitions,
         [NotNullWhen(true)] out RuleSet? rules,
-        out ImmutableArray<RuleError> errors)
+        out ImmutableArray<RuleError> errors,
+        bool isPartial = false)
     {
         ArgumentNullException.ThrowIfNull(definitions);
         var found = new List<RuleError>();
         var compiled = ImmutableArray.CreateBuilder<Rule>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
+        var chains = new RuleChains(definitions);
         for (var i = 0; i < definitions.Count; i++)
         {
-            if (new RuleCompiler(i, definitions[i], found).Compile() is { } rule) compiled.Add(rule);
+            if (new RuleCompiler(i, definitions[i], found) { Chains = chains }.Compile() is { } rule) compiled.Add(rule);
             if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is a duplicate rule ID"));
         }
 
-        errors = [.. found];
+        if (!isPartial) chains.CheckIds(found);
+        chains.CheckLimits(found);
+        errors = [.. found.Distinct()]; // Several steps can use the rule's key.
         rules = errors.IsEmpty ? new(compiled.ToImmutable()) : null;
         return rules is not null;
     }

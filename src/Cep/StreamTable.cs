@@ -9,6 +9,7 @@ internal readonly record struct EventOrigin(SourceStream Stream, string Channel)
 /// <remarks>
 /// When the table is full, the entries that nobody refers to any more go. So it is bounded by the number of remembered events, whatever
 /// incarnations an edge invents. The numbers are this process's own: snapshots and alarms hold names. An origin may have two numbers.
+/// Each counted alarm has a number of its own, with the origin of its last event and with its evidence.
 /// </remarks>
 internal sealed class StreamTable
 {
@@ -21,6 +22,7 @@ internal sealed class StreamTable
     /// <summary>Smallest length.</summary>
     public const int LengthMin = 1_024;
 
+    private readonly Dictionary<int, AlarmEvidence> _evidence = [];
     private EventOrigin[] _origins;
     private bool[] _taken;
     private int _next; // Below it all are taken.
@@ -40,6 +42,12 @@ internal sealed class StreamTable
 
     /// <summary>Gets the entry with a number.</summary>
     public ref readonly EventOrigin this[int number] => ref _origins[number];
+
+    /// <summary>Returns the evidence of a counted alarm; null if the number is that of events.</summary>
+    public AlarmEvidence? EvidenceOf(int number) => _evidence.Count == 0 ? null : _evidence.GetValueOrDefault(number);
+
+    /// <summary>Makes a new number that of a counted alarm.</summary>
+    public void SetEvidence(int number, AlarmEvidence evidence) => _evidence.Add(number, evidence);
 
     /// <summary>Returns whether two events are of the same edge.</summary>
     public bool AreOfOneEdge(in Occurrence one, in Occurrence other) =>
@@ -64,6 +72,7 @@ internal sealed class StreamTable
     public void Keep(bool[] used)
     {
         (_taken, _next) = (used, 0);
+        foreach (var number in _evidence.Keys.Where(number => !used[number]).ToArray()) _evidence.Remove(number);
         if (used.AsSpan().Count(true) <= _origins.Length / 4 * 3) return;
         Array.Resize(ref _origins, 2 * _origins.Length);
         Array.Resize(ref _taken, _origins.Length);

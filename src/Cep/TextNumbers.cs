@@ -22,7 +22,8 @@ internal sealed class TextNumbers
         return _known[text] = Compute(text);
     }
 
-    private static long Compute(ReadOnlySpan<byte> text)
+    /// <summary>Returns the number of a text without the cache.</summary>
+    public static long Compute(ReadOnlySpan<byte> text)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(text, hash);

@@ -31,6 +31,7 @@ public static class RuleFileWriter
         Add("description", InQuotes(rule.Description), rule.Description.Length > 0);
         Add("severity", YamlMap.Word(rule.Severity), isUsed: true);
         Add("attack", $"[{string.Join(", ", rule.Attack)}]", rule.Attack.Count > 0);
+        Add("alarms_of", List(rule.AlarmsOf), rule.AlarmsOf.Count > 0);
         Add("where", InQuotes(rule.Where), rule.Where.Length > 0);
         Add("key", List(rule.Key), isUsed: true);
         Add("distinct", rule.Distinct, rule.Distinct.Length > 0);
@@ -58,7 +59,9 @@ public static class RuleFileWriter
 
     private static void Write(StringBuilder text, RuleStep step, string first, string indent)
     {
-        text.Append(first).Append("where: ").Append(InQuotes(step.Where)).Append('\n');
+        if (step.AlarmsOf.Count > 0) text.Append(first).Append("alarms_of: ").Append(List(step.AlarmsOf)).Append('\n');
+        if (step.Where.Length > 0)
+            text.Append(step.AlarmsOf.Count > 0 ? indent : first).Append("where: ").Append(InQuotes(step.Where)).Append('\n');
         if (step.Key.Count > 0) text.Append(indent).Append("key: ").Append(List(step.Key)).Append('\n');
         if (step.Count > 1) text.Append(indent).Append("count: ").Append(Number(step.Count)).Append('\n');
     }

@@ -39,27 +39,31 @@ internal static class ExampleTest
     private static readonly long Received = new DateTimeOffset(2026, 12, 1, 12, 0, 0, TimeSpan.Zero).ToUnixTimeSeconds() * Second;
 
     /// <summary>Runs all examples of all rules.</summary>
-    public static IEnumerable<ExampleResult> Run(RuleSet rules) =>
+    /// <param name="rules">The rules.</param>
+    /// <param name="others">Rules outside of the set, whose alarms it may count.</param>
+    public static IEnumerable<ExampleResult> Run(RuleSet rules, IEnumerable<RuleDefinition>? others = null) =>
         from rule in rules.Rules
         from example in rule.Definition.Examples
-        select Run(rule.Definition, example);
+        select Run(rule.Definition, rules.WithCounted([rule.Definition], others), example);
 
     /// <summary>Adds a mistake for each example that fails.</summary>
     /// <param name="rules">The rules.</param>
     /// <param name="file">Their file.</param>
     /// <param name="errors">Gets the mistakes.</param>
-    public static void Check(RuleSet rules, string file, ConfigErrors errors)
+    /// <param name="others">Rules outside of the set, whose alarms it may count.</param>
+    public static void Check(RuleSet rules, string file, ConfigErrors errors, IEnumerable<RuleDefinition>? others = null)
     {
-        foreach (var result in Run(rules))
+        foreach (var result in Run(rules, others))
             if (result.Difference is { } difference) errors.Add(file, result.Example.Line, $"{result.Rule}.examples", difference);
     }
 
-    private static ExampleResult Run(RuleDefinition rule, RuleExample example)
+    private static ExampleResult Run(RuleDefinition rule, IReadOnlyList<RuleDefinition> chain, RuleExample example)
     {
+        if (!RuleSet.TryCreate(chain, out var rules, out var errors)) return new(rule.Id, example, [], errors[0].Message);
         var alarms = new List<string>();
-        var run = new RuleRun(RuleSet.Of(rule), alarm =>
+        var run = new RuleRun(rules, alarm =>
         {
-            if (alarm.Revision == 1) alarms.Add(string.Join(' ', alarm.Key.Select(field => field.Value)));
+            if (alarm.Revision == 1 && alarm.RuleId == rule.Id) alarms.Add(string.Join(' ', alarm.Key.Select(field => field.Value)));
         });
         var draft = new EventDraft();
         foreach (var line in example.Lines)
@@ -75,7 +79,8 @@ internal static class ExampleTest
         }
 
         // Alarms for events that do not come need time to pass.
-        run.Advance(run.Now + ((rule.WindowSeconds + 2) * Second));
+        var waits = Math.Min(chain.Count, 1 + RuleDefinition.ChainDepthMax);
+        run.Advance(run.Now + (waits * (chain.Max(one => one.WindowSeconds) + 2) * Second));
         run.End();
         return new(rule.Id, example, alarms, null);
     }

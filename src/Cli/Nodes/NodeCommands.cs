@@ -7,6 +7,7 @@ using Massif.Mis.Core;
 using Massif.Mis.Edge;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Overlay;
+using Massif.Replicated.Rules;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -33,6 +34,7 @@ internal static partial class NodeCommands
         {
             var errors = new ConfigErrors();
             var rules = LocalRules.Load(config.Options.Core!.RulesFile, errors);
+            if (rules is not null) RuleFile.CheckLevel(config.Options.Core.RulesFile, rules, config.Domain, errors);
             if (rules is null || !errors.None) throw new ConfigException(errors.Items);
             return CoreNode.StartAsync(config, actors, rules, logger);
         });

@@ -17,15 +17,21 @@ internal static class ArchiveTest
     /// <param name="parse">The command line.</param>
     /// <param name="client">Asks the replicas.</param>
     /// <param name="rules">The rules.</param>
+    /// <param name="where">The condition for the events to read; null for all.</param>
     /// <param name="times">The time of the events: from when on, and until when.</param>
     /// <param name="cancel">Ends it.</param>
     public static async Task<BacktestResult?> RunAsync(
-        ParseResult parse, VotingClient client, RuleSet rules, (DateTimeOffset? From, DateTimeOffset? To) times, CancellationToken cancel)
+        ParseResult parse,
+        VotingClient client,
+        RuleSet rules,
+        string? where,
+        (DateTimeOffset? From, DateTimeOffset? To) times,
+        CancellationToken cancel)
     {
         var (test, draft) = (new Backtest(rules, probes: false), new EventDraft());
         var progress = new BacktestProgress(parse.InvocationConfiguration.Error);
         var warnings = new SearchWarnings(parse, client);
-        var page = new SearchRequest { Where = WhereOf(rules), Since = times.From, Until = times.To, Limit = PageMax };
+        var page = new SearchRequest { Where = where, Since = times.From, Until = times.To, Limit = PageMax };
         while (true)
         {
             var answer = await warnings.SearchAsync(page, cancel);
@@ -60,16 +66,24 @@ internal static class ArchiveTest
         return result with { End = Math.Max(result.End, (end - DateTimeOffset.UnixEpoch).Ticks * 100) }; // Most events were not asked for.
     }
 
-    private static string EdgeOf(JsonElement one) => one.GetProperty("event.id").GetString()!.Split('/')[0];
-
-    /// <summary>Returns a condition for the events that the only rule can count; null for all events.</summary>
-    private static string? WhereOf(RuleSet rules)
+    /// <summary>Returns a condition for the events that the rules can count; null if it is too large for a search.</summary>
+    public static string? WhereOf(RuleSet rules)
     {
-        if (rules.Rules is not [{ Definition: var rule }]) return null;
-        var steps = string.Join(" or ", rule.Steps.Select(step => $"({step.Where})"));
-        var where = steps.Length == 0 ? rule.Where : rule.Where.Length == 0 ? steps : $"({rule.Where}) and ({steps})";
-        if (rule.Unless is { } answer) where = $"({where}) or ({answer.Where})";
+        var where = AnyOf([.. rules.Rules.SelectMany(rule => ConditionsOf(rule.Definition))]);
         // A search may look for fewer texts than a rule.
         return Uri.EscapeDataString(where).Length <= WhereBytesMax && EventFilter.TryParse(where, out _, out _) ? where : null;
     }
+
+    private static string EdgeOf(JsonElement one) => one.GetProperty("event.id").GetString()!.Split('/')[0];
+
+    private static IEnumerable<string> ConditionsOf(RuleDefinition rule)
+    {
+        if (rule.Steps.Count == 0 && rule.AlarmsOf.Count == 0) yield return rule.Where;
+        if (AnyOf([.. rule.Steps.Where(step => rule.AlarmsOfStep(step).Count == 0).Select(step => step.Where)]) is { Length: > 0 } steps)
+            yield return rule.Where.Length == 0 ? steps : $"({rule.Where}) and ({steps})";
+        if (rule.Unless is { AlarmsOf: [] } answer) yield return answer.Where;
+    }
+
+    private static string AnyOf(string[] conditions) =>
+        conditions is [var only] ? only : string.Join(" or ", conditions.Select(one => $"({one})"));
 }

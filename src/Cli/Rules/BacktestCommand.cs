@@ -77,26 +77,33 @@ internal static class BacktestCommand
             ? LoadedRules.Load(parse.GetValue(File), parse)
             : await DomainRules.ReadAsync(session, parse, cancel);
         if (rules is null) return session is null ? ExitCodes.Usage : ExitCodes.Failed;
-        if ((parse.GetValue(Rule) ?? parse.GetValue(Only)) is { } id)
+        var wanted = (parse.GetValue(Rule) ?? parse.GetValue(Only)) is { } id ? LoadedRules.Only(rules, id, parse) : rules;
+        if (wanted is null) return ExitCodes.Usage;
+        var others = LoadedRules.Included;
+        if (session is not null && !rules.IsComplete)
         {
-            if (LoadedRules.Only(rules, id, parse) is not { } one) return ExitCodes.Usage;
-            rules = one;
+            if (await DomainRules.ReadAsync(session, parse, cancel) is not { } deployed) return ExitCodes.Failed;
+            others = LoadedRules.DefinitionsOf(deployed);
         }
 
-        if (await ResultOfAsync(parse, session, rules, cancel) is not { } result) return ExitCodes.Failed;
-        if (parse.GetValue(Json)) BacktestReport.PrintJson(parse, result);
-        else BacktestReport.Print(parse, result, rules);
-        BacktestReport.PrintWarnings(parse, result, rules);
+        if (new LoadedRules(parse.GetValue(File) ?? "rules", rules).Complete(wanted, others, parse) is not { } run) return ExitCodes.Usage;
+        if (await ResultOfAsync(parse, session, run, wanted.Rules.Length == 1, cancel) is not { } result) return ExitCodes.Failed;
+        var ids = wanted.Rules.Select(rule => rule.Definition.Id).ToHashSet(StringComparer.Ordinal);
+        var shown = result with { Alarms = [.. result.Alarms.Where(alarm => ids.Contains(alarm.Rule.Id))] };
+        if (parse.GetValue(Json)) BacktestReport.PrintJson(parse, shown);
+        else BacktestReport.Print(parse, shown, wanted);
+        BacktestReport.PrintWarnings(parse, result, run);
         return result.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
     }
 
     private static async Task<BacktestResult?> ResultOfAsync(
-        ParseResult parse, DomainSession? session, RuleSet rules, CancellationToken cancel)
+        ParseResult parse, DomainSession? session, RuleSet rules, bool isOfOneRule, CancellationToken cancel)
     {
         if (session is not null)
         {
             using var client = session.Connect();
-            return await ArchiveTest.RunAsync(parse, client, rules, (parse.GetValue(From), parse.GetValue(To)), cancel);
+            var where = isOfOneRule ? ArchiveTest.WhereOf(rules) : null;
+            return await ArchiveTest.RunAsync(parse, client, rules, where, (parse.GetValue(From), parse.GetValue(To)), cancel);
         }
 
         try

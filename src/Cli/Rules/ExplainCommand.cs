@@ -37,6 +37,13 @@ internal static class ExplainCommand
             if (set is null) return ExitCodes.Usage;
             if (LoadedRules.Only(set, parse.GetValue(rule)!, parse) is not { } only) return ExitCodes.Usage;
             var explanation = new RuleExplanation(only.Rules[0].Definition);
+            if (string.Join(", ", only.Rules[0].Definition.CountedRules().Distinct()) is { Length: > 0 } counted)
+            {
+                await parse.InvocationConfiguration.Error.WriteLineAsync(
+                    Output.Printable($"The rule counts alarms, not lines, of: {counted}. Explain those rules to see which lines match."));
+                if (!explanation.ReadsEvents) return ExitCodes.Usage;
+            }
+
             using var input = Console.OpenStandardInput();
             var (draft, builder, isJson) = (new EventDraft(), new BatchBuilder(), parse.GetValue(json));
             var number = 0;

@@ -12,15 +12,23 @@ namespace Massif.Cli;
 /// <param name="Rules">The rules.</param>
 internal sealed record LoadedRules(string File, RuleSet Rules)
 {
+    /// <summary>Gets the rules that are included in Massif. They are compiled when they are first enumerated.</summary>
+    public static IEnumerable<RuleDefinition> Included =>
+        Enumerable.Repeat(ShippedRules.Text, 1).SelectMany(text => DefinitionsOf(RuleFile.Parse("rules", text, new())!));
+
+    /// <summary>Returns the definitions of rules.</summary>
+    public static IReadOnlyList<RuleDefinition> DefinitionsOf(RuleSet rules) => [.. rules.Rules.Select(rule => rule.Definition)];
+
     /// <summary>Makes the option <c>--json</c>.</summary>
     public static Option<bool> JsonOption(string description) => new("--json") { Description = description };
 
     /// <summary>Reads files, or the included rules if there are none. Null if there is a mistake, which is printed.</summary>
+    /// <remarks>The rules of a file may count the alarms of rules outside of it; <see cref="Complete"/> checks that.</remarks>
     public static IReadOnlyList<LoadedRules>? Load(IReadOnlyList<string> files, ParseResult parse)
     {
         var errors = new ConfigErrors();
         var texts = files.Count > 0
-            ? files.Select(file => (file, LocalRules.Load(file, errors))).ToList()
+            ? files.Select(file => (file, LocalRules.LoadPartial(file, errors))).ToList()
             : ShippedRules.Files.Select(file => ($"configs/rules/{file.Name}", RuleFile.Parse(file.Name, file.Text, errors))).ToList();
         return Report.Errors(errors.Items, parse) is null ? [.. texts.Select(text => new LoadedRules(text.Item1, text.Item2!))] : null;
     }
@@ -29,7 +37,7 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
     public static RuleSet? Load(string? file, ParseResult parse)
     {
         var errors = new ConfigErrors();
-        var rules = file is null ? RuleFile.Parse("rules", ShippedRules.Text, errors) : LocalRules.Load(file, errors);
+        var rules = file is null ? RuleFile.Parse("rules", ShippedRules.Text, errors) : LocalRules.LoadPartial(file, errors);
         return Report.Errors(errors.Items, parse) is null ? rules : null;
     }
 
@@ -41,10 +49,25 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
         return Report.Errors(errors.Items, parse) is null ? rules : null;
     }
 
+    /// <summary>Returns some rules together with those whose alarms they count. Null if there is a mistake, which is printed.</summary>
+    /// <param name="wanted">Some of <see cref="Rules"/>.</param>
+    /// <param name="others">Where to look for counted rules that the file lacks.</param>
+    /// <param name="parse">The command line.</param>
+    public RuleSet? Complete(RuleSet wanted, IEnumerable<RuleDefinition> others, ParseResult parse)
+    {
+        if (wanted.IsComplete) return wanted;
+        var all = Rules.WithCounted(DefinitionsOf(wanted), others);
+        if (RuleSet.TryCreate(all, out var rules, out var errors)) return rules;
+        var found = errors.Select(error => new ConfigError(File, 0, $"{all[error.Rule].Id}.{error.Property}", error.Message));
+        Report.Errors([.. found], parse);
+        return null;
+    }
+
     /// <summary>Returns a set with only this rule. Null if there is none, which is printed.</summary>
     public static RuleSet? Only(RuleSet rules, string id, ParseResult parse)
     {
-        if (rules.Rules.FirstOrDefault(rule => rule.Definition.Id == id) is { } rule) return RuleSet.Of(rule.Definition);
+        if (rules.Rules.FirstOrDefault(rule => rule.Definition.Id == id) is { } rule)
+            return RuleSet.TryCreate([rule.Definition], out var only, out _, isPartial: true) ? only : null;
         var words = id.Split('-');
         var near = rules.Rules.Select(one => one.Definition.Id).Where(one => one.Split('-').Intersect(words).Any()).Take(5).ToList();
         if (Spelling.Closest(id, rules.Rules.Select(one => one.Definition.Id)) is { } closest) near = [closest];

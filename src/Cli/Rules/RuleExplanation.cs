@@ -45,10 +45,11 @@ internal sealed class RuleExplanation
     public RuleExplanation(RuleDefinition rule)
     {
         _rule = rule;
-        _where = Parse(rule.Where);
+        _where = rule.AlarmsOf.Count == 0 ? Parse(rule.Where) : null;
         _reaction = rule.Reaction is null ? null : RuleChanges.ReactionText(rule.Reaction);
-        for (var i = 0; i < rule.Steps.Count; i++) _steps.Add(new($"step {i + 1}", Parse(rule.Steps[i].Where)!, KeyOf(rule.Steps[i])));
-        if (rule.Unless is { } unless) _steps.Add(new("unless", Parse(unless.Where)!, KeyOf(unless)));
+        foreach (var (i, step) in rule.Steps.Index())
+            if (rule.AlarmsOfStep(step).Count == 0) _steps.Add(new($"step {i + 1}", Parse(step.Where)!, KeyOf(step)));
+        if (rule.Unless is { AlarmsOf: [] } unless) _steps.Add(new("unless", Parse(unless.Where)!, KeyOf(unless)));
         var conditions = _steps.Select(step => step.Where).Prepend(_where).OfType<ConditionPart>();
         _fields =
         [
@@ -57,6 +58,9 @@ internal sealed class RuleExplanation
                 .Concat(Measures(rule)).Distinct(),
         ];
     }
+
+    /// <summary>Gets whether the rule has a condition on events, and not only on alarms.</summary>
+    public bool ReadsEvents => _where is not null || _steps.Count > 0;
 
     /// <summary>Explains the next line.</summary>
     public ExplainedLine Of(in EventView view, int number)
@@ -70,7 +74,7 @@ internal sealed class RuleExplanation
 
         // A rule with steps counts an event of a step; one with "unless" also takes the answer.
         var reasons = new List<string>();
-        if (_rule.Steps.Count == 0) reasons.Add(isTrue ? Missing(_rule.Key, fields) : "where is not true");
+        if (_rule.Steps.Count == 0 && _rule.AlarmsOf.Count == 0) reasons.Add(isTrue ? Missing(_rule.Key, fields) : "where is not true");
         else if (!isTrue) reasons.Add("where is not true");
         foreach (var step in isTrue || _rule.Unless is not null ? _steps : [])
             reasons.Add(step.Where.Holds(view) ? Missing(step.Key, fields) : $"{step.Name} is not true");

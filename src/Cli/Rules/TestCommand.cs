@@ -28,7 +28,10 @@ internal static class TestCommand
         command.SetAction(parse =>
         {
             if (LoadedRules.Load(parse.GetValue(files) ?? [], parse) is not { } texts) return ExitCodes.Usage;
-            var results = texts.SelectMany(text => ExampleTest.Run(text.Rules).Select(result => (text.File, Result: result))).ToList();
+            var others = texts.SelectMany(text => LoadedRules.DefinitionsOf(text.Rules)).Concat(LoadedRules.Included);
+            if (texts.Any(text => text.Complete(text.Rules, others, parse) is null)) return ExitCodes.Usage;
+            var results = texts.SelectMany(text => ExampleTest.Run(text.Rules, others).Select(result => (text.File, Result: result)))
+                .ToList();
             if (parse.GetValue(json)) PrintJson(parse, results);
             else Print(parse, texts, results);
             if (parse.GetValue(junit) is { } path) WriteJUnit(path, results);

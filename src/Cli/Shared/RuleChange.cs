@@ -59,7 +59,7 @@ internal static class RuleChange
     {
         var errors = new ConfigErrors();
         var (before, after) = (RuleFile.Parse("rules", present, errors), RuleFile.Parse("rules", next, errors));
-        if (before is null || after is null)
+        if (before is null || after is null || !RuleFile.CheckLevel("rules", after, session.Domain, errors))
         {
             foreach (var error in errors.Items) session.Say(error.Explain());
             return ExitCodes.Failed;

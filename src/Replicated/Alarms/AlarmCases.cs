@@ -127,6 +127,9 @@ public sealed class AlarmCases : IOrderedApplication
         return true;
     }
 
+    /// <summary>Returns whether an exception covers an alarm.</summary>
+    internal bool IsSuppressed(Alarm alarm) => _exceptions.Exists(one => Covers(one.Exception, alarm));
+
     /// <summary>Returns why an action cannot be applied in the current state; null if it can.</summary>
     internal string? Validate(AlarmAction action, SignedText decision)
     {

@@ -39,11 +39,14 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     internal static string? WhyNotByAnalyst(RuleSet before, RuleSet after)
     {
         var changes = Replicated.Rules.RuleChanges.Between(before, after);
-        var blocking = changes.Added.Concat(changes.Changed.Select(rule => rule.After))
-            .FirstOrDefault(rule => rule.Reaction is { Mode: ReactionMode.On, NeedsApproval: false });
-        return blocking is null
-            ? null
-            : $"{blocking.Id}: an analyst can only propose blocks, so the reaction needs approval: true, or an operator changes this rule";
+        static bool Blocks(RuleDefinition rule) => rule.Reaction is { Mode: ReactionMode.On, NeedsApproval: false };
+        var changed = changes.Added.Concat(changes.Changed.Select(rule => rule.After)).ToList();
+        if (changed.Find(Blocks) is { Id: var id })
+            return $"{id}: an analyst can only propose blocks, so the reaction needs approval: true, or an operator changes this rule";
+        var leadToBlocks = after.WithCounted([.. after.Rules.Select(rule => rule.Definition).Where(Blocks)]);
+        return changed.IntersectBy(leadToBlocks.Select(rule => rule.Id), rule => rule.Id).FirstOrDefault() is { } counted
+            ? $"{counted.Id}: a rule that blocks without approval counts its alarms, so only an operator can change it"
+            : null;
     }
 
     /// <summary>Returns which address an alarm makes a rule block; null if none.</summary>

@@ -162,6 +162,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     }
 
     /// <inheritdoc />
+    public bool IsSuppressed(Alarm alarm) => _cases.IsSuppressed(alarm);
+
+    /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
         ArgumentNullException.ThrowIfNull(destination);

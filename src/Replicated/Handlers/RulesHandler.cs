@@ -18,7 +18,9 @@ internal sealed class RulesHandler(DomainDescription domain, Correlation correla
     protected override Request? Parse(string text, ConfigErrors errors)
     {
         var (file, replaces) = domain.FeatureLevel == FeatureLevels.Level1 ? new(text, null) : RulesDecision.Parse(text);
-        return RuleFile.Parse("rules", file, errors) is { } rules ? new(file, rules, replaces) : null;
+        return RuleFile.Parse("rules", file, errors) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
+            ? new(file, rules, replaces)
+            : null;
     }
 
     /// <summary>An analyst may only propose blocks, and must not order them through a rule.</summary>

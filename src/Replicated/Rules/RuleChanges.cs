@@ -72,6 +72,7 @@ public sealed record RuleChanges(
         ("description", rule.Description),
         ("severity", rule.Severity.ToString().ToLowerInvariant()),
         ("attack", string.Join(", ", rule.Attack)),
+        ("alarms_of", string.Join(", ", rule.AlarmsOf)),
         ("where", rule.Where),
         ("key", string.Join(", ", rule.Key)),
         ("threshold", $"{rule.Threshold}"),
@@ -103,5 +104,6 @@ public sealed record RuleChanges(
     }
 
     private static string StepText(RuleStep step) =>
+        (step.AlarmsOf.Count == 0 ? "" : $"alarms of {string.Join(", ", step.AlarmsOf)}{(step.Where.Length > 0 ? " where " : "")}") +
         $"{step.Where}{(step.Count > 1 ? $", {step.Count} times" : "")}{(step.Key.Count > 0 ? $", by {string.Join(", ", step.Key)}" : "")}";
 }

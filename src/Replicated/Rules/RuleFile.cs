@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Replicated.Rules;
 
@@ -31,13 +32,26 @@ public static class RuleFile
         return rules;
     }
 
-    internal static RuleSet? Read(YamlMap? root, ConfigErrors errors)
+    /// <summary>Adds an error if the rules need a higher feature level than the domain has, and returns whether they do not.</summary>
+    public static bool CheckLevel(string file, RuleSet rules, DomainDescription domain, ConfigErrors errors)
+    {
+        ArgumentNullException.ThrowIfNull(rules);
+        ArgumentNullException.ThrowIfNull(domain);
+        ArgumentNullException.ThrowIfNull(errors);
+        if (!rules.HaveChains || domain.FeatureLevel >= FeatureLevels.Level2) return true;
+        var id = rules.Rules.First(rule => rule.CountsAlarms).Definition.Id;
+        errors.Add(file, 0, $"{id}.alarms_of", "requires feature level 2; run: massif domain upgrade");
+        return false;
+    }
+
+    internal static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false)
     {
         if (root is null) return null;
         var before = errors.Count;
         var maps = root.Maps("rules", 1, RulesMax);
         root.End();
-        if (RuleSet.TryCreate([.. maps.Select(RuleReader.Read)], out var rules, out var mistakes) && errors.Count == before) return rules;
+        if (RuleSet.TryCreate([.. maps.Select(RuleReader.Read)], out var rules, out var mistakes, isPartial) && errors.Count == before)
+            return rules;
 
         // A key that is missing or malformed is already reported. Its default value must not cause a second message.
         var told = errors.Items.Select(error => error.Key).ToHashSet(StringComparer.Ordinal);

@@ -16,6 +16,7 @@ internal static class RuleReader
         if (sequence.Count > 0 && all.Count > 0) map.Error("all_of", "cannot be combined with 'sequence'");
         var (steps, first) = (sequence.Count > 0 ? sequence : all, map.Text("first_seen", ""));
         var window = first.Length > 0 ? RuleDefinition.MemorySecondsMax : RuleDefinition.WindowSecondsMax;
+        var alarmsOf = AlarmsOf(map);
         var definition = new RuleDefinition
         {
             Id = map.Text("id"),
@@ -24,7 +25,8 @@ internal static class RuleReader
             Description = map.Text("description", ""),
             Severity = map.Enum<AlarmSeverity>("severity", AlarmSeverity.Medium),
             Attack = TextsOf(map, "attack", 0, AttackMax, "an ATT&CK technique"),
-            Where = map.Text("where", steps.Count > 0 ? "" : null),
+            AlarmsOf = alarmsOf,
+            Where = map.Text("where", steps.Count + alarmsOf.Count > 0 ? "" : null),
             Key = TextsOf(map, "key", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
             Threshold = map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
             Distinct = map.Text("distinct", ""),
@@ -65,14 +67,25 @@ internal static class RuleReader
 
     private static RuleStep StepOf(YamlMap map)
     {
+        var alarmsOf = AlarmsOf(map);
         var step = new RuleStep
         {
-            Where = map.Text("where"),
+            AlarmsOf = alarmsOf,
+            Where = map.Text("where", alarmsOf.Count > 0 ? "" : null),
             Key = TextsOf(map, "key", 0, RuleDefinition.KeyFieldsMax, "the name of a field"),
             Count = (int)map.Integer("count", 1, RuleStep.CountMax, 1),
         };
         map.End();
         return step;
+    }
+
+    // A key without a value is an error too: at feature level 1, every rule with this key must be rejected.
+    private static List<string> AlarmsOf(YamlMap map)
+    {
+        const string Key = "alarms_of";
+        if (map.HasList(Key)) return TextsOf(map, Key, 1, RuleDefinition.AlarmsOfMax, "a rule ID");
+        if (!map.Has(Key)) map.Refuse(Key, "is empty; name a rule ID or a list of them");
+        return map.Text(Key, "") is { Length: > 0 } id ? [id] : [];
     }
 
     private static RuleExample ExampleOf(YamlMap map)

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Mis.Core;
+using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli;
@@ -32,10 +33,12 @@ internal static class AddRulesCommand
         command.SetAction(async (parse, cancel) =>
         {
             var (errors, ids, added) = (new ConfigErrors(), new HashSet<string>(StringComparer.Ordinal), "");
+            var partial = new List<LoadedRules>(); // Their examples need the rules whose alarms they count.
             foreach (var file in parse.GetValue(files)!)
             {
-                if (LocalRules.Load(file, errors) is not { } rules) continue;
-                ExampleTest.Check(rules, file, errors);
+                if (LocalRules.LoadPartial(file, errors) is not { } rules) continue;
+                if (rules.IsComplete) ExampleTest.Check(rules, file, errors);
+                else partial.Add(new(file, rules));
                 foreach (var rule in rules.Rules)
                     if (!ids.Add(rule.Definition.Id)) errors.Add(file, 0, rule.Definition.Id, "is also in another one of these files");
                 added += RuleFileEdit.ItemsOf(file, TextEncodings.ReadFile(file), errors);
@@ -46,6 +49,12 @@ internal static class AddRulesCommand
             if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
             var next = RuleFileEdit.Replace(present, ids.Contains, added, errors);
             if (Report.Errors(errors.Items, parse) is not null) return ExitCodes.Failed;
+            if (partial.Count > 0 && RuleFile.Parse("rules", next!, new()) is { } all)
+            {
+                foreach (var (file, rules) in partial) ExampleTest.Check(rules, file, errors, LoadedRules.DefinitionsOf(all));
+                if (Report.Errors(errors.Items, parse) is { } failure) return failure;
+            }
+
             return await RuleChange.MakeAsync(session, present, next!, null, parse.GetValue(yes), cancel);
         });
         return command.WithExamples("massif rules add my-rules.yaml", "massif rules add sigma ./sigma/rules/linux ./sigma/rules/web");

@@ -1,0 +1,58 @@
+using System.Diagnostics.CodeAnalysis;
+using Massif.Events;
+
+namespace Massif.Cep;
+
+/// <summary>Creates conditions on the alarms of some rules, which have their own fields and those of their keys.</summary>
+/// <param name="keyNames">The key fields of these rules; null if they are not known, which allows any.</param>
+internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames) : RecordTests<Alarm>([])
+{
+    // Only first revisions are counted.
+    private static readonly RecordField<Alarm>[] Own = [.. AlarmFields.Own.Where(one => one.Name != AlarmFields.Revision)];
+
+    /// <inheritdoc />
+    public override string Hint =>
+        keyNames is null ? "" : $"; these alarms have {string.Join(", ", keyNames.Union(Own.Select(one => one.Name)))}";
+
+    /// <summary>Returns the name that alarms use for an entry of a rule's key.</summary>
+    public static string NameOf(string written)
+    {
+        var name = written.EndsWith('?') ? written[..^1] : written;
+        return ConditionField.TryParse(name, out var field) ? field.Name : name;
+    }
+
+    /// <summary>Returns whether every alarm has a field. It hides a key field of the same name.</summary>
+    public static bool IsOwn(RecordField<Alarm> field) => Own.Contains(field);
+
+    /// <summary>Returns whether a field can be used as a number.</summary>
+    public static bool IsNumber(RecordField<Alarm> field) =>
+        field.Kind == FieldKind.Number || (ConditionField.TryParse(field.Name, out var known) && known.IsLabel);
+
+    /// <inheritdoc />
+    public override bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<Alarm> field)
+    {
+        var isOfEvent = ConditionField.TryParse(name, out var known);
+        if (isOfEvent) name = known.Name;
+        field = Array.Find(Own, one => one.Name == name);
+        if (field is not null) return true;
+        if (!isOfEvent || !(known.IsLabel || KeyReader.CanRead(known.Field)) || keyNames?.Contains(name) == false) return false;
+        field = new(name, known.Kind, alarm => alarm.Key.Where(one => one.Field == name).Select(one => one.Value))
+        {
+            Words = known.Kind == FieldKind.Word ? FieldTests.WordsOf(known.Field) : [],
+        };
+        return true;
+    }
+
+    /// <inheritdoc />
+    public override Predicate<Alarm> Equal(RecordField<Alarm> field, List<Token> values)
+    {
+        if (field.Kind != FieldKind.Address) return base.Equal(field, values);
+        var networks = values.ConvertAll(TokenValues.Network);
+        return alarm => field.Read(alarm).Any(text => IpAddress.TryParse(text, out var address)
+            && networks.Exists(network => address.Value >= network.First.Value && address.Value <= network.Last.Value));
+    }
+
+    /// <inheritdoc />
+    public override Predicate<Alarm> Compare(RecordField<Alarm> field, Token op, Token value) =>
+        base.Compare(IsNumber(field) ? field with { Kind = FieldKind.Number } : field, op, value);
+}
