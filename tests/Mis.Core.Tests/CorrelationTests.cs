@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Cep;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Detection;

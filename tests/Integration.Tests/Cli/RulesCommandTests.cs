@@ -167,6 +167,15 @@ public sealed class RulesCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_documented_rule_that_counts_alarms_passes_its_examples()
+    {
+        var page = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "docs", "detect", "rules.md"));
+        var example = page.Split("```").Single(block => block.Contains("id: persistent-guessing", StringComparison.Ordinal));
+        var result = await CommandLineTests.Run("rules", "test", _directory.Write("rules.yaml", example["yaml".Length..]));
+        Assert.Equal((0, "2 rules, 2 examples: all passed.\n"), (result.Code, result.Output));
+    }
+
+    [Fact]
     public async Task Wrong_names_of_files_and_rules_are_told()
     {
         var log = _directory.Write("auth.log", Line(1, 9));
