@@ -13,7 +13,12 @@ namespace Massif.Cep;
 /// <param name="Events">The latest events that it lists.</param>
 /// <param name="EventsOmitted">How many others it has.</param>
 internal sealed record AlarmEvidence(
-    UInt128 Id, long First, ImmutableArray<string> Edges, ImmutableArray<string> Channels, ImmutableArray<EventId> Events, int EventsOmitted)
+    UInt128 Id,
+    long First,
+    ImmutableArray<string> Edges,
+    ImmutableArray<string> Channels,
+    ImmutableArray<EventId> Events,
+    int EventsOmitted)
 {
     /// <summary>Most events that are remembered.</summary>
     public const int EventsMax = 16;

@@ -76,14 +76,13 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         if (steps.Count is < 2 or > RuleDefinition.StepsMax) Report(NameOfSteps, 0, $"must have 2 to {RuleDefinition.StepsMax} steps");
         if (steps.All(step => step.AlarmsOf.Count > 0) && (definition.Where.Length > 0 || definition.AlarmsOf.Count > 0))
             Report(definition.Where.Length > 0 ? "where" : "alarms_of", 0, "has no effect, because every step has its own alarms_of");
-        foreach (var (number, step) in steps.Index()) CheckStep(step, number + 1);
-        var ofEvents = steps.Index().Where(step => definition.AlarmsOfStep(step.Item).Count == 0)
-            .Select(step => (
-                Step: step.Item,
-                Number: step.Index,
-                Where: Read("where", step.Item.Where, step.Index + 1),
-                Key: KeyOf(step.Item, step.Index + 1)))
-            .ToArray();
+        var ofEvents = new List<(RuleStep Step, int Number, Condition? Where, RuleKey Key)>();
+        foreach (var (i, step) in steps.Index())
+        {
+            CheckStep(step, i + 1);
+            if (definition.AlarmsOfStep(step).Count == 0) ofEvents.Add((step, i, Read("where", step.Where, i + 1), KeyOf(step, i + 1)));
+        }
+
         var ofAlarms = Alarms.OfSteps();
         if (ofEvents.Any(step => step.Where is null)) return null;
         var parts = ofEvents.GroupBy(step => string.Join(',', step.Step.Key))
