@@ -190,8 +190,15 @@ public sealed class DomainDirectory(string path)
         if (!Directory.Exists(old)) return;
         var aside = Path.Combine(path, "replaced");
         DomainFiles.MakeDirectory(aside);
-        var end = folder == "partners" ? "-partner" : "";
-        Directory.Move(old, Path.Combine(aside, string.Create(CultureInfo.InvariantCulture, $"{id}-{epoch - 1}{end}")));
+        var name = Path.Combine(aside, string.Create(CultureInfo.InvariantCulture, $"{id}-{epoch - 1}"));
+        // The members of a node pin its key, so they go with it.
+        foreach (var member in folder == "nodes" ? MemberList.Load(Path.Combine(old, MemberList.FileName), new())?.Members ?? [] : [])
+        {
+            var home = Path.Combine(path, "members", member.Id);
+            if (Directory.Exists(home)) Directory.Move(home, $"{name}-member-{member.Id}");
+        }
+
+        Directory.Move(old, folder == "partners" ? name + "-partner" : name);
     }
 
     private CertificateAuthority Authority(string name, string pem)

@@ -21,10 +21,10 @@ public enum PortKind
     /// <summary>The block list that an edge serves to firewalls.</summary>
     Decisions,
 
-    /// <summary>A member of a core.</summary>
+    /// <summary>A member of a core or an edge.</summary>
     Member,
 
-    /// <summary>A core's listener for its members.</summary>
+    /// <summary>The listener of a core or an edge for its members.</summary>
     Core,
 
     /// <summary>The link between the two machines of an edge.</summary>

@@ -46,10 +46,22 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         var decision = SignedText.Sign(
             session.Domain, DecisionKind.Domain, id, signature, TimeProvider.System.GetUtcNow(), DomainText.Of(next));
         var rules = await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
+        var members = new MemberFiles(session).All();
         session.Directory.Prepare(next, decision, made, rules);
         if (!await (Send ?? SendAsync)(decision, cancel)) return ExitCodes.Failed;
         session.Output.WriteLine(
             string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun.{(note.Length > 0 ? " " + note : "")}"));
+        var kept = new MemberFiles(session).All().Select(member => member.Id);
+        foreach (var lost in members.ExceptBy(kept, member => member.Id).GroupBy(member => member.Node.Id, member => member.Id))
+        {
+            var again = session.Domain.Find(lost.Key) is { Role: not NodeRole.Retired }
+                ? $" To use their machines again: massif domain add member {lost.Key} ID --address HOST"
+                : "";
+            session.Output.WriteLine(
+                $"Stop the members of the old {lost.Key}: {string.Join(", ", lost)}. Their directories were moved to " +
+                $"{Path.Combine(session.Home, "replaced")}.{again}");
+        }
+
         return ExitCodes.Ok;
     }
 

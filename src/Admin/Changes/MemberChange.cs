@@ -1,147 +1,151 @@
+using System.Net;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Mis.Edge;
 using Massif.Provisioning;
 
 namespace Massif.Admin;
 
-/// <summary>Adds members to a core, and removes them.</summary>
-/// <remarks>Only this core and its members know of it, so the domain stays in its epoch.</remarks>
+/// <summary>Adds members to a core or an edge.</summary>
+/// <remarks>Only this node and its members know of it, so the domain stays in its epoch.</remarks>
 internal static class MemberChange
 {
-    private const int FirstCorePort = 7949;
+    private const int FirstNodePort = 7949;
 
     /// <summary>Adds members. Returns the exit code.</summary>
     /// <param name="session">The domain.</param>
-    /// <param name="ids">The id of the core, and those of the new members.</param>
-    /// <param name="addresses">Where they are: HOST or HOST:PORT, or with the id of a member and = before it.</param>
+    /// <param name="ids">The ID of the node, and those of the new members.</param>
+    /// <param name="addresses">Where they are: HOST or HOST:PORT, optionally preceded by the ID of a member or of the node and =.</param>
     /// <param name="requested">The ports that the user has chosen.</param>
+    /// <param name="isSpare">Whether the new members are spares.</param>
     public static int Add(
-        DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null)
+        DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null, bool isSpare = false)
     {
-        if (ids.Length < 2 || session.Domain.Find(ids[0]) is not { Role: NodeRole.Core } core)
-            return Refuse(session, "Specify the core and then its new members: massif domain add member core1 m1 --address 10.0.0.9");
+        if (ids.Length < 2 || session.Domain.Find(ids[0]) is not { Role: NodeRole.Core or NodeRole.Edge } node)
+            return Refuse(session, "Specify a core or an edge, then its new members: massif domain add member core1 m1 --address 10.0.0.9");
+        var files = new MemberFiles(session);
         var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
-        if (Read(session, core, ports) is not { } list) return ExitCodes.Usage;
-        if (ports.Requested(PortKind.Core) is { } wanted && wanted != list.Listen.Port)
-            return Refuse(session, $"--core-port is {wanted}, but {core.Id} already listens for members on {list.Listen}.");
+        if (ListOf(session, node, ids, addresses, ports) is not { } list) return ExitCodes.Usage;
         var made = new List<(MemberOptions Options, string Certificate, string Key)>();
         foreach (var id in ids.Skip(1))
         {
             if (!MemberAddress.IsId(id)) return Refuse(session, $"{id} is not a valid ID: use lowercase letters, digits and hyphens.");
             if (list.Members.Any(member => member.Id == id) || IsTaken(session, id)) return Refuse(session, $"{id} already exists.");
-            if (list.Members.Count == MemberList.Most) return Refuse(session, $"{core.Id} can have at most {MemberList.Most} members.");
-            if (Directory.Exists(HomeOf(session, id))) return Refuse(session, $"{HomeOf(session, id)} already exists.");
-            if (Membership.AddressOf(id, ids[1..], addresses) is not { } place)
+            if (list.Members.Count == MemberList.Most) return Refuse(session, $"{node.Id} can have at most {MemberList.Most} members.");
+            if (Directory.Exists(files.HomeOf(id)))
+                return Refuse(session, $"{files.HomeOf(id)} already exists. Move or delete it, or choose another ID.");
+            if (Membership.AddressOf(id, ids, addresses) is not { } place)
                 return Refuse(session, $"{id} has no address: add --address {id}=HOST");
             if (AddressOf(place, id, ports) is not { IsAny: false } address)
-                return Refuse(session, $"--address {place}: not a host or HOST:PORT that {core.Id} can reach.");
+                return Refuse(session, $"--address {place}: not a host or HOST:PORT that {node.Id} can reach.");
             if (ports.Error is { } conflict) return Refuse(session, conflict);
             var (certificate, key, pin) = MemberOptions.MakeKeys(session.Domain.Name, id, DateTimeOffset.UtcNow);
-            list = list with { Members = [.. list.Members, new(id, address, pin)] };
-            made.Add((new(id, address, new(core.Id, list.Listen, KeyOf(core))), certificate, key));
+            list = list with { Members = [.. list.Members, new(id, address, pin) { IsSpare = isSpare }] };
+            var owner = new MemberAddress(node.Id, list.Listen, Reb.Protocol.Digest.Of(node.PublicKey.Span));
+            made.Add((new(id, address, owner, node.Role), certificate, key));
         }
 
-        foreach (var (options, certificate, key) in made) Write(HomeOf(session, options.Id), options, certificate, key);
-        Write(session, core, list);
-        var output = session.Output;
+        foreach (var (options, certificate, key) in made) Write(files.HomeOf(options.Id), options, certificate, key);
+        files.Write(node, list);
         foreach (var (options, _, _) in made)
         {
-            output.WriteLine(
-                $"{HomeOf(session, options.Id)}: copy it to {options.Listen.Host}, and run there: " +
-                $"massif member -c {MemberOptions.FileName}");
+            session.Output.WriteLine(
+                $"{files.HomeOf(options.Id)}: copy it to {options.Listen.Host}, and run there: massif member -c {MemberOptions.FileName}");
+            if (IsLoopback(list.Listen) && !IsLoopback(options.Listen))
+                session.Say($"WARNING: {node.Id} listens for members on {list.Listen}, which other machines cannot reach.");
         }
 
-        output.WriteLine(
-            $"{FileOf(session, core.Id)}: if {core.Id} runs elsewhere, copy it beside its node.yaml. It reads it within a second.");
-        return ExitCodes.Ok;
-    }
-
-    /// <summary>Returns the members of all cores, each with its core.</summary>
-    public static IEnumerable<(string Id, DomainNode Core)> All(DomainSession session) => session.Domain.Replicas
-        .Where(core => File.Exists(FileOf(session, core.Id)))
-        .SelectMany(core => (MemberList.Load(FileOf(session, core.Id), new())?.Members ?? []).Select(member => (member.Id, core)));
-
-    /// <summary>Returns the core that has a member with this id; null if none has.</summary>
-    public static DomainNode? CoreOf(DomainSession session, string id) => All(session).FirstOrDefault(member => member.Id == id).Core;
-
-    /// <summary>Removes a member from its core, which does not believe it any more then. Returns the exit code.</summary>
-    public static int Remove(DomainSession session, DomainNode core, string id)
-    {
-        if (Read(session, core, new([])) is not { } list) return ExitCodes.Usage;
-        Write(session, core, list with { Members = [.. list.Members.Where(member => member.Id != id)] });
-        if (Directory.Exists(HomeOf(session, id))) Directory.Delete(HomeOf(session, id), recursive: true);
+        var machine = PartnerChange.Exists(session, node.Id) ? " on machine 1" : "";
         session.Output.WriteLine(
-            $"{core.Id} no longer uses {id}. If {core.Id} runs elsewhere, copy {FileOf(session, core.Id)} beside its node.yaml. " +
-            $"Now stop {id} permanently.");
+            $"{files.ListOf(node)}: if {node.Id} runs elsewhere, copy it beside its node.yaml{machine}. It reads it within a second.");
         return ExitCodes.Ok;
     }
 
-    private static string FileOf(DomainSession session, string core) => Path.Combine(session.Home, "nodes", core, MemberList.FileName);
-
-    private static string HomeOf(DomainSession session, string id) => Path.Combine(session.Home, "members", id);
-
-    private static Reb.Protocol.Digest KeyOf(DomainNode core) => Reb.Protocol.Digest.Of(core.PublicKey.Span);
-
-    private static MemberList? Read(DomainSession session, DomainNode core, PortPlan ports)
+    /// <summary>Returns the list of a node, or an empty one with a new listener. Returns null after printing the reason.</summary>
+    private static MemberList? ListOf(DomainSession session, DomainNode node, string[] ids, string[] addresses, PortPlan ports)
     {
-        var file = FileOf(session, core.Id);
-        if (!Directory.Exists(Path.GetDirectoryName(file)))
+        var files = new MemberFiles(session);
+        var home = Path.GetDirectoryName(files.ListOf(node))!;
+        if (!Directory.Exists(home)) return Fail($"{home} is missing: this command works in the directory that massif init created.");
+        var prefix = node.Id + "=";
+        var text = addresses.FirstOrDefault(address => address.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..];
+        var given = text is null ? null : MemberAddress.PlaceOf(text) ?? HostOnly(text);
+        if (text is not null && given is not { IsAny: false })
+            return Fail($"--address {node.Id}={text}: not a host or HOST:PORT that its members can reach.");
+        var port = (text is null ? null : MemberAddress.PlaceOf(text)?.Port) ?? ports.Requested(PortKind.Core);
+        if (File.Exists(files.ListOf(node)))
         {
-            session.Say($"{Path.GetDirectoryName(file)} is missing: this command works in the directory that massif init created.");
+            if (files.Read(node) is not { } list) return null;
+            if ((given?.Host ?? list.Listen.Host) == list.Listen.Host && (port ?? list.Listen.Port) == list.Listen.Port) return list;
+            var option = text is null ? $"--core-port is {port}" : $"--address is {node.Id}={text}";
+            return Fail($"{option}, but {node.Id} already listens for members on {list.Listen}.");
+        }
+
+        var first = Membership.AddressOf(ids[1], ids, addresses) ?? "";
+        if ((given?.Host ?? HostOf(session.Domain, node, home, MemberAddress.PlaceOf(first) ?? HostOnly(first))) is not { } host)
+            return Fail($"The files of {node.Id} do not name an address that its members can reach: add --address {node.Id}=HOST");
+
+        // Unless a port was requested, the nodes count down from the first one's.
+        var top = files.Lists().Max(other => (int?)(other.List.Listen.Port + other.Node.Index.Value)) ?? FirstNodePort;
+        var place = new HostPort(host, port ?? Math.Clamp(top - node.Index.Value, 1, ushort.MaxValue));
+        while (port is null && place.Port > 1 && ports.IsTaken(PortKind.Core, place)) place = place with { Port = place.Port - 1 };
+        ports.Reserve(PortKind.Core, place, node.Id);
+        return new(place, []);
+
+        MemberList? Fail(string reason)
+        {
+            session.Say(reason);
             return null;
         }
-
-        if (!File.Exists(file)) return new(ListenerOf(session, core, ports), []);
-        var errors = new ConfigErrors();
-        var list = MemberList.Load(file, errors);
-        foreach (var error in errors.Items) session.Say(error.Explain());
-        return list;
     }
+
+    /// <summary>Returns the machine of a node; null if it is unknown. The description has no address for an edge.</summary>
+    private static string? HostOf(DomainDescription domain, DomainNode node, string home, HostPort? member)
+    {
+        if (node.Addresses is [var described, ..]) return described.Host;
+        var file = Path.Combine(home, "node.yaml");
+        if (File.Exists(PairOptions.Beside(file)) && PairOptions.Load(PairOptions.Beside(file), new()) is { } pair) return pair.Listen.Host;
+        var inputs = NodeOptions.Load(file, EdgeOptions.Read).Options?.Edge?.Listens.Select(listener => listener.Address.Address) ?? [];
+        if (inputs.FirstOrDefault(IsSpecific) is { } input) return input.ToString();
+        if (member is { } place && IsLoopback(place)) return IPAddress.Loopback.ToString();
+        var hosts = domain.Members.SelectMany(other => other.Addresses).Select(address => address.Host).Distinct().ToList();
+        return hosts is [var only] ? only : null; // The whole domain runs on one machine.
+
+        static bool IsSpecific(IPAddress address) =>
+            !IPAddress.IsLoopback(address) && !address.Equals(IPAddress.Any) && !address.Equals(IPAddress.IPv6Any);
+    }
+
+    private static bool IsLoopback(HostPort place) =>
+        place.Address is { } address ? IPAddress.IsLoopback(address) : place.Host == "localhost";
 
     // What "massif domain remove ID" would take for something else.
     private static bool IsTaken(DomainSession session, string id) =>
         session.Domain.Find(id) is not null || OperatorMembership.Has(session.Domain, id) || ChannelChange.Has(session.Domain, id)
-        || CoreOf(session, id) is not null;
+        || new MemberFiles(session).Find(id) is not null;
 
     private static HostPort? AddressOf(string text, string id, PortPlan ports)
     {
-        if (MemberAddress.PlaceOf(text) is { } whole)
-        {
-            ports.Reserve(PortKind.Member, whole, id);
-            return whole;
-        }
-
-        var host = text.Contains(':', StringComparison.Ordinal) ? $"[{text}]" : text;
-        return MemberAddress.PlaceOf($"{host}:1") is { } place ? place with { Port = ports.Take(PortKind.Member, place.Host, id) } : null;
+        if (MemberAddress.PlaceOf(text) is not { } whole)
+            return HostOnly(text) is { } place ? place with { Port = ports.Take(PortKind.Member, place.Host, id) } : null;
+        ports.Reserve(PortKind.Member, whole, id);
+        return whole;
     }
 
-    /// <summary>Returns where a core listens for members. Unless a port was requested, the cores count down from the first one's.</summary>
-    private static HostPort ListenerOf(DomainSession session, DomainNode core, PortPlan ports)
-    {
-        var first = session.Domain.Replicas.Where(other => File.Exists(FileOf(session, other.Id)))
-            .Max(other => MemberList.Load(FileOf(session, other.Id), new())?.Listen.Port + other.Index.Value);
-        var usual = Math.Clamp((first ?? FirstCorePort) - core.Index.Value, 1, ushort.MaxValue);
-        var place = new HostPort(core.Addresses[0].Host, ports.Requested(PortKind.Core) ?? usual);
-        while (ports.Requested(PortKind.Core) is null && place.Port > 1 && ports.IsTaken(PortKind.Core, place))
-            place = place with { Port = place.Port - 1 };
-        ports.Reserve(PortKind.Core, place, core.Id);
-        return place;
-    }
-
-    private static void Write(DomainSession session, DomainNode core, MemberList list)
-    {
-        var file = FileOf(session, core.Id);
-        File.WriteAllText(file + ".new", list.ToYaml(core.Id));
-        File.Move(file + ".new", file, overwrite: true); // The core may read it at any time.
-    }
+    /// <summary>Parses a host without a port. The port of the result has no meaning.</summary>
+    private static HostPort? HostOnly(string text) =>
+        MemberAddress.PlaceOf(text.Contains(':', StringComparison.Ordinal) ? $"[{text}]:1" : $"{text}:1");
 
     private static void Write(string home, MemberOptions options, string certificate, string key)
     {
+        var settings = Path.Combine(home, MemberOptions.FileName);
         OwnerOnly.CreateDirectory(home);
-        using (var file = OwnerOnly.CreateFile(Path.Combine(home, MemberOptions.KeyName))) file.Write(Encoding.ASCII.GetBytes(key));
+        OwnerOnly.CreateDirectory(MemberOptions.DataDirectoryOf(settings));
         File.WriteAllText(Path.Combine(home, MemberOptions.CertificateName), certificate);
-        File.WriteAllText(Path.Combine(home, MemberOptions.FileName), options.ToYaml());
+        File.WriteAllText(settings, options.ToYaml());
+        // Last, because "massif up" starts a member again as soon as it has a key.
+        using var file = OwnerOnly.CreateFile(Path.Combine(home, MemberOptions.KeyName));
+        file.Write(Encoding.ASCII.GetBytes(key));
     }
 
     private static int Refuse(DomainSession session, string reason)

@@ -53,7 +53,7 @@ internal static class Membership
     public static async Task<int> RemoveAsync(
         DomainSession session, string id, bool yes, bool force, CancellationToken cancel)
     {
-        if (Find(session, id, MemberChange.All(session)) is not { } node) return ExitCodes.Usage;
+        if (Find(session, id, new MemberFiles(session).All()) is not { } node) return ExitCodes.Usage;
         if (node.Role == NodeRole.Core && session.Domain.Replicas.Count is <= 4)
         {
             return Refuse(
@@ -108,13 +108,13 @@ internal static class Membership
         addresses.FirstOrDefault(address => address.StartsWith(id + "=", StringComparison.Ordinal))?[(id.Length + 1)..]
         ?? addresses.FirstOrDefault(address => !ids.Any(other => address.StartsWith(other + "=", StringComparison.Ordinal)));
 
-    private static DomainNode? Find(DomainSession session, string id, IEnumerable<(string Id, DomainNode Core)>? members = null)
+    private static DomainNode? Find(DomainSession session, string id, IEnumerable<ListedMember>? members = null)
     {
         if (session.Domain.Find(id) is { Role: not NodeRole.Retired } node) return node;
-        var others = string.Join(", ", (members ?? []).Select(member => $"{member.Id} of {member.Core.Id}"));
+        var others = string.Join(", ", (members ?? []).Select(member => $"{member.Id} of {member.Node.Id}"));
         session.Say(
             $"The domain has no node \"{id}\": {string.Join(", ", session.Domain.Members.Select(member => member.Id))}." +
-            (others.Length > 0 ? $" Members of cores: {others}." : ""));
+            (others.Length > 0 ? $" Members: {others}." : ""));
         return null;
     }
 

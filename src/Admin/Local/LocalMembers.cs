@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>A member of a core with a directory on this machine.</summary>
+/// <summary>A member of a core or an edge with a directory on this machine.</summary>
 /// <param name="Id">Name of its directory, which is its id.</param>
 /// <param name="File">Path of its <c>member.yaml</c>.</param>
 /// <param name="Mistakes">Why it cannot run; empty if it can.</param>
@@ -17,7 +17,7 @@ internal sealed record MemberDirectory(string Id, string File, IReadOnlyList<Con
     public bool IsHere => Options is null || LocalNodes.IsThisMachine(Options.Listen.Host);
 }
 
-/// <summary>Finds the members of cores that have a directory on this machine.</summary>
+/// <summary>Finds the members that have a directory on this machine.</summary>
 internal static class LocalMembers
 {
     /// <summary>Returns the members that have a directory in <c>DIR/members</c>, ordered by id.</summary>

@@ -103,7 +103,7 @@ internal static partial class CheckConfigCommand
     {
         _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),
         _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
-        _ when Path.GetFileName(path) == MemberList.FileName => Check(path, static (file, errors) => MemberList.Load(file, errors)),
+        _ when Path.GetFileName(path) == MemberList.FileName => CheckMembers(path),
         _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
         "nodes" => DomainDescription.Load(path).Errors,
         "rules" => CheckRules(path, examples: true),
@@ -112,8 +112,14 @@ internal static partial class CheckConfigCommand
         "assets" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
         "listen" => CheckConsole(path),
         AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
-        _ => [.. CheckNode(path, examples: true), .. CheckParts(path)],
+        _ => [.. CheckNode(path, examples: true), .. CheckParts(path), .. CheckMembersBeside(path)],
     };
+
+    private static IReadOnlyList<ConfigError> CheckMembers(string path) =>
+        Check(path, static (file, errors) => MemberList.Load(file, errors));
+
+    private static IReadOnlyList<ConfigError> CheckMembersBeside(string node) =>
+        Path.Combine(Path.GetDirectoryName(node) ?? "", MemberList.FileName) is var list && File.Exists(list) ? CheckMembers(list) : [];
 
     // The agent package lacks the console's assembly, which the JIT compiler would load for any method that names one of its types.
     [System.Runtime.CompilerServices.MethodImpl(System.Runtime.CompilerServices.MethodImplOptions.NoInlining)]

@@ -88,13 +88,13 @@ internal static class DomainCommand
         var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
         var role = new Argument<string>("ROLE")
         {
-            Description = "What to add. A member helps a core to evaluate rules; a partner is the second machine of an edge. An " +
+            Description = "What to add. A member shares the work of a core or an edge; a partner is the second machine of an edge. An " +
                 "operator, console, or channel needs no address.",
         };
         role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "member", "partner", "operator", "console", "channel");
         var ids = new Argument<string[]>("ID")
         {
-            Description = "IDs of the new nodes, operators, consoles, or channels. For members, give the ID of their core first; for a " +
+            Description = "IDs of the new nodes, operators, consoles, or channels. For members, give the ID of their node first; for a " +
                 "partner, give only the ID of its edge.",
             Arity = ArgumentArity.OneOrMore,
         };
@@ -116,9 +116,10 @@ internal static class DomainCommand
         var address = new Option<string[]>("--address")
         {
             Description = "Host name or IP address of the new node (HOST), or of one of several (ID=HOST). Members and partners also " +
-                "accept HOST:PORT. Repeatable.",
+                "accept HOST:PORT. With a node's first member, NODE=HOST sets where the node listens for its members. Repeatable.",
             HelpName = "[ID=]HOST",
         };
+        var spare = new Option<bool>("--spare") { Description = "Add a member that stores nothing and is used only under high load." };
         var command = new Command(
             "add",
             "Add nodes, operators, consoles, or channels. The command returns when the new epoch has started and DIR/nodes/ID is " +
@@ -128,7 +129,7 @@ internal static class DomainCommand
             "By default, each listener gets the next unused port after those that the domain already uses for the same purpose. With " +
             "several IDs, a port option applies to the first, and the others count up from it as in \"massif init\".")
         {
-            role, ids, address, streamClass, rights, channels, domain, yes,
+            role, ids, address, spare, streamClass, rights, channels, domain, yes,
         };
         var ports = new PortOptions();
         ports.AddTo(command, role);
@@ -136,6 +137,7 @@ internal static class DomainCommand
         {
             if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) != "analyst")
                 result.AddError("--channel applies only to an operator with --role analyst.");
+            if (result.GetValue(spare) && result.GetValue(role) != "member") result.AddError("--spare applies only to members.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
             result.AddError("An operator needs --role admin or --role analyst; --role applies only to operators.");
         });
@@ -157,7 +159,7 @@ internal static class DomainCommand
             }
 
             if (parse.GetValue(role) == "partner") return PartnerChange.Add(session, names, hosts, requested);
-            if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested);
+            if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested, parse.GetValue(spare));
             var wanted = Enum.Parse<NodeRole>(parse.GetValue(role)!, ignoreCase: true);
             return await Membership.AddAsync(session, wanted, names, hosts, requested, parse.GetValue(yes), cancel);
         });
@@ -167,7 +169,8 @@ internal static class DomainCommand
             "massif domain add edge edge3 --address 10.0.0.12 --syslog-port 6000",
             "massif domain add console console1",
             "massif domain add channel payments --class urgent",
-            "massif domain add member core1 m1 --address 10.0.1.21  # add a machine that helps core1 to evaluate rules",
+            "massif domain add member core1 m1 --address 10.0.1.21  # add a machine that matches rules and stores events for core1",
+            "massif domain add member edge1 p1 --address 10.0.0.21  # add a machine that parses logs for edge1",
             "massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12  # run one edge on two machines",
             "massif domain add core core2 core3 core4 --address core2=10.0.1.2 --address core3=10.0.1.3 --address core4=10.0.1.4");
     }
@@ -190,8 +193,8 @@ internal static class DomainCommand
                 return await OperatorMembership.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
             if (ChannelChange.Has(session.Domain, parse.GetValue(id)!))
                 return await ChannelChange.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
-            if (session.Domain.Find(parse.GetValue(id)!) is null && MemberChange.CoreOf(session, parse.GetValue(id)!) is { } core)
-                return MemberChange.Remove(session, core, parse.GetValue(id)!);
+            if (session.Domain.Find(parse.GetValue(id)!) is null && new MemberFiles(session).Find(parse.GetValue(id)!) is { } member)
+                return MemberRemoval.Remove(session, member);
             return await Membership.RemoveAsync(
                 session, parse.GetValue(id)!, parse.GetValue(yes), parse.GetValue(force), cancel);
         });

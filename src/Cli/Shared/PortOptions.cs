@@ -17,7 +17,7 @@ internal sealed class PortOptions
         (PortKind.Replay, ["edge"], "Replay port of an edge."),
         (PortKind.Decisions, ["edge"], "Loopback port on which an edge serves its block list to firewalls."),
         (PortKind.Member, ["member"], "Port of a member whose --address has no port."),
-        (PortKind.Core, ["member"], "Port on which a core listens for its members. It is set when the first member is added."),
+        (PortKind.Core, ["member"], "Port on which a core or an edge listens for its members. It is set with the first member."),
         (PortKind.Pair, ["partner"], "Port of the link between the two machines of an edge, where --address has no port."),
         (PortKind.Console, ["console"], "Port of a team console."),
     ];

@@ -15,7 +15,7 @@ internal static class RestartRule
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns why a restart would not help; null if the node is to be restarted.</summary>
-    /// <param name="role">The node's role; null for a member of a core.</param>
+    /// <param name="role">The node's role; null for a member.</param>
     /// <param name="code">Its exit code.</param>
     public static string? WhyNot(NodeRole? role, int code) => (role, code) switch
     {

@@ -30,7 +30,7 @@ internal static class UpCommand
         port.DefaultValueFactory = _ => UpConsole.DefaultPort;
         var command = new Command(
             "up",
-            "Run all of a domain's nodes that belong to this machine. A node or core member belongs to this machine if it has a " +
+            "Run all of a domain's nodes that belong to this machine. A node or member belongs to this machine if it has a " +
             "directory in DIR/nodes or DIR/members and its address is local. Each runs as a separate process and is restarted if it " +
             "dies, after a delay that grows from 1 to 30 seconds. Ctrl-C or SIGTERM stops them all.\n\n" +
             "When the nodes are ready, the command prints \"all nodes are ready\" and a short summary. Warnings and errors of the nodes " +

@@ -4,7 +4,7 @@ using Massif.Domain;
 
 namespace Massif.Cli;
 
-/// <summary>One node, or member of a core, that <c>massif up</c> runs; its output goes into the common log.</summary>
+/// <summary>One node or member that <c>massif up</c> runs; its output goes into the common log.</summary>
 /// <param name="id">Its id.</param>
 /// <param name="role">Its role, which determines the exit codes after which it is restarted; null for a member.</param>
 /// <param name="health">The address that serves <c>/readyz</c>; null for a member, which is ready when it says that it runs.</param>

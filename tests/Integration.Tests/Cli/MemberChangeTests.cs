@@ -72,16 +72,70 @@ public sealed class MemberChangeTests : IDisposable
         var (code, _, error) = await CommandLineTests.Run("domain", "remove", "m9", "--domain", Home, "--yes");
         Assert.Equal(2, code);
         Assert.Contains("core4", error, StringComparison.Ordinal);
-        Assert.EndsWith(". Members of cores: m1 of core1, m2 of core1.\n", error, StringComparison.Ordinal);
+        Assert.EndsWith(". Members: m1 of core1, m2 of core1.\n", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Members_of_cores_and_edges_on_one_machine_get_different_ports()
+    {
+        await InitAsync();
+        foreach (var node in new[] { "edge1", "core1", "core4" })
+            Assert.Equal(0, MemberChange.Add(Session(), [node, $"{node}-a", $"{node}-b"], ["10.0.0.1"], isSpare: node == "core4"));
+        var lists = new MemberFiles(Session()).Lists().Select(owner => owner.List).ToList();
+        Assert.Equal(9, lists.SelectMany(list => list.Members.Select(member => member.Address).Append(list.Listen)).Distinct().Count());
+        Assert.Equal(["core4-a", "core4-b"], lists.SelectMany(list => list.Members).Where(one => one.IsSpare).Select(one => one.Id));
+        var member = Options("edge1-a");
+        Assert.Equal((NodeRole.Edge, "edge1", "10.0.0.1"), (member.Role, member.Node.Id, member.Node.Address.Host));
+        Assert.True(Directory.Exists(Path.Combine(Home, "members", "edge1-a", "data")));
+    }
+
+    [Fact]
+    public async Task An_edge_without_a_known_address_needs_one()
+    {
+        await InitAsync();
+        var file = Path.Combine(Home, "nodes", "edge1", "node.yaml");
+        File.WriteAllText(file, File.ReadAllText(file).Replace("10.0.0.1:", "0.0.0.0:", StringComparison.Ordinal));
+        var description = Path.Combine(Home, "domain.yaml");
+        File.WriteAllText(description, File.ReadAllText(description).Replace("10.0.0.1:7400", "10.0.0.2:7400", StringComparison.Ordinal));
+        Assert.Equal(2, MemberChange.Add(Session(), ["edge1", "p1"], ["10.0.1.1"]));
+        Assert.Contains("add --address edge1=HOST", _output.ToString(), StringComparison.Ordinal);
+        Assert.Equal(0, MemberChange.Add(Session(), ["edge1", "p1"], ["edge1=10.0.0.7:9000", "10.0.1.1"]));
+        Assert.Equal(("10.0.1.1:7950", "10.0.0.7:9000"), (Options("p1").Listen.ToString(), Options("p1").Node.Address.ToString()));
+        Assert.Equal(2, MemberChange.Add(Session(), ["edge1", "p2"], ["edge1=10.0.0.8", "10.0.1.1"]));
+        Assert.Contains("edge1 already listens for members on 10.0.0.7:9000", _output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_members_of_a_paired_edge_belong_to_machine_1()
+    {
+        await InitAsync();
+        Assert.Equal(0, MemberChange.Add(Session(), ["edge1", "p1"], ["10.0.1.1"]));
+        Assert.Equal(0, PartnerChange.Add(Session(), ["edge1"], ["1=10.0.0.1", "2=10.0.0.2"]));
+        Assert.True(File.Exists(Path.Combine(Home, "nodes", "edge1", MemberList.FileName)));
+        Assert.False(File.Exists(Path.Combine(Home, "partners", "edge1", MemberList.FileName)));
+    }
+
+    [Fact]
+    public async Task Checking_a_node_includes_its_member_list()
+    {
+        await InitAsync();
+        File.WriteAllText(Path.Combine(Home, "nodes", "edge1", MemberList.FileName), "listen: nowhere\nmembers: []\n");
+        var (code, _, error) = await CommandLineTests.Run("check-config", Path.Combine(Home, "nodes", "edge1", "node.yaml"));
+        Assert.Equal(2, code);
+        Assert.Contains("members.yaml:1", error, StringComparison.Ordinal);
     }
 
     private async Task InitAsync() => Assert.Equal(0, (await CommandLineTests.Run("init", Home, "--address", "10.0.0.1")).Code);
 
-    private int Add(string[] ids, params string[] addresses)
+    private int Add(string[] ids, params string[] addresses) => MemberChange.Add(Session(), ["core1", .. ids], addresses);
+
+    private MemberOptions Options(string id) => MemberOptions.Load(Path.Combine(Home, "members", id, MemberOptions.FileName), new())!;
+
+    private DomainSession Session()
     {
         var parse = new RootCommand().Parse("");
         (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error) = (_output, _output);
-        return MemberChange.Add(OperatorAccess.OpenSession(parse, Home)!, ["core1", .. ids], addresses);
+        return OperatorAccess.OpenSession(parse, Home)!;
     }
 
     private List<string> List()
