@@ -35,6 +35,12 @@ internal sealed class MemberFiles(DomainSession session)
     /// <summary>Returns the path of a member's directory.</summary>
     public string HomeOf(string id) => Path.Combine(session.Home, "members", id);
 
+    /// <summary>Returns the path of a member's data directory.</summary>
+    public string DataOf(string id) => MemberOptions.DataDirectoryOf(Path.Combine(HomeOf(id), MemberOptions.FileName));
+
+    /// <summary>Returns the sentence that tells the user how a changed list reaches its node.</summary>
+    public string CopyAdvice(DomainNode node) => $"If {node.Id} runs elsewhere, copy {ListOf(node)} beside its node.yaml.";
+
     /// <summary>Reads a node's list. Returns null after printing errors.</summary>
     public MemberList? Read(DomainNode node)
     {

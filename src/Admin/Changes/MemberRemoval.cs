@@ -1,18 +1,72 @@
+using Massif.Domain;
+
 namespace Massif.Admin;
 
-/// <summary>Removes a member from its node, which then rejects its key.</summary>
+/// <summary>Removes a member from its node, which then rejects its key. Its archive blocks are moved first.</summary>
 internal static class MemberRemoval
 {
     /// <summary>Removes a member. Returns the exit code.</summary>
-    public static int Remove(DomainSession session, ListedMember member)
+    public static async Task<int> RemoveAsync(DomainSession session, MemberDrain drain, bool force, CancellationToken cancel)
     {
-        var (files, node, id) = (new MemberFiles(session), member.Node, member.Id);
+        var (files, member) = (new MemberFiles(session), drain.Member);
+        var (node, id) = (member.Node, member.Id);
+        var canStore = node.Role == NodeRole.Core && session.Domain.FeatureLevel >= FeatureLevels.Level2;
+        var (obstacle, isEmpty) = canStore ? await EmptyAsync(session, drain, force, cancel) : (null, true);
+        if (obstacle is not null && !force)
+        {
+            session.Say(
+                $"{id} was not removed, because it may hold archive blocks of {node.Id}: {obstacle}. Fix that and run the command again. " +
+                "If its disk is lost, add --force.");
+            return ExitCodes.Failed;
+        }
+
         if (files.Read(node) is not { } list) return ExitCodes.Usage;
         files.Write(node, list with { Members = [.. list.Members.Where(other => other.Id != id)] });
-        if (Directory.Exists(files.HomeOf(id))) Directory.Delete(files.HomeOf(id), recursive: true);
-        session.Output.WriteLine(
-            $"{node.Id} no longer uses {id}. If {node.Id} runs elsewhere, copy {files.ListOf(node)} beside its node.yaml. " +
-            $"Now stop {id} permanently.");
+        var keepsData = !isEmpty && HasData(files, id);
+        Delete(files.HomeOf(id), keepsData ? files.DataOf(id) : null);
+        session.Output.WriteLine($"{node.Id} no longer uses {id}. {files.CopyAdvice(node)} Now stop {id} permanently.");
+        if (obstacle is not null)
+        {
+            session.Say(
+                $"WARNING: {id} was not drained: {obstacle}. {node.Id} will abstain from searches that need the blocks on {id}. " +
+                "Only the other cores can answer those.");
+        }
+
+        if (keepsData) session.Say($"Its data directory is kept: {files.DataOf(id)}");
         return ExitCodes.Ok;
+    }
+
+    /// <summary>Drains the member if necessary. Returns what prevents its removal, and whether it is confirmed to be empty.</summary>
+    private static async Task<(string? Obstacle, bool IsEmpty)> EmptyAsync(
+        DomainSession session, MemberDrain drain, bool force, CancellationToken cancel)
+    {
+        var member = drain.Member;
+        var (domainRuns, coreRuns, report) = await drain.LookAsync(cancel);
+        if (!coreRuns)
+        {
+            var isElsewhere = !member.Entry.IsSpare && !LocalNodes.IsThisMachine(member.Entry.Address.Host);
+            if (HasData(new(session), member.Id) || (isElsewhere && domainRuns)) return ($"{member.Node.Id} does not respond", false);
+            if (isElsewhere) session.Say($"No core responds. If {member.Id} has ever run, its data directory may hold archive blocks.");
+            return (null, false);
+        }
+
+        if (report?.StoredBytes is not { } bytes) return (null, false);
+        if (bytes == 0 && (force || report is not { Mode: "active", Trouble: null })) return (null, !force);
+        if (force) return ($"it holds {MemberDrain.Size(bytes)}", false);
+
+        // Even an empty member can receive a block at any time while it is active.
+        if (!drain.Mark(isDraining: true)) return ($"{MemberList.FileName} is invalid", false);
+        if (await drain.WaitAsync(cancel) is not { } obstacle) return (null, true);
+        return (await drain.LookAsync(cancel)).Report is { StoredBytes: 0 } ? (null, false) : (obstacle, false);
+    }
+
+    private static bool HasData(MemberFiles files, string id) => new DirectoryInfo(files.DataOf(id)) is { Exists: true } data
+        && data.EnumerateFiles("*", SearchOption.AllDirectories).Any(file => file.Length > 0);
+
+    private static void Delete(string home, string? kept)
+    {
+        if (!Directory.Exists(home)) return;
+        foreach (var file in Directory.GetFiles(home)) File.Delete(file);
+        if (kept is null) Directory.Delete(home, recursive: true);
     }
 }

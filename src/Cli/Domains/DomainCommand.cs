@@ -19,7 +19,7 @@ internal static class DomainCommand
             "starts a new epoch. The other nodes pick it up automatically.")
         {
             Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
-            DomainUpgradeCommand.Create(Yes()),
+            DomainUpgradeCommand.Create(Yes()), DomainDrainCommand.Create(Yes()),
         };
         return command.WithExamples(
             "massif domain show --domain /root/massif",
@@ -178,11 +178,12 @@ internal static class DomainCommand
     private static Command Remove()
     {
         var (domain, yes, id) = (OperatorAccess.DomainOption(), Yes(), Id());
-        var force = new Option<bool>("--force") { Description = "Remove the node even if events stored only there are lost." };
+        var force = new Option<bool>("--force") { Description = "Remove the node or member even if events stored only there are lost." };
         var command = new Command(
             "remove",
             "Remove a node, member, operator, console, or channel. A removed node is rejected from the next epoch on; stop it " +
-            "afterward. An edge is removed only after the cores have received every event in its spool.")
+            "afterward. An edge is removed only after the cores have received every event in its spool. A member that stores " +
+            "archive blocks is drained first; with --force, its core abstains from searches that need them.")
         {
             id, domain, yes, force,
         };
@@ -194,7 +195,7 @@ internal static class DomainCommand
             if (ChannelChange.Has(session.Domain, parse.GetValue(id)!))
                 return await ChannelChange.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
             if (session.Domain.Find(parse.GetValue(id)!) is null && new MemberFiles(session).Find(parse.GetValue(id)!) is { } member)
-                return MemberRemoval.Remove(session, member);
+                return await MemberRemoval.RemoveAsync(session, MemberDrain.Of(session, member), parse.GetValue(force), cancel);
             return await Membership.RemoveAsync(
                 session, parse.GetValue(id)!, parse.GetValue(yes), parse.GetValue(force), cancel);
         });

@@ -1,0 +1,113 @@
+using System.Diagnostics;
+using System.Globalization;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Takes the work away from a member, and waits until its core has moved the member's archive blocks elsewhere.</summary>
+/// <param name="session">The domain.</param>
+/// <param name="member">The member.</param>
+/// <param name="ask">Returns the reports of the cores that respond.</param>
+/// <param name="patience">Scales the timeouts.</param>
+internal sealed class MemberDrain(
+    DomainSession session, ListedMember member, Func<CancellationToken, Task<IReadOnlyList<ReplicaReport>>> ask, double patience = 1)
+{
+    private readonly MemberFiles _files = new(session);
+    private readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500) * patience;
+    private readonly TimeSpan _forObstacle = TimeSpan.FromSeconds(15) * patience;
+    private readonly TimeSpan _forProgress = TimeSpan.FromMinutes(5) * patience;
+
+    /// <summary>Gets the member.</summary>
+    public ListedMember Member => member;
+
+    /// <summary>Creates a drain that asks the cores of the domain.</summary>
+    public static MemberDrain Of(DomainSession session, ListedMember member) => new(session, member, async cancel =>
+    {
+        using var client = session.Connect();
+        var replicas = (await client.GetStatusAsync(cancel)).Replicas.Where(replica => replica.Report is not null);
+        return [.. replicas.Select(replica => replica.Report! with { NodeId = replica.Id })];
+    });
+
+    /// <summary>Formats a number of stored bytes.</summary>
+    public static string Size(long bytes) => bytes < 1 << 20
+        ? string.Create(CultureInfo.InvariantCulture, $"{bytes} bytes")
+        : string.Create(CultureInfo.InvariantCulture, $"{bytes / 1048576.0:0.0} MiB");
+
+    /// <summary>Drains the member, or puts it back into service. Returns the exit code.</summary>
+    public async Task<int> RunAsync(bool undo, bool wait, CancellationToken cancel)
+    {
+        if (!Mark(isDraining: !undo)) return ExitCodes.Usage;
+        if (undo || !wait || member.Node.Role != NodeRole.Core)
+        {
+            session.Output.WriteLine($"{member.Id} is {(undo ? "back in service" : "draining")}. {_files.CopyAdvice(member.Node)}");
+            return ExitCodes.Ok;
+        }
+
+        if (await WaitAsync(cancel) is { } obstacle)
+        {
+            session.Say($"{member.Id} is marked as draining, but is not empty yet: {obstacle}. Run the command again to keep waiting.");
+            return ExitCodes.Failed;
+        }
+
+        session.Output.WriteLine($"{member.Id} is drained: it stores nothing and gets no work.");
+        return ExitCodes.Ok;
+    }
+
+    /// <summary>Sets <c>draining</c> in the member list. Returns false after printing errors.</summary>
+    public bool Mark(bool isDraining)
+    {
+        if (_files.Read(member.Node) is not { } list) return false;
+        var members = list.Members.Select(one => one.Id == member.Id ? one with { IsDraining = isDraining } : one);
+        _files.Write(member.Node, list with { Members = [.. members] });
+        return true;
+    }
+
+    /// <summary>Returns whether any core responds, whether the member's core does, and what it reports about the member.</summary>
+    public async Task<(bool DomainRuns, bool CoreRuns, MemberReport? Report)> LookAsync(CancellationToken cancel)
+    {
+        var reports = await ask(cancel);
+        var core = reports.FirstOrDefault(report => report.NodeId == member.Node.Id);
+        // A rejected peer can claim the same ID, and has no mode.
+        return (reports.Count > 0, core is not null, core?.Members.FirstOrDefault(one => one.Id == member.Id && one.Mode is not null));
+    }
+
+    /// <summary>Waits until the member is draining and empty. Returns null then, or the reason why it does not get there.</summary>
+    public async Task<string?> WaitAsync(CancellationToken cancel)
+    {
+        var (blocked, stalled, printed) = (new Stopwatch(), Stopwatch.StartNew(), new Stopwatch());
+        for (var least = long.MaxValue; ; await Task.Delay(_pause, cancel))
+        {
+            var (_, coreRuns, report) = await LookAsync(cancel);
+            if (report is { Mode: "draining", StoredBytes: null or 0 }) return null;
+            if (Obstacle(coreRuns, report) is { } obstacle)
+            {
+                blocked.Start();
+                if (blocked.Elapsed >= _forObstacle) return obstacle;
+                continue;
+            }
+
+            blocked.Reset();
+            if (report!.StoredBytes >= least)
+            {
+                if (stalled.Elapsed < _forProgress) continue;
+                return $"{Size(least)} are left, and {member.Node.Id} is not moving them; check its disk and log, and \"massif status\"";
+            }
+
+            least = report.StoredBytes!.Value;
+            stalled.Restart();
+            if (printed.IsRunning && printed.Elapsed < _pause * 10) continue;
+            printed.Restart();
+            session.Say($"Draining {member.Id}: {Size(least)} left ...");
+        }
+    }
+
+    private string? Obstacle(bool coreRuns, MemberReport? report) => report switch
+    {
+        _ when !coreRuns => $"{member.Node.Id} does not respond",
+        not { Mode: "draining" } =>
+            $"{member.Node.Id} has not read the change; if it runs elsewhere, copy {_files.ListOf(member.Node)} beside its node.yaml",
+        { Trouble: { } trouble } => $"{member.Id} is unavailable ({trouble})",
+        _ => null,
+    };
+}

@@ -1,0 +1,86 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Cli;
+using Massif.Contracts;
+
+namespace Massif.Integration.Tests.Cli;
+
+/// <summary>Draining and removing a member with a block in its data directory. The reports of its core are scripted.</summary>
+public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
+{
+    private readonly TemporaryDirectory _directory = new();
+    private readonly StringWriter _output = new();
+    private DomainSession _session = null!;
+
+    private MemberFiles Files => new(_session);
+
+    private string Block => Path.Combine(Files.DataOf("m1"), "block");
+
+    public async Task InitializeAsync()
+    {
+        Assert.Equal(0, (await CommandLineTests.Run("init", _directory["domain"])).Code);
+        var parse = new RootCommand().Parse("");
+        (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error) = (_output, _output);
+        _session = OperatorAccess.OpenSession(parse, _directory["domain"])!;
+        Assert.Equal(0, MemberChange.Add(_session, ["core1", "m1"], ["127.0.0.1"]));
+        await File.WriteAllTextAsync(Block, "events");
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    public void Dispose()
+    {
+        _output.Dispose();
+        _directory.Dispose();
+    }
+
+    [Fact]
+    public async Task A_member_with_blocks_is_drained_before_it_is_removed()
+    {
+        var left = 3;
+        var drain = Drain(() =>
+        {
+            Assert.True(File.Exists(Block));
+            return Files.Find("m1")!.Entry.IsDraining ? Report("draining", --left) : Report("active", left);
+        });
+        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, drain, force: false, default));
+        Assert.Equal((0, null, false), (left, Files.Find("m1"), Directory.Exists(Files.HomeOf("m1"))));
+        Assert.Contains("Draining m1: 2 bytes left", _output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(null, null, "core1 does not respond")]
+    [InlineData("active", null, "members.yaml beside its node.yaml")]
+    [InlineData("draining", "is unreachable", "m1 is unavailable (is unreachable)")]
+    [InlineData("draining", null, "core1 is not moving them")]
+    public async Task A_member_that_cannot_be_drained_is_removed_only_by_force(string? mode, string? trouble, string reason)
+    {
+        var drain = Drain(() => mode is null ? null : Report(mode, 5) with { Trouble = trouble });
+        Assert.Equal(1, await MemberRemoval.RemoveAsync(_session, drain, force: false, default));
+        Assert.Contains(reason, _output.ToString(), StringComparison.Ordinal);
+        Assert.NotNull(Files.Find("m1"));
+        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, drain, force: true, default));
+        Assert.Contains("core1 will abstain", _output.ToString(), StringComparison.Ordinal);
+        Assert.Null(Files.Find("m1"));
+        Assert.Equal([Block], Directory.GetFiles(Files.HomeOf("m1"), "*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task An_unused_member_is_drained_restored_and_removed_while_the_domain_is_down()
+    {
+        File.Delete(Block);
+        var drain = Drain(() => null);
+        Assert.Equal((0, true), (await drain.RunAsync(undo: false, wait: false, default), Files.Find("m1")!.Entry.IsDraining));
+        Assert.Equal((0, false), (await drain.RunAsync(undo: true, wait: true, default), Files.Find("m1")!.Entry.IsDraining));
+        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, drain, force: false, default));
+        Assert.False(Directory.Exists(Files.HomeOf("m1")));
+    }
+
+    private static MemberReport Report(string mode, long bytes) => new("m1") { Mode = mode, StoredBytes = bytes };
+
+    private MemberDrain Drain(Func<MemberReport?> report) => new(
+        _session,
+        Files.Find("m1")!,
+        _ => Task.FromResult<IReadOnlyList<ReplicaReport>>(report() is { } one ? [new() { NodeId = "core1", Members = [one] }] : []),
+        patience: 0.001);
+}
