@@ -44,6 +44,13 @@ public sealed class SystemdTests(Packages packages)
             """);
         await machine.RunAsync("grep -qz ^DOTNET_GCConserveMemory= /proc/$(systemctl show -P MainPID massif-edge@edge1)/environ");
 
+        // A member can write only its data directory, and the unit creates one that is missing.
+        await machine.RunAsync("""
+            systemctl stop massif-member@m1 && rm -r /etc/massif/members/m1/data && systemctl start massif-member@m1
+            inside="nsenter -t $(systemctl show -P MainPID massif-member@m1) -m setpriv --reuid=massif --regid=massif --clear-groups"
+            $inside test -w /etc/massif/members/m1/data && $inside test ! -w /etc/massif/members/m1
+            """);
+
         await machine.RebootAsync();
         await ExpectWorkingAsync(machine, units, "after-reboot");
 
