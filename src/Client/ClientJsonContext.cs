@@ -44,11 +44,12 @@ internal sealed partial class ClientJsonContext : JsonSerializerContext
         IEnumerable<object?>[] lists =
         [
             report.StreamTroubles, report.Warnings, report.Streams, report.Peers, report.Reasons, report.Evidence, report.Outputs,
-            report.Members, report.EdgeTroubles, report.Gaps,
+            report.Members, report.EdgeTroubles, report.Gaps, report.EdgeMembers,
         ];
         return report.Peers.Count <= PeersMax && report.Streams.Count <= StreamsMax && report.Members.Count <= PeersMax
-            && report.Gaps.Count <= StreamsMax
+            && report.Gaps.Count <= StreamsMax && report.EdgeMembers.Count <= StreamsMax
             && Array.TrueForAll(lists, list => !list.Contains(null))
+            && report.EdgeMembers.All(one => one is { Edge: not null, Member: not null })
             && report.Streams.All(stream => !stream.Chain.Contains(null));
     }
 

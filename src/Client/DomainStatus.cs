@@ -70,6 +70,9 @@ public sealed record DomainStatus(
     /// <summary>Gets which edges do not block what they should, as f+1 replicas heard from them. The warnings have them, too.</summary>
     public IReadOnlyList<EdgeTroubleReport> EdgeTroubles { get; init; } = [];
 
+    /// <summary>Gets the members of the cores and edges.</summary>
+    public IReadOnlyList<MemberStatus> Members { get; init; } = [];
+
     /// <summary>Returns the status as one JSON object with snake_case names.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, ClientJsonContext.Readable.DomainStatus);
 }

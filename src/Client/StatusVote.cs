@@ -42,6 +42,7 @@ internal static class StatusVote
                 .. edges.Select(one => $"{one.Edge} cannot enforce blocks: {one.Reason}"),
             ],
             EdgeTroubles = edges,
+            Members = MemberStatus.Of(judged, options.OneCorrect),
             FeatureLevel = features?.ActiveLevel,
         };
     }

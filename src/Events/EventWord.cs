@@ -135,6 +135,9 @@ public static class EventActions
     /// <summary>Gets the word for an edge that does not block what it should, or does so again (<see cref="BlockingReport"/>).</summary>
     public static EventWord BlockingChanged { get; } = EventWord.Of("blocking_changed");
 
+    /// <summary>Gets the word for the state of an edge's members and partner (<see cref="EdgeStatusReport"/>).</summary>
+    public static EventWord StatusReported { get; } = EventWord.Of("status_reported");
+
     /// <summary>Gets the word for what became of a command at an edge (<see cref="CommandReport"/>).</summary>
     public static EventWord Command { get; } = EventWord.Of("command");
 }

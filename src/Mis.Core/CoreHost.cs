@@ -53,6 +53,7 @@ public sealed class CoreHost
     private readonly DomainDescription _domain;
     private readonly ReplicaParts _parts;
     private readonly Replica _replica;
+    private readonly EdgeStatuses _edges;
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <param name="parts">Links, disk, keys and the other parts.</param>
@@ -65,11 +66,13 @@ public sealed class CoreHost
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(rules);
         (_domain, _parts) = (parts.Domain, parts);
+        _edges = new(parts.Domain);
         Deliveries = new(parts.Domain);
         var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
         Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch);
         State = new(parts.Domain, rules, Feed, parts.Counters);
         _replica = new(parts, Deliveries, State, Feed, now);
+        Deliveries.Delivered += _edges.Take;
         if (hasArchive) Pacer = new(_replica, Feed, feedLimit);
     }
 
@@ -171,6 +174,7 @@ public sealed class CoreHost
         var tips = new List<StreamTip>();
         _replica.Core.CopyTips(tips);
         var points = Math.Max(ChainPointsMin, ChainPointsMax / Math.Max(1, tips.Count));
+        var linked = _domain.Edges.Where(edge => _parts.Links.IsUp(edge.Index)).ToList();
         return new()
         {
             NodeId = _domain[_parts.Self].Id,
@@ -193,9 +197,12 @@ public sealed class CoreHost
                 .. _replica.Voters.Health.Warnings,
                 .. Correlation.Clocks.Warnings,
                 .. _domain.Edges.Select(PairWarning).OfType<string>(),
+                // The last report of a machine without a link is out of date.
+                .. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) == 0).SelectMany(_edges.PairWarningsOf),
                 .. Pacer?.IsLimiting == true ? [ArchivesLag] : Array.Empty<string>(),
             ],
             EdgeTroubles = [.. EdgeTroubles.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
+            EdgeMembers = [.. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) != 1).SelectMany(_edges.MembersOf)],
             Streams = [.. tips.Select(tip => StreamOf(tip, points))
                 .OrderBy(s => s.Edge, StringComparer.Ordinal).ThenBy(s => s.Class).ThenBy(s => s.Incarnation)],
             Peers = [.. _domain.Members.Where(node => node.Index != _parts.Self).Select(PeerOf)],

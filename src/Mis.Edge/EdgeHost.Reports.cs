@@ -14,6 +14,29 @@ namespace Massif.Mis.Edge;
 /// <content>Events that the edge makes itself: about its state, its sources, its clock and commands.</content>
 public sealed partial class EdgeHost
 {
+    private readonly StatusSchedule _status = new();
+
+    /// <summary>Gets or sets the source of the members' states, which the edge reports to the cores; null if it has no members.</summary>
+    public Func<IReadOnlyList<MemberReport>>? MemberReports { get; set; }
+
+    private void ReportStatus(in ClockReading now)
+    {
+        if ((_pair is null && MemberReports is null) || now.Now < _status.NextCheck) return;
+        foreach (var report in _status.Check(Source.Machine ?? 0, _pair?.Warning, MemberReports?.Invoke() ?? [], now.Now))
+        {
+            var message = report switch
+            {
+                { Members: > 0 } => $"member {report.Id}: {(report.Trouble.Length > 0 ? report.Trouble : report.Mode)}",
+                { PairTrouble.Length: > 0 } => report.PairTrouble,
+                _ => "no members, and no trouble with a partner",
+            };
+            _internal.Fill(_draft, EventActions.StatusReported, message, Read(now));
+            report.AddTo(_draft);
+            _internalEvents.Add();
+            Add(now);
+        }
+    }
+
     private void Report(EventWord action, string message, in ClockReading now, long? lost = null)
     {
         _internal.Fill(_draft, action, message, Read(now));

@@ -145,7 +145,9 @@ public sealed partial class EdgeHost : IInputHost
         Instant.Earlier(Instant.Earlier(_lookForRoom, _pipeline?.NextRelease), Instant.Earlier(_sources.NextCheck, _probes?.NextDeadline)),
         Instant.Earlier(
             Instant.Earlier(_streams.Bulk.NextDeadline, _streams.Urgent?.NextDeadline),
-            Instant.Earlier(Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline), Agents.NextCheck)));
+            Instant.Earlier(
+                Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline),
+                Instant.Earlier(Agents.NextCheck, _status.NextCheck))));
 
     /// <summary>Adds the memory that senders and the bus can make the edge use.</summary>
     public void AddTo(MemoryBound bound)
@@ -232,6 +234,7 @@ public sealed partial class EdgeHost : IInputHost
         foreach (var source in Copies) source.EndTurn(now);
         _pair?.EndTurn(now);
         while (_pair?.TakeNews() is { } news) Report(EventActions.PairChanged, news, now);
+        ReportStatus(now);
         _holding.Value = Source.IsHoldingBack ? 1 : 0;
         _sources.Listen(Accepts, now.Now);
         // Room on the disk comes without an input, and while senders wait there may be no other.
@@ -310,6 +313,7 @@ public sealed partial class EdgeHost : IInputHost
         }
 
         if (input.Kind == HostInputKind.LinkUp) _commands.OnLinkChange(now.Now);
+        if (input.Kind == HostInputKind.LinkUp) _status.OnLinkUp();
         foreach (var source in _streams.All.Select(stream => stream.Source).Concat(Copies))
         {
             switch (input.Kind)

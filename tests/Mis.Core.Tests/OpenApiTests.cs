@@ -168,6 +168,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
         AgreementTrouble = "none",
         Warnings = ["core4 lost its votes"],
         StreamTroubles = ["events of edge1 wait"],
+        EdgeMembers = [new("edge1", new("p1", "10.0.0.21:7950") { Mode = "active" })],
         EdgeTroubles = [new("edge1", "nft is missing")],
         Evidence = [new("SourceEquivocation", "edge1", "edge1/7/1", "00", "01", 1)],
         Gaps = [new("edge1", 0, 7, 1, 2)],

@@ -50,7 +50,8 @@ internal static class StatusCommand
         if (status is { Agreed: true, Trouble: not null }) verdict += ", but AN OUTPUT STANDS STILL";
         output.WriteLine(Output.Printable($"Domain {status.Domain}: {status.Replicas.Count} replicas, f = {status.Faults}: {verdict}"));
         if (status.Trouble is { } trouble) output.WriteLine(Output.Printable(trouble));
-        foreach (var warning in status.Warnings) output.WriteLine(Output.Printable($"WARNING: {warning}"));
+        foreach (var warning in status.Warnings.Concat(status.Members.SelectMany(member => member.Warnings())))
+            output.WriteLine(Output.Printable($"WARNING: {warning}"));
         if (status.FeatureLevel is { } level) output.WriteLine($"Feature level {Number(level)}{LevelHint(level)}");
         output.WriteLine();
         Replicas(status).Print(parse);
@@ -72,7 +73,7 @@ internal static class StatusCommand
             OutputTable.Of(status.Outputs).Print(parse);
         }
 
-        if (status.Replicas.Any(replica => replica.Report?.Members.Count > 0))
+        if (status.Members.Count > 0)
         {
             output.WriteLine();
             Members(status).Print(parse);
@@ -148,20 +149,19 @@ internal static class StatusCommand
 
     private static TextTable Members(DomainStatus status)
     {
-        var table = new TextTable("MEMBER", "OF", "ADDRESS", "STATE", "LOAD", "BATCHES", "NOTE");
-        foreach (var replica in status.Replicas)
+        var table = new TextTable("MEMBER", "OF", "ADDRESS", "STATE", "MODE", "LOAD", "BATCHES", "STORED", "NOTE");
+        foreach (var (node, member) in status.Members)
         {
-            foreach (var member in replica.Report?.Members ?? [])
-            {
-                table.Row(
-                    Output.Printable(member.Id),
-                    replica.Id,
-                    Output.Printable(member.Address),
-                    member.Trouble is null ? "helps" : "away",
-                    string.Create(CultureInfo.InvariantCulture, $"{member.Load} %"),
-                    Number(member.Batches),
-                    Output.Printable(member.Trouble ?? ""));
-            }
+            table.Row(
+                Output.Printable(member.Id),
+                Output.Printable(node),
+                Output.Printable(member.Address),
+                member.Trouble is null ? "up" : "away",
+                Output.Printable(member.Mode ?? "-"),
+                string.Create(CultureInfo.InvariantCulture, $"{member.Load} %"),
+                Number(member.Batches),
+                member.StoredBytes is { } stored ? Bytes(stored) : "-",
+                Output.Printable(member.Trouble ?? member.StoreTrouble ?? ""));
         }
 
         return table;

@@ -81,6 +81,9 @@ public sealed record ReplicaReport
     /// <summary>Gets its members, and those rejected in the last 30 s because their key is not in members.yaml.</summary>
     public IReadOnlyList<MemberReport> Members { get; init; } = [];
 
+    /// <summary>Gets the members of the connected edges, as these last reported them.</summary>
+    public IReadOnlyList<EdgeMemberReport> EdgeMembers { get; init; } = [];
+
     /// <summary>Gets the outputs.</summary>
     public IReadOnlyList<OutputReport> Outputs { get; init; } = [];
 
@@ -122,6 +125,11 @@ public sealed record MemberReport(string Id = "", string Address = "", string? T
     /// <summary>Gets the bytes of the archive that depend on it. Absent if its node has no archive.</summary>
     public long? StoredBytes { get; init; }
 }
+
+/// <summary>A member of an edge.</summary>
+/// <param name="Edge">ID of the edge.</param>
+/// <param name="Member">Its state. Load and batches are up to a minute old.</param>
+public sealed record EdgeMemberReport(string Edge, MemberReport Member);
 
 /// <summary>An output as one core sees it.</summary>
 /// <param name="Name">Its name.</param>

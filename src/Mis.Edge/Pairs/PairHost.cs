@@ -174,7 +174,7 @@ internal sealed class PairHost
         (_together.Value, _waiting.Value) = (_watch.IsTogether ? 1 : 0, waiting);
         var standing = Standing();
         if (standing != _standing) Report(_standing = standing!, isTrouble: !_watch.IsTogether);
-        Warning = _watch.IsTogether ? null : standing;
+        Warning = !_watch.IsTogether ? standing : _pair.Partner.IsUnreachable ? $"{Other} is unreachable" : null;
         if (_watch.IsTogether != _wasTogether)
         {
             _wasTogether = _watch.IsTogether;

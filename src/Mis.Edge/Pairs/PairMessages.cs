@@ -22,6 +22,9 @@ public enum PairMessageKind : byte
 /// <summary>The connection to the other machine.</summary>
 public interface IPartner
 {
+    /// <summary>Gets whether the cluster's failure detector finds the other machine unreachable. It only affects warnings.</summary>
+    bool IsUnreachable => false;
+
     /// <summary>
     /// Sends a message, or drops it if there is no connection or no room. It never waits. Messages arrive in order or not at all.
     /// </summary>

@@ -19,6 +19,8 @@ internal static class DomainFindings
         foreach (var replica in status.Replicas) found.AddRange(Of(replica, alarms, tolerated, now));
         found.AddRange(
             status.Warnings.Select(warning => new Finding("warn", warning, "Reported by f + 1 replicas.", "Fix this soon.", "/map")));
+        found.AddRange(status.Members.SelectMany(member => member.Warnings().Select(warning => new Finding(
+            "warn", $"A member of {member.Node} needs attention", Sentence(warning), "Check its machine and its log.", "/map"))));
         found.AddRange(Unlinked(status));
         return [.. found.OrderBy(one => one.Kind == "bad" ? 0 : 1)];
     }

@@ -1,0 +1,50 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Wire;
+
+namespace Massif.Mis.Core;
+
+/// <summary>What the edges last reported about their members and partners. An edge can lie only about itself.</summary>
+/// <remarks>This is no part of the replicated state, so it works at every feature level. Edges repeat their reports.</remarks>
+internal sealed class EdgeStatuses(DomainDescription domain)
+{
+    private readonly BatchUnpacker _unpacker = new();
+    private readonly SortedDictionary<(ushort Edge, long Machine, long Index), EdgeStatusReport> _reports = [];
+
+    /// <summary>Reads the reports in a delivered batch.</summary>
+    public void Take(BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        payload = PackedBatch.ReadableAt(domain.FeatureLevel, payload, header.UnpackedLength);
+        if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
+        if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
+        var edge = header.Instance.Stream.Source;
+        foreach (var one in events)
+        {
+            if (one.Parser == EventParser.Internal && one.Action.SequenceEqual("started"u8)) Forget(key => key.Edge == edge);
+            if (EdgeStatusReport.Read(one) is not { } report) continue;
+            if (report.Index == 0) Forget(key => key.Edge == edge && key.Machine == report.Machine && key.Index >= report.Members);
+            _reports[(edge, report.Machine, report.Index)] = report;
+        }
+    }
+
+    /// <summary>Returns the members of an edge.</summary>
+    public IEnumerable<EdgeMemberReport> MembersOf(DomainNode edge) => Of(edge).Where(report => report.Index < report.Members)
+        .Select(report => new EdgeMemberReport(
+            edge.Id,
+            new(report.Id, report.Address, OrNull(report.Trouble), (int)report.Load, report.Batches) { Mode = OrNull(report.Mode) }));
+
+    /// <summary>Returns why the machines of an edge do not work together, as each of them reports it.</summary>
+    public IEnumerable<string> PairWarningsOf(DomainNode edge) => Of(edge).Where(report => report is { Index: 0, PairTrouble.Length: > 0 })
+        .Select(report => FormattableString.Invariant($"machine {report.Machine} of {edge.Id} reports: {report.PairTrouble}"));
+
+    private static string? OrNull(string text) => text.Length == 0 ? null : text;
+
+    private IEnumerable<EdgeStatusReport> Of(DomainNode edge) =>
+        _reports.Where(entry => entry.Key.Edge == edge.Index.Value).Select(entry => entry.Value);
+
+    private void Forget(Func<(ushort Edge, long Machine, long Index), bool> which)
+    {
+        foreach (var key in _reports.Keys.Where(which).ToList()) _reports.Remove(key);
+    }
+}
