@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Integration.Tests.Cli;
 using Xunit.Abstractions;
@@ -8,31 +6,47 @@ using Xunit.Abstractions;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>
-/// core1 has two members on machines of their own. While attacks go on, members are killed and frozen, their links are cut, and core1 is
-/// killed, all at random. Its alarms are those of core2, which has no members. MASSIF_MEMBER_FAULTS sets the number of faults,
-/// MASSIF_FAULT_SEED which ones.
+/// core1 and edge1 have two members each, and edge1 has a partner, all in network namespaces. Under load they are killed, frozen and cut
+/// off, and core1 is killed, all at random. MASSIF_MEMBER_FAULTS sets the number of faults, MASSIF_FAULT_SEED which ones.
 /// </summary>
 [Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 [Trait(Tier.Name, Tier.Deep)]
-public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime
+public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime, IDisposable
 {
-    private const int HealthyAfter = 20; // Faults. Then all is repaired, and both members must help again.
-    private static readonly TimeSpan PauseOfAttackers = TimeSpan.FromMilliseconds(100);
+    private const int HealthyAfter = 20; // Faults. Then everything is repaired, and all members must work again.
+    private const string PairCut = "of edge1 reports";
+    private static readonly TimeSpan BeyondRemoval = TimeSpan.FromSeconds(20); // The cluster removes a member after about 16 s.
     private readonly int _faults = Setting("MASSIF_MEMBER_FAULTS", 100);
     private readonly int _seed = Setting("MASSIF_FAULT_SEED", Random.Shared.Next(10_000));
     private readonly List<string> _past = [];
-    private readonly List<Member> _members = [];
-    private Task _attacks = Task.CompletedTask;
-    private volatile bool _isOver;
-    private volatile int _attackers;
+    private readonly List<Victim> _victims = [];
+    private readonly OwnNetwork _network = new();
+    private LiveDomain? _domain;
 
-    private LiveDomain It { get; } = new();
+    private enum Fault
+    {
+        Kill,
+        Freeze,
+        Cut,
+    }
+
+    private LiveDomain It => _domain!;
 
     private string Past => $"MASSIF_FAULT_SEED={_seed}: {string.Join(", ", _past)}";
 
     public async Task InitializeAsync()
     {
+        await _network.StartAsync();
+        _domain = new(options => options with { Address = OwnNetwork.Here, Relays = 0 });
+        var machine = await _network.AddAsync();
+        await RunAsync("add", "partner", "edge1", "--address", $"1={OwnNetwork.AlsoHere}", "--address", $"2={machine.Address}");
+        var file = Path.Combine(It.Home, "partners", "edge1", "node.yaml");
+        File.WriteAllText(file, File.ReadAllText(file).Replace($"{OwnNetwork.Here}:", $"{machine.Address}:", StringComparison.Ordinal));
+        // A cut separates the partner only from machine 1: it still reaches the cores.
+        _victims.Add(new(
+            "partner", () => new(It.At("partner.log"), ["edge", "-c", file], machine.Enter),
+            isCut => machine.SetCutAsync(isCut, OwnNetwork.AlsoHere)));
         It.StartProcess("core1");
         await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id).Where(id => id != "core1"));
         await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
@@ -40,43 +54,52 @@ public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        _isOver = true;
-        foreach (var member in _members) member.Dispose();
-        await It.DisposeAsync();
+        foreach (var victim in _victims) victim.Dispose();
+        if (_domain is not null) await _domain.DisposeAsync();
+    }
+
+    public void Dispose() => _network.Dispose();
+
+    [ToolFact("ip", asRoot: true)]
+    public async Task The_status_shows_a_cut_between_the_machines_of_a_pair_while_both_reach_the_cores()
+    {
+        await HealthyAsync();
+        await _victims[0].BreakAsync(Fault.Cut);
+        await StatusAsync(status => status.Warnings.Count(warning => warning.Contains(PairCut, StringComparison.Ordinal)) == 2);
+        await HealthyAsync();
     }
 
     [ToolFact("ip", asRoot: true)]
-    public async Task Alarms_are_those_of_a_core_without_members()
+    public async Task Nothing_is_lost_and_every_member_returns_by_itself()
     {
         output.WriteLine($"MASSIF_FAULT_SEED={_seed}");
-        await AddMembersAsync();
+        foreach (var (node, id) in new[] { ("core1", "m1"), ("core1", "m2"), ("edge1", "p1"), ("edge1", "p2") })
+        {
+            var machine = await _network.AddAsync();
+            await RunAsync("add", "member", node, id, "--address", machine.Address);
+            string[] arguments = ["member", "-c", Path.Combine(It.Home, "members", id, "member.yaml")];
+            _victims.Add(new(id, () => new(It.At($"{id}.log"), arguments, machine.Enter), machine.SetCutAsync));
+        }
+
+        await using var load = new AttackLoad(It);
         await HealthyAsync();
-        _attacks = AttackAsync();
         var random = new Random(_seed);
         while (_past.Count < _faults)
         {
             var faults = _past.Count;
             await ChangeAsync(random);
-            if (_past.Count > faults && _past.Count % HealthyAfter == 0) await HealthyAsync();
-            await Task.Delay(random.Next(200)); // Faults need no rhythm.
+            await Task.Delay(random.Next(600)); // Faults need no rhythm.
+            if (_past.Count == faults || _past.Count % HealthyAfter != 0) continue;
+            if (_past.Count % (2 * HealthyAfter) != 0) await Task.Delay(BeyondRemoval);
+            await HealthyAsync();
         }
 
         await HealthyAsync();
-        _isOver = true;
-        await _attacks;
-        List<AlarmInfo> helped = [], alone = [];
-        await Wait.UntilAsync(
-            async () =>
-            {
-                (helped, alone) = (await AlarmsAsync("core1"), await AlarmsAsync("core2"));
-                return Attacks(helped) >= _attackers && Attacks(alone) >= _attackers;
-            },
-            () => $"{_attackers} attacks, core1 has alarms of {Attacks(helped)}, core2 of {Attacks(alone)}. {Past}");
-        Assert.Equal((_attackers, _attackers), (Attacks(helped), Attacks(alone)));
-        var both = Math.Min(helped.Count, alone.Count); // A later revision may have reached only one of them yet.
-        Assert.Equal(alone.Take(both).Select(alarm => alarm.Json), helped.Take(both).Select(alarm => alarm.Json));
-        output.WriteLine($"{_attackers} attacks. {Past}");
+        await load.CheckAsync(Past);
     }
+
+    private static int Setting(string name, int standard) =>
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : standard;
 
     /// <summary>Breaks something that works, or repairs something that does not. So faults overlap.</summary>
     private async Task ChangeAsync(Random random)
@@ -89,90 +112,48 @@ public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime
             return;
         }
 
-        var member = _members[random.Next(_members.Count)];
+        var victim = _victims[random.Next(_victims.Count)];
         var fault = random.Next(8) switch { < 2 => Fault.Kill, < 5 => Fault.Freeze, _ => Fault.Cut };
-        if (fault == Fault.Cut ? member.IsCut : member.Process is null || member.IsFrozen) await member.RepairAsync(fault);
-        else _past.Add(await member.BreakAsync(fault));
+        if (fault == Fault.Cut ? victim.IsCut : victim.Process is null || victim.IsFrozen) await victim.RepairAsync(fault);
+        else _past.Add(await victim.BreakAsync(fault));
     }
 
-    /// <summary>Repairs everything and waits until both members find matches again.</summary>
+    /// <summary>Repairs everything, and waits until the pair is together and all members are available.</summary>
     private async Task HealthyAsync()
     {
-        foreach (var member in _members) await member.RepairAsync();
+        foreach (var victim in _victims)
+        {
+            await victim.RepairAsync(Fault.Cut);
+            await victim.RepairAsync(Fault.Kill);
+        }
+
+        await It.MetricAsync("edge1", metrics => (int)metrics.Sum("massif_pair_together") == 1, $"the pair is not together. {Past}");
         var before = new Dictionary<string, long>();
-        var seen = "";
-        await Wait.UntilAsync(
-            async () =>
-            {
-                var status = await It.Client.GetStatusAsync(CancellationToken.None);
-                var members = status.Replicas[0].Report?.Members ?? [];
-                seen = string.Join(", ", members);
-                foreach (var member in members) before.TryAdd(member.Id, member.Batches);
-                return members.Count == _members.Count
-                    && members.All(member => member.Trouble is null && (_attackers == 0 || member.Batches > before[member.Id]));
-            },
-            () => $"core1 says: {seen}. {Past}");
-    }
-
-    private async Task AddMembersAsync()
-    {
-        File.WriteAllText(
-            Path.Combine(It.Home, "nodes", "core1", "members.yaml"), $"listen: {OwnMachine.Here}:7949\nmembers: []\n");
-        foreach (var id in new[] { "m1", "m2" })
+        await StatusAsync(status =>
         {
-            var machine = await OwnMachine.CreateAsync(_members.Count + 1);
-            _members.Add(new(id, machine, It));
-            var (code, said, error) = await CommandLineTests.Run(
-                ["domain", "add", "member", "core1", id, "--address", machine.Address, "--domain", It.Home, "--yes"]);
-            Assert.True(code == 0, said + error);
-        }
+            // An edge reports its counters only once a minute, so progress is required only of the members of the core.
+            foreach (var (node, member) in status.Members) before.TryAdd(member.Id, node == "core1" ? member.Batches : -1);
+            return status.Members.Count == _victims.Count - 1
+                && status.Members.All(one => one.Member.Trouble is null && one.Member.Batches > before[one.Member.Id])
+                && !status.Warnings.Any(warning => warning.Contains("machine", StringComparison.Ordinal));
+        });
     }
 
-    /// <summary>Sends one attack after another, each from an address of its own and over a connection of its own.</summary>
-    private async Task AttackAsync()
+    private Task StatusAsync(Func<DomainStatus, bool> holds)
     {
-        while (!_isOver)
-        {
-            var number = _attackers++;
-            await Senders.SendAsync(
-                It.Listener("syslog-tcp"), Senders.BruteForce($"198.51.{100 + (number / 250)}.{number % 250}")).WaitAsync(Wait.Hang);
-            await Task.Delay(PauseOfAttackers);
-        }
+        DomainStatus? seen = null;
+        return Wait.UntilAsync(
+            async () => holds(seen = await It.Client.GetStatusAsync(CancellationToken.None)),
+            () => $"{string.Join(", ", seen!.Members)}. Warnings: {string.Join("; ", seen.Warnings)}. {Past}");
     }
 
-    private static int Attacks(List<AlarmInfo> alarms) =>
-        alarms.Count(alarm => alarm.Revision == 1 && alarm.Rule != BuiltInRule.NodeDown.Id); // core1 can be down for long.
-
-    /// <summary>Returns all alarms of one core, with each revision, in their order.</summary>
-    private async Task<List<AlarmInfo>> AlarmsAsync(string core)
+    private async Task RunAsync(params string[] arguments)
     {
-        using var handler = new HttpClientHandler { ServerCertificateCustomValidationCallback = (_, _, _, _) => true };
-        handler.ClientCertificates.Add(It.Options.Certificate);
-        using var http = new HttpClient(handler);
-        var api = It.Options.Replicas.Single(replica => replica.Id == core);
-        var (all, next) = (new List<AlarmInfo>(), 0L);
-        while (true)
-        {
-            using var page = JsonDocument.Parse(
-                await http.GetStringAsync(new Uri($"https://{api.Host}:{api.Port}/v1/alarms?after={next}")));
-            var alarms = page.RootElement.GetProperty("alarms");
-            if (alarms.GetArrayLength() == 0) return all;
-            all.AddRange(alarms.EnumerateArray().Select(alarm => AlarmInfo.Parse(alarm.GetProperty("alarm").GetRawText())));
-            next = page.RootElement.GetProperty("next").GetInt64();
-        }
+        var (code, said, error) = await CommandLineTests.Run(["domain", .. arguments, "--domain", It.Home, "--yes"]);
+        Assert.True(code == 0, said + error);
     }
 
-    private static int Setting(string name, int standard) =>
-        Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : standard;
-
-    private enum Fault
-    {
-        Kill,
-        Freeze,
-        Cut,
-    }
-
-    private sealed class Member(string id, OwnMachine machine, LiveDomain domain) : IDisposable
+    private sealed class Victim(string id, Func<TestProcess> start, Func<bool, Task> setCut) : IDisposable
     {
         public TestProcess? Process { get; private set; }
 
@@ -182,41 +163,28 @@ public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime
 
         public async Task<string> BreakAsync(Fault fault)
         {
-            if (fault == Fault.Cut) await machine.CutAsync();
+            if (fault == Fault.Cut) await setCut(true);
             else if (fault == Fault.Freeze) Process!.Freeze();
-            else Kill();
+            else Dispose();
             (IsFrozen, IsCut) = (IsFrozen || fault == Fault.Freeze, IsCut || fault == Fault.Cut);
             return $"{fault} {id}";
-        }
-
-        public async Task RepairAsync()
-        {
-            await RepairAsync(Fault.Cut);
-            await RepairAsync(Fault.Kill);
         }
 
         public async Task RepairAsync(Fault fault)
         {
             if (fault == Fault.Cut)
             {
-                await machine.ConnectAsync();
+                if (IsCut) await setCut(false);
                 IsCut = false;
                 return;
             }
 
             if (IsFrozen) Process!.Resume();
             IsFrozen = false;
-            Process ??= new(
-                domain.At($"{id}.log"), ["member", "-c", Path.Combine(domain.Home, "members", id, "member.yaml")], machine.Enter);
+            Process ??= start();
         }
 
         public void Dispose()
-        {
-            Kill();
-            machine.Dispose();
-        }
-
-        private void Kill()
         {
             Process?.Dispose();
             Process = null;
