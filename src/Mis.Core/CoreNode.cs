@@ -85,7 +85,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             var model = new CoreReadModel(
                 node._runtime.AskAsync, node._host.Feed, config.Domain, config.Options.Descriptions, version)
             {
-                Members = () => node._members.Reports,
+                Members = () => [.. node._members.Reports.Select(member => node._archive?.WithStoredBytes(member) ?? member)],
                 Features = node.Features,
             };
             if (config.Options.Core!.Archive is { } settings)
@@ -93,6 +93,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                 var archive = node._archive = new(model, settings, TimeProvider.System, logger)
                 {
                     FeatureLevel = config.Domain.FeatureLevel,
+                    Members = node._members,
                     OnProgress = model.ReportArchivedAsync,
                     IsLimiting = () => node._host.Pacer!.IsLimiting,
                 };

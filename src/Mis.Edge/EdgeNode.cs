@@ -9,6 +9,7 @@ using Massif.Mis.Edge.Pairs;
 using Massif.Reb.Links;
 using Massif.Reb.Source;
 using Massif.Storage;
+using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge;
@@ -59,6 +60,7 @@ public sealed partial class EdgeNode : INode
         var membersFile = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config.Options.File))!, MemberList.FileName);
         _members = new(membersFile, config.Options.Id, () => config.Identity.Certificate, EdgeMember.Build, logger);
         _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints, _members);
+        _host.MemberReports = () => _members.Reports;
         _sources = new(_runtime, config.Options.DataDirectory, logger);
         _sources.Restore(_host);
         var hold = new HoldLog(logger);
@@ -98,8 +100,7 @@ public sealed partial class EdgeNode : INode
             node._runtime.Start(node._sources.Service);
             if (node._parsers.Service is { } watch) node._runtime.Start(watch);
             var pages = node._sources.Pages.Concat(node._parsers.Pages).ToDictionary();
-            await node._runtime.ServeMetricsAsync(
-                () => node._inputs.Metrics().Concat(node._sources.Metrics()).Concat(node._members.Metrics()), node.Trouble, pages, node.Warning);
+            await node._runtime.ServeMetricsAsync(node.Metrics, node.Trouble, pages, node.Warning);
             return node;
         }
         catch
@@ -185,6 +186,8 @@ public sealed partial class EdgeNode : INode
         EventName = "unknown_channel",
         Message = "channel {Channel} was removed from the domain; events keep the name, but remove it from node.yaml before restarting")]
     private static partial void LogUnknownChannel(ILogger logger, string channel);
+
+    private IEnumerable<Metric> Metrics() => [.. _inputs.Metrics(), .. _sources.Metrics(), .. _members.Metrics(), .. _pair?.Metrics() ?? []];
 
     private string? Warning()
     {

@@ -5,11 +5,12 @@ using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Members;
+using Massif.Mis.Edge.Members;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif member</c>: helps a core to correlate, until SIGTERM or Ctrl-C.</summary>
+/// <summary><c>massif member</c>: runs a member of a core or an edge, until SIGTERM or Ctrl-C.</summary>
 internal static partial class MemberCommand
 {
     /// <summary>Makes the command.</summary>
@@ -19,8 +20,8 @@ internal static partial class MemberCommand
         var withInput = NodeCommands.StopWithInputOption();
         var command = new NodeCommands.NodeCommand(
             "member",
-            "Run a member that evaluates rules for a core. Members are optional; without them, the core matches events against rules " +
-            "itself. Create one with \"massif domain add member CORE ID --address HOST\".\n\n" +
+            "Run a member of a core or an edge. A core's members match rules and hold its archive, and an edge's members parse. Members " +
+            "are optional. Create one with \"massif domain add member NODE ID --address HOST\".\n\n" +
             $"{ExitCodes.OfNodes}")
         {
             file, withInput,
@@ -59,7 +60,9 @@ internal static partial class MemberCommand
     }
 
     private static INode Start(MemberOptions options, X509Certificate2 certificate, string file, ILogger logger) =>
-        CoreMember.Start(options, certificate, MemberOptions.DataDirectoryOf(file), logger);
+        options.Role == NodeRole.Edge
+            ? EdgeMember.Start(options, certificate, logger)
+            : CoreMember.Start(options, certificate, MemberOptions.DataDirectoryOf(file), logger);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "member {Id} of {Core} runs as process {ProcessId}")]
     private static partial void LogStarted(ILogger logger, string id, string core, int processId);

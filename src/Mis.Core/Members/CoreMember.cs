@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Hosting;
 using Massif.Hosting.Members;
+using Massif.Mis.Core.Search;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Members;
@@ -25,6 +26,6 @@ public static class CoreMember
     public static INode Start(MemberOptions options, X509Certificate2 certificate, string dataDirectory, ILogger logger)
     {
         CorePlatform.Require();
-        return MemberNode.Start(options, certificate, Build, new MatchWork(), null, logger);
+        return MemberNode.Start(options, certificate, Build, new MatchWork(), new MemberArchive(dataDirectory), logger);
     }
 }

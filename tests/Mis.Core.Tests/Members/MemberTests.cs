@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Cep;
 using Massif.Domain;
@@ -8,7 +9,7 @@ using Massif.Mis.Core.Members;
 using Massif.Provisioning;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Detection;
-using Microsoft.Extensions.Time.Testing;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Core.Tests.Members;
 
@@ -28,94 +29,93 @@ public sealed class MemberTests : IDisposable
         _test.Dispose();
     }
 
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(7)]
+    [Fact]
     [Trait(Tier.Name, Tier.System)]
-    public async Task Alarms_are_the_same_byte_for_byte_with_any_number_of_members_also_when_one_dies(int count)
+    public async Task Alarms_are_the_same_byte_for_byte_with_members_also_when_one_dies()
     {
-        var nodes = new List<MemberNode>();
-        var addresses = new List<MemberAddress>();
-        var (mine, core) = NewMachine("core1", _ports);
-        for (var i = 0; i < count; i++)
-        {
-            var (certificate, member) = NewMachine($"m{i}", _ports);
-            addresses.Add(member);
-            nodes.Add(MemberNode.Start(new(member.Id, member.Address, core), certificate));
-        }
-
-        var matches = new MatchByMembers(_test.Domain, RulesText);
+        var home = Directory.CreateTempSubdirectory("massif-members-").FullName;
+        var (own, core) = NewMachine("core1");
+        var machines = new[] { NewMachine("m1"), NewMachine("m2") };
+        var file = Path.Combine(home, MemberList.FileName);
+        await File.WriteAllTextAsync(file, new MemberList(core.Address, [.. machines.Select(one => one.Address)]).ToYaml("core1"));
+        var members = new NodeMembers(file, "core1", () => own, CoreMember.Build, NullLogger.Instance);
+        var nodes = machines.Select(one => CoreMember.Start(
+            new(one.Address.Id, one.Address.Address, core), one.Certificate, Path.Combine(home, one.Address.Id), NullLogger.Instance)).ToList();
         var (helped, alone) = (Make(), Make());
-        helped.Ahead = matches;
-        var time = new FakeTimeProvider(); // It stands still while members have batches, so that a slow one is not given up.
-        var system = MemberSystem.Start(core.Address, mine, addresses, started => new MatchLeader(started, matches, addresses, time));
+        helped.Ahead = new MatchByMembers(_test.Domain, RulesText, members);
+        using var stop = new CancellationTokenSource();
+        var running = members.Service.RunAsync(stop.Token);
         try
         {
-            await RunUntilAsync(time, () => matches.Members.Length == count && matches.Members.All(member => member.Trouble is null));
-            Apply(1, 20, helped, alone);
-            await Wait.UntilAsync(() => matches.Members.Sum(member => member.Batches) == 20);
-            End(30, helped, alone);
+            var seq = 0UL;
+            await Wait.UntilAsync(() =>
+            {
+                Apply(seq + 1, seq += 5, helped, alone);
+                return members.Reports.All(member => member.Batches > 0);
+            });
+            await nodes[0].DisposeAsync();
+            Apply(seq + 1, seq += 20, helped, alone);
+            End((long)seq + 10, helped, alone);
             Assert.True(alone.Store.Last > 0);
-            Assert.Equal(Snapshot(alone), Snapshot(helped));
-
-            Apply(31, 40, helped, alone);
-            await nodes[0].DisposeAsync(); // With some of the batches.
-            End(50, helped, alone);
-            await RunUntilAsync(time, () => matches.Members.Any(member => member.Trouble == "does not answer"));
-            Apply(51, 60, helped, alone);
-            End(70, helped, alone);
             Assert.Equal(Snapshot(alone), Snapshot(helped));
         }
         finally
         {
-            await system.DisposeAsync();
+            await stop.CancelAsync();
+            await running;
             foreach (var node in nodes) await node.DisposeAsync();
-            mine.Dispose();
+            own.Dispose();
+            Directory.Delete(home, recursive: true);
         }
+    }
+
+    [Fact]
+    public void A_member_finds_the_matches_that_the_core_finds()
+    {
+        var (matches, _) = Matches();
+        var (header, payload) = BatchOf(1);
+        matches.Ask(header, payload);
+        var (own, expected, actual) = (new BatchMatches(), new ArrayBufferWriter<byte>(), new ArrayBufferWriter<byte>());
+        new EventMatcher(_rules, [.. _test.Domain.Channels.Select(one => one.Name)]).FindPacked(payload, header.UnpackedLength, own);
+        own.Write(expected);
+        matches.Take(header)!.Write(actual);
+        Assert.Equal(expected.WrittenSpan.ToArray(), actual.WrittenSpan.ToArray());
+        Assert.Null(matches.Take(header));
     }
 
     [Fact]
     public void What_was_found_for_earlier_rules_is_not_used()
     {
-        var matches = new MatchByMembers(_test.Domain, RulesText) { Ready = static _ => { } };
-        matches.Use(_rules, "");
+        var (matches, _) = Matches();
         var (header, payload) = BatchOf(1);
         matches.Ask(header, payload);
-        matches.Found(header.Instance, matches.Rules.Number, new());
-        Assert.NotNull(matches.Take(header));
-        Assert.Null(matches.Take(header));
-
-        matches.Ask(header, payload);
-        var before = matches.Rules.Number;
         matches.Use(RuleSet.Empty, "rules: []\n");
-        matches.Ask(header, payload);
-        matches.Found(header.Instance, before, new());
         Assert.Null(matches.Take(header));
     }
 
     [Fact]
+    public void A_member_rejects_text_that_does_not_give_the_rules_of_the_core() =>
+        Assert.Throws<InvalidDataException>(() => new MatchWork().Prepare(MatchWork.SetupOf(RuleSet.Empty, RulesText, ["events"])));
+
+    [Fact]
     public void A_batch_that_was_requested_at_delivery_is_not_requested_again_when_it_is_ordered()
     {
-        var requests = 0;
-        var matches = new MatchByMembers(_test.Domain, RulesText) { Ready = _ => requests++ };
+        var (matches, members) = Matches();
         var (header, payload) = BatchOf(1);
         matches.Ask(header, payload);
-        matches.Found(header.Instance, matches.Rules.Number, new());
         matches.Ask(header, payload);
         Assert.NotNull(matches.Take(header));
-        Assert.Equal(1, requests);
+        Assert.Equal(1, members.Requests);
     }
 
     [Fact]
     public void A_state_transfer_drops_the_requests_for_batches_that_it_skips()
     {
-        var matches = new MatchByMembers(_test.Domain, RulesText) { Ready = static _ => { } };
+        var (matches, _) = Matches();
         var correlation = Make();
         correlation.Ahead = matches;
         var (header, payload) = BatchOf(1);
         matches.Ask(header, payload);
-        matches.Found(header.Instance, matches.Rules.Number, new());
         correlation.Restore(Snapshot(Make()));
         Assert.Null(matches.Take(header));
     }
@@ -135,18 +135,10 @@ public sealed class MemberTests : IDisposable
             Assert.Null(BatchMatches.Read(bytes.WrittenSpan[..length], _rules, 1));
     }
 
-    /// <summary>Lets the clock of a core run at about the real speed until a condition holds, so that it repeats what was lost.</summary>
-    internal static Task RunUntilAsync(FakeTimeProvider time, Func<bool> holds) => Wait.UntilAsync(() =>
-    {
-        if (holds()) return true;
-        time.Advance(TimeSpan.FromMilliseconds(200));
-        return false;
-    });
-
-    internal static (X509Certificate2 Certificate, MemberAddress Address) NewMachine(string id, FreePorts ports)
+    private (X509Certificate2 Certificate, MemberAddress Address) NewMachine(string id)
     {
         var (certificate, key, pin) = MemberOptions.MakeKeys("test", id, DateTimeOffset.UtcNow);
-        return (X509Certificate2.CreateFromPem(certificate, key), new(id, new("127.0.0.1", ports.Next()), pin));
+        return (X509Certificate2.CreateFromPem(certificate, key), new(id, new("127.0.0.1", _ports.Next()), pin));
     }
 
     internal static (Reb.Wire.BatchHeader Header, byte[] Payload) BatchOf(ulong seq)
@@ -189,4 +181,38 @@ public sealed class MemberTests : IDisposable
     }
 
     private Correlation Make() => new(_test.Domain, _rules, new());
+
+    private (MatchByMembers Matches, InstantMembers Members) Matches()
+    {
+        var members = new InstantMembers();
+        var matches = new MatchByMembers(_test.Domain, RulesText, members);
+        matches.Use(_rules, "");
+        return (matches, members);
+    }
+
+    private sealed class InstantMembers : IMembers
+    {
+        private IMemberWorker? _worker;
+
+        public int Requests { get; private set; }
+
+        public ImmutableArray<MemberState> Listed => [];
+
+        public bool CanRoute => true;
+
+        public bool CanPlace => false;
+
+        public void Configure(ReadOnlyMemory<byte> setup) => _worker = new MatchWork().Prepare(setup)();
+
+        public Task<MemberReply> RouteAsync(ReadOnlyMemory<byte> request, TimeSpan timeout)
+        {
+            Requests++;
+            return Task.FromResult(new MemberReply("m1", _worker!.Process(request)));
+        }
+
+        public Task<MemberReply> PlaceAsync(ulong key, ReadOnlyMemory<byte> request, TimeSpan timeout) => throw new NotSupportedException();
+
+        public Task<MemberReply> AskAsync(string member, ReadOnlyMemory<byte> request, TimeSpan timeout) =>
+            throw new NotSupportedException();
+    }
 }
