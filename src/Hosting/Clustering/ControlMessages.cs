@@ -26,8 +26,14 @@ internal sealed record PartnerInvitation(bool IsJoined) : IControlMessage;
 /// <param name="settings">Hyperion's settings, including its <c>allowed-types</c>.</param>
 public sealed class ControlSerializer(ExtendedActorSystem system, Config settings) : HyperionSerializer(system, settings)
 {
+    // When writing, Hyperion 0.12.2 looks up long type names in a list of short ones, so its allow-list rejects every type.
+    private readonly HyperionSerializer _writer = new(system);
+
     /// <summary>Gets the allow-list.</summary>
     internal static ImmutableArray<Type> Allowed { get; } = [typeof(MemberStatusReport), typeof(PartnerInvitation)];
+
+    /// <inheritdoc />
+    public override byte[] ToBinary(object obj) => _writer.ToBinary(obj);
 
     /// <inheritdoc />
     public override object FromBinary(byte[] bytes, Type type)
