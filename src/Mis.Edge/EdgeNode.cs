@@ -187,7 +187,8 @@ public sealed partial class EdgeNode : INode
         Message = "channel {Channel} was removed from the domain; events keep the name, but remove it from node.yaml before restarting")]
     private static partial void LogUnknownChannel(ILogger logger, string channel);
 
-    private IEnumerable<Metric> Metrics() => [.. _inputs.Metrics(), .. _sources.Metrics(), .. _members.Metrics(), .. _pair?.Metrics() ?? []];
+    private IEnumerable<Metric> Metrics() =>
+        [.. _inputs.Metrics(), .. _sources.Metrics(), .. _members.Metrics(), .. _pair?.Metrics() ?? []];
 
     private string? Warning()
     {

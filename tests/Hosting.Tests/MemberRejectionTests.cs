@@ -66,13 +66,14 @@ public sealed class MemberRejectionTests
         var request = new CertificateRequest("CN=stranger", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension(null, [$"http://{web.LocalEndpoint}/issuer.cer"]));
         var now = DateTimeOffset.UtcNow;
-        using var made = request.Create(new("CN=unknown"), X509SignatureGenerator.CreateForECDsa(key), now.AddDays(-1), now.AddDays(1), [1]);
+        using var made = request.Create(
+            new("CN=unknown"), X509SignatureGenerator.CreateForECDsa(key), now.AddDays(-1), now.AddDays(1), [1]);
         await using var cluster = new TestCluster();
         var listed = cluster.NewMachine("m1").Listed;
         cluster.List(listed);
         cluster.StartNode();
         cluster.StartMember(new(made.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem(), listed));
-        await cluster.UntilAsync(() => cluster.Log.Has("its key is not in members.yaml") && cluster.Log.Has("match the one in members.yaml"));
+        await cluster.UntilAsync(() => cluster.Log.Has("is not in members.yaml") && cluster.Log.Has("match the one in members.yaml"));
         Assert.False(web.Pending());
     }
 

@@ -45,7 +45,8 @@ public sealed class PairClusterTests
         public Running(TestCluster.Machine[] machines, int index, TestCluster.Lines log)
         {
             var (own, other) = (machines[index], machines[1 - index]);
-            Cluster = new(new(index + 1, own.Listed.Address, other.Listed, true), own.Certificate(), one => Heard = one.Number, () => { }, log);
+            Cluster = new(
+                new(index + 1, own.Listed.Address, other.Listed, true), own.Certificate(), one => Heard = one.Number, () => { }, log);
             _task = Task.Run(() => Cluster.RunAsync(_stop.Token));
         }
 

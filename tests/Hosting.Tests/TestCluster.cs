@@ -89,7 +89,8 @@ internal sealed class TestCluster : IAsyncDisposable
         return replies.SequenceEqual(expected);
     });
 
-    public Task RoutesAsync(params string[] expected) => RepliesAsync(_ => Node.RouteAsync("x"u8.ToArray(), TimeSpan.FromSeconds(5)), expected);
+    public Task RoutesAsync(params string[] expected) =>
+        RepliesAsync(_ => Node.RouteAsync("x"u8.ToArray(), TimeSpan.FromSeconds(5)), expected);
 
     public Task PlacesAsync(params string[] expected) =>
         RepliesAsync(key => Node.PlaceAsync(key, "x"u8.ToArray(), TimeSpan.FromSeconds(5)), expected);

@@ -91,7 +91,7 @@ internal sealed class PinnedEndpoint : IAsyncDisposable
     /// <summary>Gets or sets the ID of the cluster that this node has founded.</summary>
     public ulong Cluster { get; set; }
 
-    /// <summary>Gets or sets what runs an inbound connection, given its first frame. While it is null, such connections are closed.</summary>
+    /// <summary>Gets or sets what runs an inbound connection, given its first frame. While it is null, those are closed.</summary>
     public Func<Link, byte[], Task>? Inbound { get; set; }
 
     /// <summary>Gets or sets what is called when a connection of Akka.Remote has closed.</summary>

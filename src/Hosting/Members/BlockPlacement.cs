@@ -27,7 +27,12 @@ internal sealed class BlockPlacement(Func<Address, bool> canStore) : IActorSyste
     /// <param name="system">Its actor system.</param>
     /// <param name="store">The actor that gets the requests of the entities on this machine.</param>
     public Task<IActorRef> StartRegionAsync(ActorSystem system, IActorRef store) => ClusterSharding.Get(system).StartAsync(
-        "blocks", Props.Create(() => new Entity(store)), ClusterShardingSettings.Create(system), new Extractor(), this, PoisonPill.Instance);
+        "blocks",
+        Props.Create(() => new Entity(store)),
+        ClusterShardingSettings.Create(system),
+        new Extractor(),
+        this,
+        PoisonPill.Instance);
 
     /// <inheritdoc />
     public void Start(ActorSystem system) => ((IActorSystemDependentAllocationStrategy)_least).Start(system);
@@ -47,7 +52,8 @@ internal sealed class BlockPlacement(Func<Address, bool> canStore) : IActorSyste
     {
         _regions = [.. currentShardAllocations.Select(one => (one.Key.Path.Address, one.Value.Count > 0))];
         var usable = Usable(currentShardAllocations);
-        var misplaced = currentShardAllocations.Where(one => !usable.ContainsKey(one.Key)).SelectMany(one => one.Value).ToImmutableHashSet();
+        var misplaced = currentShardAllocations.Where(one => !usable.ContainsKey(one.Key))
+            .SelectMany(one => one.Value).ToImmutableHashSet();
         return misplaced.IsEmpty && usable.Count > 0
             ? _least.Rebalance(usable, rebalanceInProgress)
             : Task.FromResult<IImmutableSet<string>>(misplaced.Except(rebalanceInProgress));

@@ -7,7 +7,7 @@ internal sealed class LoadMeter
 {
     private (long At, TimeSpan Cpu, TimeSpan Host) _last = Read();
 
-    /// <summary>Returns the share of all processors that it used, or the busy time of its host thread if that is more, in percent.</summary>
+    /// <summary>Returns its share of all processors, or the busy time of its host thread if that is more, in percent.</summary>
     public int Take()
     {
         var (before, now) = (_last, Read());

@@ -22,7 +22,8 @@ public sealed partial class MemberNode : INode
     private readonly CancellationTokenSource _stop = new();
     private int _isDisposed;
 
-    private MemberNode(MemberOptions options, X509Certificate2 certificate, string build, IMemberWork work, IMemberStore? store, ILogger log)
+    private MemberNode(
+        MemberOptions options, X509Certificate2 certificate, string build, IMemberWork work, IMemberStore? store, ILogger log)
     {
         (_options, _certificate, _work, _store, _logger) = (options, certificate, work, store, log);
         _endpoint = new(EndpointRole.Member, options.Listen, () => certificate, build, [options.Node], new(MemberOptions.FileName, log));

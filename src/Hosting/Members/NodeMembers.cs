@@ -72,7 +72,7 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
     /// <summary>Returns the metrics; none for a node without <c>members.yaml</c>.</summary>
     public IEnumerable<Metric> Metrics() => _file.List is null ? [] :
     [
-        Metric.By("member", "massif_member_available", _views.Select(view => KeyValuePair.Create(view.Listed.Id, view.IsAvailable ? 1L : 0))),
+        Metric.By("member", "massif_member_available", _views.Select(one => KeyValuePair.Create(one.Listed.Id, one.IsAvailable ? 1L : 0))),
         Metric.By("outcome", "massif_member_requests_total", _requests.Outcomes),
         Metric.By("reason", "massif_member_link_rejected_total", _rejections.Counts),
     ];
@@ -204,7 +204,8 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
     private void OnSecond(PinnedEndpoint endpoint)
     {
         _cluster?.DownLost(_views);
-        foreach (var view in _views.Where(view => !view.IsAvailable && view.Probe.IsCompleted)) view.Probe = endpoint.ProbeAsync(view.Peer!);
+        foreach (var view in _views.Where(view => !view.IsAvailable && view.Probe.IsCompleted))
+            view.Probe = endpoint.ProbeAsync(view.Peer!);
         var loads = _views.Where(view => view.IsAvailable).ToLookup(view => view.Listed.IsSpare, view => view.Status?.Load ?? 0);
         var load = Math.Max(_load.Take(), (int)loads[false].DefaultIfEmpty().Average());
         _spares.OnSecond(_file.List!.SpareAbovePercent, load, loads[true].Sum());

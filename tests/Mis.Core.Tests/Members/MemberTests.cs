@@ -40,7 +40,8 @@ public sealed class MemberTests : IDisposable
         await File.WriteAllTextAsync(file, new MemberList(core.Address, [.. machines.Select(one => one.Address)]).ToYaml("core1"));
         var members = new NodeMembers(file, "core1", () => own, CoreMember.Build, NullLogger.Instance);
         var nodes = machines.Select(one => CoreMember.Start(
-            new(one.Address.Id, one.Address.Address, core), one.Certificate, Path.Combine(home, one.Address.Id), NullLogger.Instance)).ToList();
+            new(one.Address.Id, one.Address.Address, core), one.Certificate, Path.Combine(home, one.Address.Id), NullLogger.Instance))
+            .ToList();
         var (helped, alone) = (Make(), Make());
         helped.Ahead = new MatchByMembers(_test.Domain, RulesText, members);
         using var stop = new CancellationTokenSource();
