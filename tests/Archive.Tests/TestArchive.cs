@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Cep;
 using Massif.Events;
@@ -76,7 +77,7 @@ internal sealed class TestArchive : IDisposable
     }
 
     /// <summary>Closes the archive, and opens it with members that get a file for every 8 events.</summary>
-    public void Reopen(FakeMembers members)
+    public void Reopen(IArchiveMembers members)
     {
         _options = _options with { Members = members, UnitEvents = 8 };
         Reopen();
