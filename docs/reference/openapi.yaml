@@ -1339,6 +1339,17 @@ components:
         description:
           type: string
           description: The text of domain.yaml with its signature.
+    EdgeMemberReport:
+      type: object
+      description: A member of an edge.
+      required: [edge, member]
+      properties:
+        edge:
+          type: string
+          description: ID of the edge.
+        member:
+          $ref: '#/components/schemas/MemberReport'
+          description: Its state. Load and batches are up to a minute old.
     EdgeTroubleReport:
       type: object
       description: An edge that fails to enforce blocks.
@@ -1669,7 +1680,7 @@ components:
           description: The revision.
     MemberReport:
       type: object
-      description: A machine that helps a core with correlation.
+      description: A member of a core or an edge.
       required: [id, address, load, batches]
       properties:
         id:
@@ -1686,7 +1697,16 @@ components:
           description: Its load in percent.
         batches:
           type: integer
-          description: Number of batches that it matched against the rules.
+          description: Number of batches that it matched against the rules or parsed.
+        mode:
+          type: string
+          description: '`active`, `spare` (on standby) or `draining`. Absent for a rejected member.'
+        store_trouble:
+          type: string
+          description: Why it stores no new blocks, such as a full disk. Absent if healthy.
+        stored_bytes:
+          type: integer
+          description: The bytes of the archive that depend on it. Absent if its node has no archive.
     OutputReport:
       type: object
       description: An output as one core sees it.
@@ -1846,8 +1866,8 @@ components:
       type: object
       description: The status of one core as reported by itself, not confirmed by others.
       required: [node_id, version, process_id, start_counter, epoch, vote_log, rules_digest, alarms, alarms_changing, events_delivered,
-        journal_bytes, stream_troubles, warnings, edge_troubles, streams, peers, reasons, evidence, gaps, members, outputs,
-        time, journal_limit_bytes, disk_free_bytes, disk_bytes]
+        journal_bytes, stream_troubles, warnings, edge_troubles, streams, peers, reasons, evidence, gaps, members, edge_members,
+        outputs, time, journal_limit_bytes, disk_free_bytes, disk_bytes]
       properties:
         node_id:
           type: string
@@ -1942,6 +1962,11 @@ components:
           items:
             $ref: '#/components/schemas/MemberReport'
           description: Its members, and those rejected in the last 30 s because their key is not in members.yaml.
+        edge_members:
+          type: array
+          items:
+            $ref: '#/components/schemas/EdgeMemberReport'
+          description: The members of the connected edges, as these last reported them.
         outputs:
           type: array
           items:
