@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Rules;
 using Massif.Telemetry;
