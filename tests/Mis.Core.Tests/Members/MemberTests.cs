@@ -90,7 +90,8 @@ public sealed class MemberTests : IDisposable
         var (matches, _) = Matches();
         var (header, payload) = BatchOf(1);
         matches.Ask(header, payload);
-        matches.Use(RuleSet.Empty, "rules: []\n");
+        var other = RulesText.Replace("Invalid", "Accepted", StringComparison.Ordinal);
+        matches.Use(Replicated.Rules.RuleFile.Parse("rules", other, new())!, other);
         Assert.Null(matches.Take(header));
     }
 
