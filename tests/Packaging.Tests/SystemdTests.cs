@@ -179,7 +179,7 @@ public sealed class SystemdTests(Packages packages)
     private static async Task ExpectWorkingAsync(DebianMachine machine, string units, string marker)
     {
         await machine.UntilAsync(Active, output => output == units);
-        await machine.UntilAsync("massif status", output => output.Contains("helps", StringComparison.Ordinal));
+        await machine.UntilAsync("massif status", output => output.Contains(" up     active ", StringComparison.Ordinal));
 
         // Plain TCP loses what rsyslog writes to a connection that the edge has closed, and rsyslog is slow to reconnect.
         await machine.RunAsync($"systemctl restart rsyslog; logger {marker}");
