@@ -50,15 +50,17 @@ internal static class MemberChange
         files.Write(node, list);
         foreach (var (options, _, _) in made)
         {
-            session.Output.WriteLine(
-                $"{files.HomeOf(options.Id)}: copy it to {options.Listen.Host}, and run there: massif member -c {MemberOptions.FileName}");
+            var (home, host) = (files.HomeOf(options.Id), options.Listen.Host);
+            session.Output.WriteLine(LocalNodes.IsThisMachine(host)
+                ? $"Added {options.Id}. Unless \"massif up\" starts it, run: massif member -c {Path.Combine(home, MemberOptions.FileName)}"
+                : $"Added {options.Id}. Copy {home} to {host}, and run in that directory: massif member -c {MemberOptions.FileName}");
             if (IsLoopback(list.Listen) && !IsLoopback(options.Listen))
                 session.Say($"WARNING: {node.Id} listens for members on {list.Listen}, which other machines cannot reach.");
         }
 
         var machine = PartnerChange.Exists(session, node.Id) ? " on machine 1" : "";
         session.Output.WriteLine(
-            $"{files.ListOf(node)}: if {node.Id} runs elsewhere, copy it beside its node.yaml{machine}. It reads it within a second.");
+            $"If {node.Id} runs elsewhere, copy {files.ListOf(node)} beside its node.yaml{machine}. No restart is needed.");
         return ExitCodes.Ok;
     }
 

@@ -11,7 +11,7 @@ internal static class MemberRemoval
         var (files, member) = (new MemberFiles(session), drain.Member);
         var (node, id) = (member.Node, member.Id);
         var canStore = node.Role == NodeRole.Core && session.Domain.FeatureLevel >= FeatureLevels.Level2;
-        var (obstacle, isEmpty) = canStore ? await EmptyAsync(session, drain, force, cancel) : (null, true);
+        var obstacle = canStore ? await EmptyAsync(session, drain, force, cancel) : null;
         if (obstacle is not null && !force)
         {
             session.Say(
@@ -22,7 +22,7 @@ internal static class MemberRemoval
 
         if (files.Read(node) is not { } list) return ExitCodes.Usage;
         files.Write(node, list with { Members = [.. list.Members.Where(other => other.Id != id)] });
-        var keepsData = !isEmpty && HasData(files, id);
+        var keepsData = HasData(files, id); // Even after a drain: files that the catalog does not list are not copied.
         Delete(files.HomeOf(id), keepsData ? files.DataOf(id) : null);
         session.Output.WriteLine($"{node.Id} no longer uses {id}. {files.CopyAdvice(node)} Now stop {id} permanently.");
         if (obstacle is not null)
@@ -36,28 +36,28 @@ internal static class MemberRemoval
         return ExitCodes.Ok;
     }
 
-    /// <summary>Drains the member if necessary. Returns what prevents its removal, and whether it is confirmed to be empty.</summary>
-    private static async Task<(string? Obstacle, bool IsEmpty)> EmptyAsync(
-        DomainSession session, MemberDrain drain, bool force, CancellationToken cancel)
+    /// <summary>Drains the member if necessary. Returns what prevents its removal; null if nothing does.</summary>
+    private static async Task<string?> EmptyAsync(DomainSession session, MemberDrain drain, bool force, CancellationToken cancel)
     {
         var member = drain.Member;
         var (domainRuns, coreRuns, report) = await drain.LookAsync(cancel);
         if (!coreRuns)
         {
             var isElsewhere = !member.Entry.IsSpare && !LocalNodes.IsThisMachine(member.Entry.Address.Host);
-            if (HasData(new(session), member.Id) || (isElsewhere && domainRuns)) return ($"{member.Node.Id} does not respond", false);
-            if (isElsewhere) session.Say($"No core responds. If {member.Id} has ever run, its data directory may hold archive blocks.");
-            return (null, false);
+            if (HasData(new(session), member.Id) || (isElsewhere && domainRuns)) return $"{member.Node.Id} does not respond";
+            if (!isElsewhere) return null;
+            session.Say(
+                $"WARNING: no core responds, so {member.Id} was not drained. If it has ever run, keep its data directory: " +
+                "adding it again with the same ID restores its archive blocks.");
+            return null;
         }
 
-        if (report?.StoredBytes is not { } bytes) return (null, false);
-        if (bytes == 0 && (force || report is not { Mode: "active", Trouble: null })) return (null, !force);
-        if (force) return ($"it holds {MemberDrain.Size(bytes)}", false);
+        if (report?.StoredBytes is not { } bytes) return null;
+        if (bytes == 0 && (force || report is not { Mode: "active", Trouble: null })) return null;
+        if (force) return $"it holds {MemberDrain.Size(bytes)}";
 
         // Even an empty member can receive a block at any time while it is active.
-        if (!drain.Mark(isDraining: true)) return ($"{MemberList.FileName} is invalid", false);
-        if (await drain.WaitAsync(cancel) is not { } obstacle) return (null, true);
-        return (await drain.LookAsync(cancel)).Report is { StoredBytes: 0 } ? (null, false) : (obstacle, false);
+        return drain.Mark(isDraining: true) ? await drain.WaitAsync(cancel) : $"{MemberList.FileName} is invalid";
     }
 
     private static bool HasData(MemberFiles files, string id) => new DirectoryInfo(files.DataOf(id)) is { Exists: true } data

@@ -56,7 +56,7 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
         {
             foreach (var node in findNew())
             {
-                log.Say($"{node.Id} was added to the domain and is started");
+                log.Say($"{node.Id} was added to the domain; starting it");
                 running.Add(KeepRunningAsync(node, end));
             }
         }

@@ -41,11 +41,27 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
         var drain = Drain(() =>
         {
             Assert.True(File.Exists(Block));
-            return Files.Find("m1")!.Entry.IsDraining ? Report("draining", --left) : Report("active", left);
+            if (!Files.Find("m1")!.Entry.IsDraining) return Report("active", left);
+            if (--left == 0) File.Delete(Block);
+            return Report("draining", left);
         });
         Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, drain, force: false, default));
         Assert.Equal((0, null, false), (left, Files.Find("m1"), Directory.Exists(Files.HomeOf("m1"))));
         Assert.Contains("Draining m1: 2 bytes left", _output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Files_that_the_core_does_not_know_survive_the_removal()
+    {
+        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, Drain(() => Report("draining", 0)), force: false, default));
+        Assert.Equal((null, true), (Files.Find("m1"), File.Exists(Block)));
+    }
+
+    [Fact]
+    public async Task An_empty_member_stays_until_its_core_has_stopped_sending_it_blocks()
+    {
+        Assert.Equal(1, await MemberRemoval.RemoveAsync(_session, Drain(() => Report("active", 0)), force: false, default));
+        Assert.NotNull(Files.Find("m1"));
     }
 
     [Theory]

@@ -100,7 +100,7 @@ public sealed class UpTests
         using var up = new TestProcess(domain.At("up.log"), ["up", machine, "--verbose"]);
         await SaysAsync(up, "all nodes are ready: 1");
         await AddAsync("m2");
-        await SaysAsync(up, "m2 was added to the domain and is started");
+        await SaysAsync(up, "m2 was added to the domain; starting it");
         await Wait.UntilAsync(() => Task.FromResult(Pids(up, "m2").Length == 1), up.LastWords);
 
         Directory.Delete(Path.Combine(machine, "members", "m1"), recursive: true);
