@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Akka.Actor;
 using Akka.Configuration;
@@ -14,6 +15,7 @@ namespace Massif.Hosting;
 public sealed class TimerScheduler(Config config, ILoggingAdapter log) : SchedulerBase(config, log), IDisposable
 {
     private readonly long _start = Stopwatch.GetTimestamp();
+    private readonly ConcurrentDictionary<Timer, bool> _timers = [];
     private volatile bool _isDisposed;
 
     /// <inheritdoc />
@@ -25,8 +27,12 @@ public sealed class TimerScheduler(Config config, ILoggingAdapter log) : Schedul
     /// <inheritdoc />
     protected override DateTimeOffset TimeNow => DateTimeOffset.UtcNow;
 
-    /// <summary>Ends the repeating timers, which would keep a terminated actor system in memory. Akka calls it last.</summary>
-    public void Dispose() => _isDisposed = true;
+    /// <summary>Ends all timers, which would keep a terminated actor system in memory. Akka calls it last.</summary>
+    public void Dispose()
+    {
+        _isDisposed = true;
+        foreach (var timer in _timers.Keys) End(timer);
+    }
 
     /// <inheritdoc />
     protected override void InternalScheduleTellOnce(
@@ -61,7 +67,7 @@ public sealed class TimerScheduler(Config config, ILoggingAdapter log) : Schedul
         void OnDue(object? timer)
         {
             var isCancelled = _isDisposed || cancelable?.IsCancellationRequested == true;
-            if (isCancelled || interval == Timeout.InfiniteTimeSpan) ((Timer)timer!).Dispose();
+            if (isCancelled || interval == Timeout.InfiniteTimeSpan) End((Timer)timer!);
             if (isCancelled) return;
             try
             {
@@ -74,6 +80,13 @@ public sealed class TimerScheduler(Config config, ILoggingAdapter log) : Schedul
         }
 
         var one = new Timer(OnDue); // The timer is its own state, so the runtime keeps it until it is disposed.
-        one.Change(delay, interval);
+        _timers[one] = true;
+        _ = one.Change(delay, interval);
+        if (_isDisposed) End(one);
+    }
+
+    private void End(Timer timer)
+    {
+        if (_timers.TryRemove(timer, out _)) timer.Dispose();
     }
 }

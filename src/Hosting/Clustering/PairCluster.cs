@@ -9,8 +9,8 @@ namespace Massif.Hosting.Clustering;
 
 /// <summary>The cluster of the two machines of a paired edge (decision 0022). Thread-safe.</summary>
 /// <remarks>
-/// Machine 1 founds the cluster only when it hears that machine 2 is in none, and otherwise a machine joins the one that is. Two clusters
-/// therefore never exist, and neither machine downs the other. Messages of the copy protocol do not depend on membership.
+/// Machine 1 founds the cluster only when it hears that machine 2 is in none, and otherwise a machine joins the one that is. Neither
+/// machine downs the other. Messages of the copy protocol do not depend on membership.
 /// </remarks>
 /// <param name="options">The two machines.</param>
 /// <param name="certificate">The certificate of this machine, with its key.</param>
@@ -20,6 +20,8 @@ namespace Massif.Hosting.Clustering;
 public sealed class PairCluster(
     PairOptions options, X509Certificate2 certificate, Action<PartnerMessage> take, Action onTick, ILogger logger)
 {
+    private const int RestartAfterSeconds = 30;
+
     private readonly Rejections _rejections = new(PairOptions.FileName, logger);
     private volatile Running? _running;
 
@@ -47,6 +49,12 @@ public sealed class PairCluster(
     /// <exception cref="IOException">The address cannot be used.</exception>
     public async Task RunAsync(CancellationToken cancel)
     {
+        while (!cancel.IsCancellationRequested) await RunOneAsync(cancel);
+    }
+
+    // A race with a restart of the partner can leave a quarantine or two clusters. Only a new actor system gets out of those.
+    private async Task RunOneAsync(CancellationToken cancel)
+    {
         await using var endpoint = new PinnedEndpoint(
             EndpointRole.Partner, options.Listen, () => certificate, "", [options.Partner], _rejections);
         var system = ClusterSystem.Start(endpoint, EndpointRole.Partner);
@@ -56,8 +64,9 @@ public sealed class PairCluster(
             var partner = options.Partner.Address;
             var running = _running = new(
                 Cluster.Get(system), ClusterSystem.AddressOf(partner), ClusterSystem.EntranceOf(system, partner), entrance);
-            while (!cancel.IsCancellationRequested)
+            for (var apart = 0; !cancel.IsCancellationRequested && !running.Cluster.IsTerminated && apart < RestartAfterSeconds;)
             {
+                apart = endpoint.Peers[0] is { Hello: not null, Trouble: null } && !IsComplete ? apart + 1 : 0;
                 entrance.Tell(onTick, ActorRefs.NoSender);
                 // A partner of release 0.1.0 has no cluster, and sends no greeting.
                 if (endpoint.Peers[0].Hello is not null) running.Remote.Tell(new PartnerInvitation(running.IsJoined), entrance);

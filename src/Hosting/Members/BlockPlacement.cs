@@ -18,6 +18,10 @@ internal sealed class BlockPlacement(Func<Address, bool> canStore) : IActorSyste
 
     private readonly IShardAllocationStrategy _least = ShardAllocationStrategy.LeastShardAllocationStrategy(Shards, 1.0);
     private ImmutableArray<(Address Address, bool HasShards)> _regions = [];
+    private int _allocations;
+
+    /// <summary>Gets how often it has allocated a shard. Thread-safe.</summary>
+    public int AllocationCount => Volatile.Read(ref _allocations);
 
     /// <summary>Gets whether a request would reach a member that can store. Thread-safe.</summary>
     public bool IsReady => _regions is var regions && regions.Any(region => canStore(region.Address))
@@ -42,6 +46,7 @@ internal sealed class BlockPlacement(Func<Address, bool> canStore) : IActorSyste
     {
         var usable = Usable(currentShardAllocations);
         if (usable.Count == 0) throw new InvalidOperationException("No member can store blocks."); // The region asks again.
+        Interlocked.Increment(ref _allocations);
         var region = await _least.AllocateShard(requester, shardId, usable);
         _regions = [.. currentShardAllocations.Select(one => (one.Key.Path.Address, one.Value.Count > 0 || one.Key.Equals(region)))];
         return region;

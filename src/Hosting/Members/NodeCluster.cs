@@ -9,6 +9,11 @@ namespace Massif.Hosting.Members;
 internal sealed class NodeCluster : IAsyncDisposable
 {
     private const int DownAfterSeconds = 5; // A member has no state to lose, so downing it costs only a rejoin.
+    private const int DownOnHearsayAfterSeconds = 30;
+    private const int StuckAfterSeconds = 60;
+    private const int AllocationsMax = 50_000; // Akka's in-memory journal never frees their records.
+
+    private static readonly TimeSpan FoundingTimeout = TimeSpan.FromMinutes(1); // Then the service fails, and starts again.
 
     private readonly ActorSystem _system;
     private readonly Cluster _cluster;
@@ -17,6 +22,8 @@ internal sealed class NodeCluster : IAsyncDisposable
     private readonly IActorRef _router;
     private IActorRef _region = ActorRefs.Nobody;
     private Dictionary<UniqueAddress, int> _unreachableSeconds = [];
+    private Dictionary<UniqueAddress, int> _suspectedSeconds = [];
+    private int _stuckSeconds;
 
     private NodeCluster(PinnedEndpoint endpoint, IOwner owner)
     {
@@ -44,8 +51,12 @@ internal sealed class NodeCluster : IAsyncDisposable
     /// <summary>Gets whether Cluster Sharding leads to a member that can store.</summary>
     public bool CanPlace => _placement.IsReady;
 
-    /// <summary>Gets whether the node has lost its cluster, which only a faulty member can cause.</summary>
-    public bool HasEnded => _cluster.IsTerminated || _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Joining);
+    /// <summary>Gets why the node must found a new cluster; null if this one works.</summary>
+    public string? Defect =>
+        _cluster.IsTerminated || _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Joining) ? "a member has downed the node"
+        : _stuckSeconds > StuckAfterSeconds ? "the shard coordinator places no blocks"
+        : _placement.AllocationCount > AllocationsMax ? "the journal of the shard coordinator is full"
+        : null;
 
     /// <summary>Founds the cluster.</summary>
     public static async Task<NodeCluster> StartAsync(PinnedEndpoint endpoint, IOwner owner, CancellationToken cancel)
@@ -53,9 +64,7 @@ internal sealed class NodeCluster : IAsyncDisposable
         var founded = new NodeCluster(endpoint, owner);
         try
         {
-            founded._cluster.Join(founded._cluster.SelfAddress);
-            founded._region = await founded._placement.StartRegionAsync(founded._system, founded._system.DeadLetters);
-            while (founded._cluster.SelfMember.Status != MemberStatus.Up) await Task.Delay(20, cancel);
+            await founded.FoundAsync(cancel).WaitAsync(FoundingTimeout, cancel);
             return founded;
         }
         catch
@@ -89,21 +98,40 @@ internal sealed class NodeCluster : IAsyncDisposable
     }
 
     /// <summary>Downs the members that are no longer listed or have been unreachable too long. Called once a second.</summary>
+    /// <returns>The members that were downed because other members cannot reach them, which blocks every change of the cluster.</returns>
     /// <remarks>Calls are counted instead of time, so that a node that was suspended first hears from its members again.</remarks>
-    public void DownLost(ImmutableArray<MemberView> views)
+    public List<MemberView> OnSecond(ImmutableArray<MemberView> views)
     {
-        var others = _cluster.State.Members.Where(one => one.Address != _cluster.SelfAddress && one.Status != MemberStatus.Down).ToList();
-        _unreachableSeconds = others.Where(member => !_cluster.FailureDetector.IsAvailable(member.Address))
-            .ToDictionary(member => member.UniqueAddress, member => _unreachableSeconds.GetValueOrDefault(member.UniqueAddress) + 1);
+        // Akka stops rebalancing for good if a region dies before it acknowledges a shard.
+        _stuckSeconds = !CanPlace && views.Any(view => view.CanStore) ? _stuckSeconds + 1 : 0;
+        var (state, cutOff) = (_cluster.State, new List<MemberView>());
+        var others = state.Members.Where(one => one.Address != _cluster.SelfAddress && one.Status != MemberStatus.Down).ToList();
+        _unreachableSeconds = Count(_unreachableSeconds, others.Where(one => !_cluster.FailureDetector.IsAvailable(one.Address)));
+        _suspectedSeconds = Count(_suspectedSeconds, others.Where(state.Unreachable.Contains));
         foreach (var member in others)
         {
-            var isListed = views.Any(view => view.Address == member.Address);
-            if (!isListed || _unreachableSeconds.GetValueOrDefault(member.UniqueAddress) > DownAfterSeconds) _cluster.Down(member.Address);
+            var view = views.FirstOrDefault(one => one.Address == member.Address);
+            var isLost = _unreachableSeconds.GetValueOrDefault(member.UniqueAddress) > DownAfterSeconds;
+            var isCutOff = !isLost && _suspectedSeconds.GetValueOrDefault(member.UniqueAddress) > DownOnHearsayAfterSeconds;
+            if (view is null || isLost || isCutOff) _cluster.Down(member.Address);
+            if (view is not null && isCutOff) cutOff.Add(view);
         }
+
+        return cutOff;
+
+        static Dictionary<UniqueAddress, int> Count(Dictionary<UniqueAddress, int> seconds, IEnumerable<Member> members) =>
+            members.ToDictionary(member => member.UniqueAddress, member => seconds.GetValueOrDefault(member.UniqueAddress) + 1);
     }
 
     /// <inheritdoc />
     public async ValueTask DisposeAsync() => await _system.Terminate();
+
+    private async Task FoundAsync(CancellationToken cancel)
+    {
+        _cluster.Join(_cluster.SelfAddress);
+        _region = await _placement.StartRegionAsync(_system, _system.DeadLetters);
+        while (_cluster.SelfMember.Status != MemberStatus.Up && !_cluster.IsTerminated) await Task.Delay(20, cancel);
+    }
 
     private sealed class Entrance : ReceiveActor
     {

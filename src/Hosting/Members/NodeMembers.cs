@@ -146,7 +146,9 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
             Apply(endpoint);
             for (var turn = 0L; !cancel.IsCancellationRequested && _file.List?.Listen == list.Listen; turn++)
             {
-                if (_views.IsEmpty || _cluster?.HasEnded == true) await StopClusterAsync();
+                var defect = _cluster?.Defect;
+                if (defect is not null) LogRestart(_logger, defect);
+                if (_views.IsEmpty || defect is not null) await StopClusterAsync();
                 if (!_views.IsEmpty) _cluster ??= await NodeCluster.StartAsync(endpoint, this, cancel);
                 _cluster?.Update(_views);
                 FailLostRequests();
@@ -203,7 +205,12 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
 
     private void OnSecond(PinnedEndpoint endpoint)
     {
-        _cluster?.DownLost(_views);
+        foreach (var view in _cluster?.OnSecond(_views) ?? [])
+        {
+            var state = $"is unreachable for other members; check that {_node} can connect to {view.Listed.Address}";
+            LogMember(_logger, LogLevel.Warning, view.Listed.Id, state);
+        }
+
         foreach (var view in _views.Where(view => !view.IsAvailable && view.Probe.IsCompleted))
             view.Probe = endpoint.ProbeAsync(view.Peer!);
         var loads = _views.Where(view => view.IsAvailable).ToLookup(view => view.Listed.IsSpare, view => view.Status?.Load ?? 0);
@@ -233,6 +240,9 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
             cluster.Send(view, setup);
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, EventName = "cluster_restarted", Message = "restarting the cluster of members: {Reason}")]
+    private static partial void LogRestart(ILogger logger, string reason);
 
     [LoggerMessage(EventName = "member_changed", Message = "member {Id} {State}")]
     private static partial void LogMember(ILogger logger, LogLevel level, string id, string state);
