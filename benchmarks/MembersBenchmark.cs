@@ -10,7 +10,7 @@ internal static class MembersBenchmark
     public const string CoreName = "members", EdgeName = "members-edge";
 
     private const int Members = 2;
-    private const int EdgeEventsPerSecondOfRun = 50_000;
+    private const int EdgeEventsPerSecondOfRun = 20_000;
     private static readonly TimeSpan JoinTime = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan StallTime = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);

@@ -69,6 +69,9 @@ public sealed class EventArchive : IDisposable
     /// <summary>Gets whether <see cref="Tidy"/> has something to pack.</summary>
     public bool HasFullFile => _files.Closed > 0 && _offloader?.Takes(_files.Fresh[0]) is not true;
 
+    /// <summary>Gets whether nothing should be added until files have moved from the core's full disk to members.</summary>
+    public bool IsOutOfSpace => _retention.IsOutOfSpace;
+
     /// <summary>Gets whether <see cref="Exchange"/> expects a reply from a member.</summary>
     public bool IsExchanging => _offloader?.IsBusy is true;
 
@@ -76,6 +79,9 @@ public sealed class EventArchive : IDisposable
     /// Returns the bytes of the archive that depend on a member. For a leaving one, 0 means that it can be removed. For any thread.
     /// </summary>
     public long BytesOn(string member) => _offloader?.BytesOn(member) ?? 0;
+
+    /// <summary>Returns how many files of the catalog were missing at the last inventory of a member. For any thread.</summary>
+    public int FilesLostBy(string member) => _offloader?.FilesLostBy(member) ?? 0;
 
     /// <summary>Adds a batch. It can be searched after <see cref="Commit"/>.</summary>
     /// <exception cref="IOException">The disk does not take it.</exception>
@@ -122,7 +128,7 @@ public sealed class EventArchive : IDisposable
             Publish(); // Searches see either the fresh blocks or the packed ones.
         }
 
-        Delete(_retention.Expired(_files.Packed, _files.Fresh, time, (limitBytes, localLimitBytes), _offloader?.CanPlace is true));
+        Delete(_retention.Expired(_files.Packed, _files.Fresh, time, (limitBytes, localLimitBytes), _options.Members?.Listed ?? []));
         Publish();
         _offloader?.LocalRoom = localLimitBytes - (Range.Bytes - Range.MemberBytes);
     }

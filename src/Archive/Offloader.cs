@@ -5,7 +5,7 @@ namespace Massif.Archive;
 
 /// <summary>
 /// Hands new blocks to members for compaction, moves packed files to them, and drains those that leave. It never waits for a member. Not
-/// thread-safe, except for <see cref="BytesOn"/>.
+/// thread-safe, except for <see cref="BytesOn"/> and <see cref="FilesLostBy"/>.
 /// </summary>
 internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members, ArchiveFiles files, RunningSearches searches) : IDisposable
 {
@@ -28,7 +28,7 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     private readonly Dictionary<string, Sweeper> _sweepers = [];
     private readonly Queue<(long Search, BlockFile File)> _closing = [];
     private readonly HashSet<string> _removed = []; // Members that are not listed but hold files. They have been reported.
-    private volatile Usage _usage = new(files.Catalog.Bytes.ToDictionary(), [], 0);
+    private volatile Usage _usage = new(files.Catalog.Bytes.ToDictionary(), [], 0, []);
     private IReadOnlyList<ArchiveMember> _listed = [];
     private HashSet<string> _leaving = [];
     private (ulong Last, DateTimeOffset Since) _idle;
@@ -62,6 +62,9 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
         if (usage.Excluded.Contains(member)) return 0;
         return Math.Max(usage.InFlight, members.Listed.Any(one => one.Id == member && one.IsLeaving) ? 1 : 0);
     }
+
+    /// <summary>Returns how many files were missing at the last inventory of a member.</summary>
+    public int FilesLostBy(string member) => _usage.Lost.GetValueOrDefault(member);
 
     /// <summary>Forgets the transfers in flight, because their files are about to change.</summary>
     public void Abandon()
@@ -185,14 +188,14 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
         {
             Fail(file, $"{file.Path} has a block that is too large to send", now);
         }
-        else if (LocalRoom >= file.Length)
+        else if (LocalRoom >= _leaving.Sum(files.Catalog.Bytes.GetValueOrDefault) + Retention.MarginOf(options))
         {
-            LocalRoom -= file.Length;
+            // All of it fits. A drain that filled the disk would make retention delete the oldest events.
             _moves.Add(Transfer.ToCore(held));
         }
         else
         {
-            members.Warn($"member {held.Member} cannot be drained: no other member accepts blocks, and the disk of the core is full");
+            members.Warn($"member {held.Member} cannot be drained: no other member accepts blocks, and they do not fit on the core");
         }
     }
 
@@ -255,12 +258,13 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
             inFlight += transfer.Source.Length;
         }
 
-        _usage = new(bytes, excluded, inFlight);
+        _usage = new(bytes, excluded, inFlight, _sweepers.ToDictionary(one => one.Key, one => one.Value.Lost));
     }
 
     /// <summary>What depends on the members.</summary>
     /// <param name="Bytes">The bytes on each, including those that wait to be deleted.</param>
     /// <param name="Excluded">The leaving members on which no transfer can land.</param>
     /// <param name="InFlight">The bytes that are on their way to any other member.</param>
-    private sealed record Usage(Dictionary<string, long> Bytes, HashSet<string> Excluded, long InFlight);
+    /// <param name="Lost">The number of files that each has lost.</param>
+    private sealed record Usage(Dictionary<string, long> Bytes, HashSet<string> Excluded, long InFlight, Dictionary<string, int> Lost);
 }

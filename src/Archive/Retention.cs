@@ -11,6 +11,12 @@ internal sealed class Retention(ArchiveOptions options)
 
     private long? _heldWhenFull; // The bytes on members when the core's disk became nearly full.
 
+    /// <summary>Gets whether the core's disk is over its limit, and only giving up the files on members could change that.</summary>
+    public bool IsOutOfSpace { get; private set; }
+
+    /// <summary>Returns the space on the core that the files need while they wait for members.</summary>
+    public static long MarginOf(ArchiveOptions options) => 4 * options.PackedFileBytes;
+
     /// <summary>Returns whether a file of new blocks spans so long a time that later events belong in another one.</summary>
     public bool IsLongFresh(ArchiveFile file, long time) =>
         IsLong(file, time, options.Channels.Select(channel => channel.Days).Append(options.Days).Min());
@@ -23,9 +29,13 @@ internal sealed class Retention(ArchiveOptions options)
     /// <param name="fresh">The files of new blocks, oldest first.</param>
     /// <param name="time">The time in nanoseconds since 1970 UTC.</param>
     /// <param name="limits">How large all files may be, and how large those on the core's own disk.</param>
-    /// <param name="canPlace">Whether a member accepts blocks.</param>
+    /// <param name="members">The listed members.</param>
     public List<ArchiveFile> Expired(
-        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, long time, (long All, long Local) limits, bool canPlace)
+        IReadOnlyList<ArchiveFile> packed,
+        IReadOnlyList<ArchiveFile> fresh,
+        long time,
+        (long All, long Local) limits,
+        IReadOnlyList<ArchiveMember> members)
     {
         var (expired, kept) = (new List<ArchiveFile>(), new List<ArchiveFile>());
         var excess = options.Channels.Where(channel => channel.LimitBytes is not null).ToDictionary(
@@ -40,7 +50,9 @@ internal sealed class Retention(ArchiveOptions options)
 
         var held = kept.Where(file => file is MemberFile).Sum(file => file.Length);
         var local = kept.Concat(fresh).Sum(file => file.Length) - held;
-        limits = WithMembers(limits, held, local, canPlace);
+        var staying = members.Where(member => !member.IsLeaving).ToList();
+        limits = WithMembers(limits, held, local, areFull: staying.Count > 0 && staying.TrueForAll(member => member.IsFull));
+        IsOutOfSpace = false;
 
         // A channel does not lose room of its own to others.
         var shared = kept.Where(file => !excess.ContainsKey(file.Channel));
@@ -48,7 +60,8 @@ internal sealed class Retention(ArchiveOptions options)
         {
             var isTooLarge = held + local > limits.All;
             if (!isTooLarge && local <= limits.Local) break;
-            if (!isTooLarge && file is MemberFile && file.Channel != ChannelSplitter.Others) continue; // It would free nothing here.
+            IsOutOfSpace = !isTooLarge && file is MemberFile { Member: var holder } && members.Any(member => member.Id == holder);
+            if (IsOutOfSpace) break;
             expired.Add(file);
             if (file is MemberFile) held -= file.Length;
             else local -= file.Length;
@@ -62,16 +75,16 @@ internal sealed class Retention(ArchiveOptions options)
 
     /// <summary>Adjusts the limits of an archive that has files on members.</summary>
     /// <remarks>
-    /// The newest files are on the core. Deleting one of them makes all older ones useless, so that is the last resort. Before it, the
-    /// archive stops growing: its oldest files make room on the members for those that wait on the core.
+    /// The newest files are on the core, and deleting one of them would make all older ones useless. If all members are full, the archive
+    /// stops growing instead: its oldest files make room on the members for those that wait on the core.
     /// </remarks>
-    private (long All, long Local) WithMembers((long All, long Local) limits, long held, long local, bool canPlace)
+    private (long All, long Local) WithMembers((long All, long Local) limits, long held, long local, bool areFull)
     {
         if (held == 0) return limits;
-        var margin = 4 * options.PackedFileBytes;
+        var margin = MarginOf(options);
         var nearlyFull = Math.Max(limits.Local - margin, options.PackedFileBytes);
         _heldWhenFull = local > nearlyFull ? Math.Max(_heldWhenFull ?? 0, held) : null;
-        var all = canPlace || _heldWhenFull is null ? limits.All : Math.Min(limits.All, _heldWhenFull.Value + nearlyFull);
+        var all = !areFull || _heldWhenFull is null ? limits.All : Math.Min(limits.All, _heldWhenFull.Value + nearlyFull);
         return (all, nearlyFull + margin);
     }
 

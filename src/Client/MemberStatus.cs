@@ -18,6 +18,8 @@ public sealed record MemberStatus(string Node, MemberReport Member)
         }
 
         if (Member.StoreTrouble is { } store) yield return $"member {name} of {Node} stores no new blocks: {store}";
+        if (Member.LostFiles is { } lost)
+            yield return $"member {name} of {Node} has lost {lost} of its archive files; searches for their events depend on other cores";
     }
 
     /// <summary>Returns the members of all cores and edges.</summary>

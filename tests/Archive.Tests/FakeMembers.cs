@@ -22,7 +22,7 @@ internal sealed class FakeMembers : IArchiveMembers, IDisposable
 
     public bool CanPlace => Usable.Count > 0;
 
-    private List<ArchiveMember> Usable => [.. States.Values.Where(one => one is { IsAvailable: true, IsLeaving: false })];
+    private List<ArchiveMember> Usable => [.. States.Values.Where(one => one is { IsAvailable: true, IsLeaving: false, IsFull: false })];
 
     public string[] FilesOf(string member) => Directory.GetFiles(Directory.CreateDirectory(Path.Combine(_root, member)).FullName);
 

@@ -11,6 +11,7 @@ public sealed class MemberTests : IDisposable
     private readonly TestArchive _plain = new();
     private readonly TestArchive _core = new(2, 64 * 1024, new KeptChannel("payments", 30, null));
     private DateTimeOffset _now = DateTimeOffset.UnixEpoch.AddTicks(TestArchive.Received / 100);
+    private long _localLimit = long.MaxValue;
     private int _lines;
 
     public MemberTests() => _core.Reopen(_members);
@@ -109,6 +110,73 @@ public sealed class MemberTests : IDisposable
         Assert.Equal(_plain.Ask(_plain.All(limit: 2)), _core.Ask(_core.All(limit: 2)));
     });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task A_full_core_disk_deletes_nothing_while_members_are_slow_or_unreachable(bool areAvailable) => Task.Run(() =>
+    {
+        FillMembers();
+        foreach (var member in new[] { "m1", "m2" }) _members.Set(member, areAvailable);
+        _localLimit = 0;
+        Add(20);
+        Step();
+        Assert.True(_core.Open.IsOutOfSpace);
+        foreach (var member in new[] { "m1", "m2" }) _members.Set(member);
+        Settle();
+        Assert.False(_core.Open.IsOutOfSpace);
+        Assert.Equal((1UL, _plain.Open.Range.Events), (_core.Open.Range.First, _core.Open.Range.Events));
+        Compare();
+    });
+
+    [Fact]
+    public Task The_oldest_events_make_room_when_the_core_and_all_members_are_full() => Task.Run(() =>
+    {
+        FillMembers();
+        foreach (var member in new[] { "m1", "m2" }) _members.States[member] = _members.States[member] with { IsFull = true };
+        (_localLimit, var held) = (0, _core.Open.Range.MemberBytes);
+        Add(4);
+        Settle();
+        Assert.InRange(_core.Open.Range.MemberBytes, 1, held - 1);
+        Assert.InRange(_core.Open.Range.First, 2UL, 40UL);
+        Compare();
+    });
+
+    [Fact]
+    public Task A_drain_that_does_not_fit_on_the_core_moves_and_deletes_nothing() => Task.Run(() =>
+    {
+        FillMembers();
+        var (range, held) = (_core.Open.Range, _core.Open.BytesOn("m1"));
+        _localLimit = range.MemberBytes / 2;
+        Step();
+        foreach (var member in new[] { "m1", "m2" }) _members.Set(member, isLeaving: true);
+        Settle();
+        Assert.Equal((range.Events, held), (_core.Open.Range.Events, _core.Open.BytesOn("m1")));
+        Assert.Contains(_members.Warnings, warning => warning.EndsWith("do not fit on the core", StringComparison.Ordinal));
+    });
+
+    [Fact]
+    public Task Files_that_a_member_has_lost_are_counted() => Task.Run(() =>
+    {
+        Add(4);
+        Settle();
+        File.Delete(_members.FilesOf("m2")[0]);
+        _members.Set("m2");
+        Settle();
+        Assert.Equal((0, 1), (_core.Open.FilesLostBy("m1"), _core.Open.FilesLostBy("m2")));
+    });
+
+    [Fact]
+    public Task Damage_to_the_last_change_of_the_catalog_is_an_error() => Task.Run(() =>
+    {
+        Add(4);
+        Settle();
+        var path = Path.Combine(_core.Directory, "catalog");
+        var bytes = File.ReadAllBytes(path);
+        bytes[^40] ^= 1;
+        File.WriteAllBytes(path, bytes);
+        Assert.Contains("is damaged", Assert.Throws<IOException>(() => new Catalog(_core.Directory, null)).Message, StringComparison.Ordinal);
+    });
+
     [Fact]
     public Task A_core_that_lost_its_catalog_deletes_nothing() => Task.Run(() =>
     {
@@ -159,10 +227,17 @@ public sealed class MemberTests : IDisposable
         }
     }
 
+    private void FillMembers()
+    {
+        _core.Reopen(_members, packedFileBytes: 256);
+        Add(40);
+        Settle();
+    }
+
     private void Step()
     {
         _core.Open.Exchange(_now += TimeSpan.FromSeconds(2));
-        _core.Open.Tidy(_now, long.MaxValue);
+        _core.Open.Tidy(_now, long.MaxValue, _localLimit);
     }
 
     // The catalog has recorded the transfers, but their local originals still exist.

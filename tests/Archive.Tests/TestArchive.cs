@@ -77,9 +77,9 @@ internal sealed class TestArchive : IDisposable
     }
 
     /// <summary>Closes the archive, and opens it with members that get a file for every 8 events.</summary>
-    public void Reopen(IArchiveMembers members)
+    public void Reopen(IArchiveMembers members, long packedFileBytes = 64 * 1024 * 1024)
     {
-        _options = _options with { Members = members, UnitEvents = 8 };
+        _options = _options with { Members = members, UnitEvents = 8, PackedFileBytes = packedFileBytes };
         Reopen();
     }
 

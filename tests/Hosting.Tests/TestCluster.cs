@@ -112,6 +112,8 @@ internal sealed class TestCluster : IAsyncDisposable
     {
         public string? Trouble { get; set; }
 
+        public bool IsFull => Trouble is not null;
+
         public Func<IMemberWorker> Prepare(ReadOnlyMemory<byte> setup) => setup.Span.SequenceEqual("bad"u8)
             ? throw new InvalidDataException("bad setup")
             : () => new Echo($"{id} {Encoding.UTF8.GetString(setup.Span)}");

@@ -37,6 +37,11 @@ public sealed class BlockStore
         foreach (var unfinished in Directory.GetFiles(directory, $"*{Temporary}")) File.Delete(unfinished);
     }
 
+    /// <summary>Gets whether it stores nothing new because its disk is full.</summary>
+    public bool IsFull => Trouble == FullDisk;
+
+    private string FullDisk => $"the disk of {_directory} is full";
+
     /// <summary>Gets why it stores nothing new; null if it does.</summary>
     public string? Trouble
     {
@@ -44,7 +49,7 @@ public sealed class BlockStore
         {
             try
             {
-                if (_room() <= 0) return $"the disk of {_directory} is full";
+                if (_room() <= 0) return FullDisk;
                 return _failure is { } failure && Stopwatch.GetElapsedTime(failure.Time) < FailurePause ? failure.Message : null;
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

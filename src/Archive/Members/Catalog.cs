@@ -97,6 +97,7 @@ internal sealed class Catalog
         if (removed.Count > 0) DirectoryEntries.Sync(_directory);
         List<ulong> ids = [.. removed.Select(file => file.Id)];
         Append(Record([], ids, added));
+        Append(Record([], [], [])); // The caller deletes the originals, so later damage to the change must not look like a torn write.
         Apply(ids, added);
         if (_entries > (2 * _files.Count) + ObsoleteMin) Rewrite();
     }

@@ -30,7 +30,8 @@ public interface IArchiveMembers
 /// <param name="IsAvailable">Whether it is reachable.</param>
 /// <param name="IsLeaving">Whether it must give up its blocks.</param>
 /// <param name="Incarnation">Changes whenever it joins again.</param>
-public sealed record ArchiveMember(string Id, bool IsAvailable, bool IsLeaving, long Incarnation);
+/// <param name="IsFull">Whether it is reachable and reports a full disk.</param>
+public sealed record ArchiveMember(string Id, bool IsAvailable, bool IsLeaving, long Incarnation, bool IsFull = false);
 
 /// <summary>A member did not store or provide blocks. The message names it, if it is known.</summary>
 /// <param name="member">Its ID; empty if unknown.</param>

@@ -23,6 +23,9 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
     /// <summary>Gets the bytes that wait to be deleted, without orphans.</summary>
     public long Bytes { get; private set; }
 
+    /// <summary>Gets the number of cataloged files that were missing at the last inventory.</summary>
+    public int Lost => _reported.Lost;
+
     /// <summary>Gets whether a request is in flight or due.</summary>
     public bool IsBusy => _inventory is not null || _garbage.Count > 0;
 

@@ -122,6 +122,9 @@ public sealed record MemberReport(string Id = "", string Address = "", string? T
     /// <summary>Gets why it stores no new blocks, such as a full disk. Absent if healthy.</summary>
     public string? StoreTrouble { get; init; }
 
+    /// <summary>Gets how many of its archive files were missing at the last inventory; null if none were.</summary>
+    public int? LostFiles { get; init; }
+
     /// <summary>Gets the bytes of the archive that depend on it. Absent if its node has no archive.</summary>
     public long? StoredBytes { get; init; }
 }

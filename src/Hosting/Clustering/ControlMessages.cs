@@ -15,7 +15,9 @@ internal interface IControlMessage;
 /// <param name="Load">The CPU usage of its process, in percent of all processors.</param>
 /// <param name="HasStore">Whether it can store blocks at all.</param>
 /// <param name="StoreTrouble">Why it stores nothing new; null if it does.</param>
-internal sealed record MemberStatusReport(ulong Setup, string? SetupError, int Load, bool HasStore, string? StoreTrouble) : IControlMessage;
+/// <param name="IsFull">Whether that reason is a full disk.</param>
+internal sealed record MemberStatusReport(
+    ulong Setup, string? SetupError, int Load, bool HasStore, string? StoreTrouble, bool IsFull = false) : IControlMessage;
 
 /// <summary>What a machine of a paired edge tells the other once a second, so that they form one cluster.</summary>
 /// <param name="IsJoined">Whether the sender is in a cluster.</param>

@@ -21,6 +21,9 @@ public interface IMemberStore
     /// <summary>Gets why nothing new can be stored, such as a full disk; null if it can. Read once a second.</summary>
     string? Trouble { get; }
 
+    /// <summary>Gets whether that reason is a full disk, so that deleting something would help.</summary>
+    bool IsFull { get; }
+
     /// <summary>Returns the reply, in memory that is not reused. An exception becomes the error of the reply.</summary>
     /// <param name="request">The request.</param>
     /// <param name="cancel">Cancelled when the timeout of the request has passed, or the member stops.</param>

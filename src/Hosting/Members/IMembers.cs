@@ -40,7 +40,8 @@ public interface IMembers
 /// <param name="IsAvailable">Whether it is in the cluster and reachable.</param>
 /// <param name="IsLeaving">Whether it must give up what it stores, because it is draining or spare.</param>
 /// <param name="Incarnation">Changes whenever the member joins again, after which its disk may hold something else.</param>
-public sealed record MemberState(string Id, bool IsAvailable, bool IsLeaving = false, long Incarnation = 0);
+/// <param name="IsFull">Whether it is available and reports a full disk.</param>
+public sealed record MemberState(string Id, bool IsAvailable, bool IsLeaving = false, long Incarnation = 0, bool IsFull = false);
 
 /// <summary>The outcome of a request.</summary>
 /// <param name="Member">The ID of the member that replied; empty if none did.</param>

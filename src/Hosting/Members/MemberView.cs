@@ -49,7 +49,8 @@ internal sealed class MemberView(MemberAddress listed, Peer? peer)
     public bool CanStore => IsAvailable && !State.IsLeaving && Status is { HasStore: true, StoreTrouble: null };
 
     /// <summary>Gets its state for the services of the node.</summary>
-    public MemberState State => new(Listed.Id, IsAvailable, Listed.IsDraining || Listed.IsSpare, Incarnation);
+    public MemberState State =>
+        new(Listed.Id, IsAvailable, Listed.IsDraining || Listed.IsSpare, Incarnation, IsAvailable && Status is { IsFull: true });
 
     /// <summary>Returns whether it can get work for a setup.</summary>
     public bool CanWork(ulong setup, bool usesSpares) => IsAvailable && !IsStalled && !Listed.IsDraining && (usesSpares || !Listed.IsSpare)

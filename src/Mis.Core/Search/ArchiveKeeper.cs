@@ -20,6 +20,8 @@ namespace Massif.Mis.Core.Search;
 /// <param name="logger">The log of the node.</param>
 public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings settings, TimeProvider time, ILogger logger)
 {
+    private const string OutOfSpace = "the disk of the core is full, and its newest archive files are waiting for a member";
+
     // A commit syncs the disk, so events are collected first. An archive that has caught up commits early enough that they are searchable
     // within a second. One that limits the edges commits often, so that their credit grows in small steps.
     private static readonly TimeSpan CommitDelay = TimeSpan.FromMilliseconds(700);
@@ -63,7 +65,12 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     {
         ArgumentNullException.ThrowIfNull(member);
         if (member.Mode is null) return member;
-        return member with { StoredBytes = FeatureLevel < FeatureLevels.Level2 ? 0 : _archive?.BytesOn(member.Id) ?? 1 };
+        var archive = _archive;
+        return member with
+        {
+            StoredBytes = FeatureLevel < FeatureLevels.Level2 ? 0 : archive?.BytesOn(member.Id) ?? 1,
+            LostFiles = archive?.FilesLostBy(member.Id) is > 0 and var lost ? lost : null,
+        };
     }
 
     /// <summary>Runs until it is cancelled.</summary>
@@ -144,6 +151,12 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
                 tidied = time.GetTimestamp();
             }
 
+            if (PauseIfOutOfSpace(archive, cancel))
+            {
+                tidied = null;
+                continue;
+            }
+
             var part = Wait(feed.ReadAsync(next, cancel));
             if (part.IsGap)
             {
@@ -182,6 +195,20 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
                 Wait(Task.Delay(ReadPause, time, cancel));
             }
         }
+    }
+
+    // The events wait in the journal. Going on would cost the events on the members.
+    private bool PauseIfOutOfSpace(EventArchive archive, CancellationToken cancel)
+    {
+        if (!archive.IsOutOfSpace)
+        {
+            if (Trouble == OutOfSpace) Trouble = null;
+            return false;
+        }
+
+        if (Trouble != OutOfSpace) LogTrouble(logger, Trouble = OutOfSpace);
+        Wait(Task.Delay(archive.IsExchanging ? ReadPause : MemberPause, time, cancel));
+        return true;
     }
 
     private bool Exchange(EventArchive archive)

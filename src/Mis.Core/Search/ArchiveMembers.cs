@@ -16,7 +16,7 @@ internal sealed partial class ArchiveMembers(IMembers members, TimeProvider time
     private long _warnedSince = time.GetTimestamp();
 
     public IReadOnlyList<ArchiveMember> Listed =>
-        [.. members.Listed.Select(one => new ArchiveMember(one.Id, one.IsAvailable, one.IsLeaving, one.Incarnation))];
+        [.. members.Listed.Select(one => new ArchiveMember(one.Id, one.IsAvailable, one.IsLeaving, one.Incarnation, one.IsFull))];
 
     public bool CanPlace => members.CanPlace;
 

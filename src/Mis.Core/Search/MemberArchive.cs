@@ -26,6 +26,9 @@ public sealed class MemberArchive : IMemberStore
     public string? Trouble => _store.Trouble;
 
     /// <inheritdoc />
+    public bool IsFull => _store.IsFull;
+
+    /// <inheritdoc />
     public async Task<ReadOnlyMemory<byte>> HandleAsync(ReadOnlyMemory<byte> request, CancellationToken cancel)
     {
         var turns = BlockStore.IsWrite(request.Span) ? _writes : _reads;
