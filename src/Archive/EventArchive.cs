@@ -83,6 +83,9 @@ public sealed class EventArchive : IDisposable
     /// <summary>Returns how many files of the catalog were missing at the last inventory of a member. For any thread.</summary>
     public int FilesLostBy(string member) => _offloader?.FilesLostBy(member) ?? 0;
 
+    /// <summary>Returns the members that were removed without a drain, with the bytes that they held. For any thread.</summary>
+    public IReadOnlyList<KeyValuePair<string, long>> RemovedHolders() => _offloader?.RemovedHolders() ?? [];
+
     /// <summary>Adds a batch. It can be searched after <see cref="Commit"/>.</summary>
     /// <exception cref="IOException">The disk does not take it.</exception>
     public void Add(in PlacedBatch batch)
@@ -189,6 +192,11 @@ public sealed class EventArchive : IDisposable
             var blocks = state.Blocks;
             if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, isFull, cancel);
             else new SearchRun(blocks, question).Write(json, isFull, cancel);
+        }
+        catch (MemberException failure) when (failure.IsPermanent)
+        {
+            _offloader?.OnMissedFile();
+            throw;
         }
         finally
         {

@@ -5,7 +5,7 @@ namespace Massif.Archive;
 
 /// <summary>
 /// Hands new blocks to members for compaction, moves packed files to them, and drains those that leave. It never waits for a member. Not
-/// thread-safe, except for <see cref="BytesOn"/> and <see cref="FilesLostBy"/>.
+/// thread-safe, except where stated.
 /// </summary>
 internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members, ArchiveFiles files, RunningSearches searches) : IDisposable
 {
@@ -35,6 +35,7 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     private DateTimeOffset _nextMoves;
     private ulong _key = (ulong)files.Catalog.Files.Count;
     private volatile int _waitingMoves;
+    private bool _hasMissedFile;
 
     /// <summary>Gets whether a member accepted blocks at the last step.</summary>
     public bool CanPlace { get; private set; } = members.CanPlace;
@@ -63,8 +64,15 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
         return Math.Max(usage.InFlight, members.Listed.Any(one => one.Id == member && one.IsLeaving) ? 1 : 0);
     }
 
-    /// <summary>Returns how many files were missing at the last inventory of a member.</summary>
+    /// <summary>Returns how many files were missing at the last inventory of a member. For any thread.</summary>
     public int FilesLostBy(string member) => _usage.Lost.GetValueOrDefault(member);
+
+    /// <summary>Returns the members that are not listed but hold files. For any thread.</summary>
+    public List<KeyValuePair<string, long>> RemovedHolders() =>
+        [.. _usage.Bytes.Where(held => held.Value > 0 && !members.Listed.Any(member => member.Id == held.Key))];
+
+    /// <summary>Schedules an inventory, because a search has missed a file. For any thread.</summary>
+    public void OnMissedFile() => Volatile.Write(ref _hasMissedFile, true);
 
     /// <summary>Forgets the transfers in flight, because their files are about to change.</summary>
     public void Abandon()
@@ -90,6 +98,7 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
         if (canPlace != CanPlace || !listed.SequenceEqual(_listed)) _nextMoves = now;
         (_listed, CanPlace) = (listed, canPlace);
         _leaving = [.. listed.Where(member => member.IsLeaving).Select(member => member.Id)];
+        if (Interlocked.Exchange(ref _hasMissedFile, false)) Suspect(now);
         CloseIfIdle(now);
         for (var i = 0; i < files.Closed && i < HandOversMax; i++)
         {
@@ -140,7 +149,7 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     private void Fail(ArchiveFile source, string problem, DateTimeOffset now)
     {
         var count = _failures.GetValueOrDefault(source).Count;
-        _failures[source] = (count + 1, now + (RetryPause * (1 << Math.Min(count, 10))));
+        _failures[source] = (count + 1, now + (RetryPause * (1 << Math.Min(count, 3))));
         members.Warn(source is MemberFile held
             ? $"a file could not be moved off member {held.Member}: {problem}"
             : $"a file stays on the core until a member accepts it: {problem}");

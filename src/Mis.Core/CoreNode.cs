@@ -85,7 +85,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             var model = new CoreReadModel(
                 node._runtime.AskAsync, node._host.Feed, config.Domain, config.Options.Descriptions, version)
             {
-                Members = () => [.. node._members.Reports.Select(member => node._archive?.WithStoredBytes(member) ?? member)],
+                Members = () => [.. node._archive?.WithStoredBytes(node._members.Reports) ?? node._members.Reports],
                 Features = node.Features,
             };
             if (config.Options.Core!.Archive is { } settings)

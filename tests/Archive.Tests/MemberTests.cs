@@ -107,6 +107,7 @@ public sealed class MemberTests : IDisposable
 
         var error = Assert.Throws<MemberException>(() => _core.Ask(_core.All())).Message;
         Assert.Matches($"^member m2: .*{fault}", error);
+        Assert.Equal(fault == "removed" ? ["m2"] : [], _core.Open.RemovedHolders().Select(held => held.Key));
         Assert.Equal(_plain.Ask(_plain.All(limit: 2)), _core.Ask(_core.All(limit: 2)));
     });
 
@@ -155,14 +156,18 @@ public sealed class MemberTests : IDisposable
     });
 
     [Fact]
-    public Task Files_that_a_member_has_lost_are_counted() => Task.Run(() =>
+    public Task Files_that_a_search_misses_count_as_lost_until_they_are_back() => Task.Run(() =>
     {
         Add(4);
         Settle();
-        File.Delete(_members.FilesOf("m2")[0]);
-        _members.Set("m2");
+        var (file, aside) = (_members.FilesOf("m2")[0], Path.Combine(_plain.Directory, "aside"));
+        File.Move(file, aside);
+        Assert.Throws<MemberException>(() => _core.Ask(_core.All()));
         Settle();
         Assert.Equal((0, 1), (_core.Open.FilesLostBy("m1"), _core.Open.FilesLostBy("m2")));
+        File.Move(aside, file);
+        Settle();
+        Assert.Equal(0, _core.Open.FilesLostBy("m2"));
     });
 
     [Fact]

@@ -22,6 +22,7 @@ internal static class MemberChange
     public static int Add(
         DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null, bool isSpare = false)
     {
+        if (ids.Length > 1 && session.Domain.Find(ids[0]) is null) return Refuse(session, $"The domain has no core or edge {ids[0]}.");
         if (ids.Length < 2 || session.Domain.Find(ids[0]) is not { Role: NodeRole.Core or NodeRole.Edge } node)
             return Refuse(session, "Specify a core or an edge, then its new members: massif domain add member core1 m1 --address 10.0.0.9");
         var files = new MemberFiles(session);

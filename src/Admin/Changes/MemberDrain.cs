@@ -90,6 +90,8 @@ internal sealed class MemberDrain(
             blocked.Reset();
             if (report!.StoredBytes >= least)
             {
+                if (report.LostFiles is { } lost && stalled.Elapsed >= _forObstacle)
+                    return $"{member.Id} has lost {lost} of its archive files, and {Size(least)} cannot be copied";
                 if (stalled.Elapsed < _forProgress) continue;
                 return $"{Size(least)} are left, and {member.Node.Id} is not moving them; check its disk and log, and \"massif status\"";
             }

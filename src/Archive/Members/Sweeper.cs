@@ -10,6 +10,7 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
     private const int DeletesMax = 4_096; // Per request.
 
     private static readonly TimeSpan InventoryPause = TimeSpan.FromHours(1);
+    private static readonly TimeSpan LossPause = TimeSpan.FromSeconds(30); // Lost files can be restored, or expire.
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<ulong, (long Search, long Bytes)> _garbage = [];
@@ -57,6 +58,7 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
             _inventory = null;
             if (inventory.Files.IsCompletedSuccessfully) Compare(inventory.Files.Result, inventory.Expected, isInFlight);
             else Suspect(now);
+            if (Lost > 0 && _inventoryDue > now + LossPause) _inventoryDue = now + LossPause;
         }
 
         if (_deletion is { Request.IsCompleted: true } deletion) EndDeletion(deletion.Request, deletion.Ids, now);

@@ -11,7 +11,7 @@ namespace Massif.Hosting.Members;
 internal sealed class MemberView(MemberAddress listed, Peer? peer)
 {
     /// <summary>The trouble of a member that is still compiling the current setup.</summary>
-    public const string Loading = "loads the configuration";
+    public const string Loading = "is loading the configuration";
 
     private long _batches;
 

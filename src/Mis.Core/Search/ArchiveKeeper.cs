@@ -59,18 +59,19 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets why it does not work; null if it does.</summary>
     public string? Trouble { get; private set; }
 
-    /// <summary>Adds to the report of a listed member how much of the archive depends on it.</summary>
+    /// <summary>Adds to the reports of the members how much of the archive depends on each, and lists removed holders.</summary>
     /// <remarks>While the archive is not open, that is unknown. It is then 1, because 0 would allow the removal of the member.</remarks>
-    public MemberReport WithStoredBytes(MemberReport member)
+    public IEnumerable<MemberReport> WithStoredBytes(IEnumerable<MemberReport> members)
     {
-        ArgumentNullException.ThrowIfNull(member);
-        if (member.Mode is null) return member;
         var archive = _archive;
-        return member with
-        {
-            StoredBytes = FeatureLevel < FeatureLevels.Level2 ? 0 : archive?.BytesOn(member.Id) ?? 1,
-            LostFiles = archive?.FilesLostBy(member.Id) is > 0 and var lost ? lost : null,
-        };
+        var removed = archive?.RemovedHolders() ?? [];
+        return members
+            .Select(member => member.Mode is null ? member : member with
+            {
+                StoredBytes = FeatureLevel < FeatureLevels.Level2 ? 0 : archive?.BytesOn(member.Id) ?? 1,
+                LostFiles = archive?.FilesLostBy(member.Id) is > 0 and var lost ? lost : null,
+            })
+            .Concat(removed.Select(held => new MemberReport(held.Key, "", "was removed without a drain") { StoredBytes = held.Value }));
     }
 
     /// <summary>Runs until it is cancelled.</summary>

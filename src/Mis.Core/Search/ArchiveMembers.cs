@@ -30,7 +30,8 @@ internal sealed partial class ArchiveMembers(IMembers members, TimeProvider time
     public async Task<ReadOnlyMemory<byte>> AskAsync(string member, ReadOnlyMemory<byte> request)
     {
         var reply = await members.AskAsync(member, request, Timeout).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        return reply.Error is null ? reply.Body : throw new MemberException(member, reply.Error);
+        if (reply.Error is null) return reply.Body;
+        throw new MemberException(reply.Error.StartsWith($"member {member} ", StringComparison.Ordinal) ? "" : member, reply.Error);
     }
 
     public void Warn(string problem)

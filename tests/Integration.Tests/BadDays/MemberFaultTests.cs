@@ -48,7 +48,8 @@ public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime,
             "partner", () => new(It.At("partner.log"), ["edge", "-c", file], machine.Enter),
             isCut => machine.SetCutAsync(isCut, OwnNetwork.AlsoHere)));
         It.StartProcess("core1");
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id).Where(id => id != "core1"));
+        It.StartProcess("edge1"); // A node must be the same build as its members.
+        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id).Where(id => id is not ("core1" or "edge1")));
         await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
     }
 

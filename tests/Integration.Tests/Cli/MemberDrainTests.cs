@@ -64,6 +64,13 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
         Assert.NotNull(Files.Find("m1"));
     }
 
+    [Fact]
+    public async Task A_drain_that_stalls_on_lost_files_names_them()
+    {
+        Assert.Equal(1, await Drain(() => Report("draining", 5) with { LostFiles = 2 }).RunAsync(undo: false, wait: true, default));
+        Assert.Contains("m1 has lost 2 of its archive files", _output.ToString(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(null, null, "core1 does not respond")]
     [InlineData("active", null, "members.yaml beside its node.yaml")]

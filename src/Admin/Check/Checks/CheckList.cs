@@ -15,6 +15,7 @@ internal static class CheckList
         new DiskCheck(),
         new LinkCheck(),
         new PathCheck(),
+        new MemberCheck(),
         new MachineCheck(),
         new OutageCheck(),
         new BlockingCheck(),
