@@ -9,6 +9,7 @@ internal static class ExpressionNeedle
     public static byte[] Of(string expression)
     {
         var (best, run) = ("", new StringBuilder());
+        var mayIgnoreCase = Enumerable.Range(0, expression.Length).Any(at => HasOption(expression, at, 'i'));
         for (var at = 0; at < expression.Length;)
         {
             var length = Piece(expression, at, out var literal);
@@ -16,11 +17,12 @@ internal static class ExpressionNeedle
             if (literal == '|' || length <= 0) return []; // One side is enough, or this is more than is understood here.
             if (next is '*' or '?' or '{') literal = null; // It may be missing.
             if (literal > 0x7F) literal = null; // Needles are ASCII, because indexes ignore only the case of a to z.
+            if (mayIgnoreCase && literal is ('k' or 'K')) literal = null; // It also matches the Kelvin sign.
             if (literal is { } character) run.Append(character);
             if (literal is null || next == '+') End();
             at += length;
             if (next is not ('*' or '?' or '{' or '+')) continue;
-            at = next == '{' ? expression.IndexOf('}', at) + 1 : at + 1;
+            at = next == '{' ? EndOfCount(expression, at) : at + 1;
             if (at <= 0) return [];
             if (at < expression.Length && expression[at] == '?') at++; // As few as possible.
             End();
@@ -43,8 +45,7 @@ internal static class ExpressionNeedle
     public static byte[][] AlternativesOf(string expression)
     {
         if (expression.StartsWith("(?i)", StringComparison.Ordinal)) expression = expression[4..];
-        // Other options and set subtraction change how the rest is parsed.
-        if (expression.Contains("(?", StringComparison.Ordinal) || expression.Contains("-[", StringComparison.Ordinal)) return [];
+        if (expression.Contains("(?", StringComparison.Ordinal)) return []; // Other options change how the rest is parsed.
         byte[][] found = [];
         for (var at = 0; at < expression.Length;)
         {
@@ -65,7 +66,7 @@ internal static class ExpressionNeedle
     /// <param name="expression">The expression.</param>
     /// <param name="at">Where the part begins.</param>
     /// <param name="literal">The character for which the part stands; <c>|</c> between two sides; null for anything else.</param>
-    internal static int Piece(string expression, int at, out char? literal)
+    private static int Piece(string expression, int at, out char? literal)
     {
         literal = null;
         switch (expression[at])
@@ -84,14 +85,22 @@ internal static class ExpressionNeedle
         }
     }
 
+    /// <summary>Returns the end of a quantifier such as <c>{2,3}</c>; 0 if the brace is a literal.</summary>
+    private static int EndOfCount(string expression, int start)
+    {
+        var end = expression.IndexOf('}', start);
+        var bounds = end < 0 ? [] : expression[(start + 1)..end].Split(',');
+        return bounds is [not ""] or [not "", _] && bounds.All(bound => bound.All(char.IsAsciiDigit)) ? end + 1 : 0;
+    }
+
     private static int EndOfSet(string expression, int start)
     {
-        var at = start + 1;
-        if (at < expression.Length && expression[at] == '^') at++;
-        for (at++; at < expression.Length; at++) // A bracket as the first character is one of the set.
+        var first = expression.AsSpan(start).StartsWith("[^") ? start + 2 : start + 1;
+        for (var at = first; at < expression.Length; at++)
         {
+            if (expression.AsSpan(at) is ['-', '[', ..] or ['\\', 'c', ..]) break; // Subtraction and \c] do not end at the next bracket.
             if (expression[at] == '\\') at++;
-            else if (expression[at] == ']') return at + 1;
+            else if (expression[at] == ']' && at > first) return at + 1; // A bracket as the first character is one of the set.
         }
 
         return start;
@@ -99,10 +108,10 @@ internal static class ExpressionNeedle
 
     private static int EndOfGroup(string expression, int start)
     {
-        if (expression.AsSpan(start).StartsWith("(?x") || expression.AsSpan(start).StartsWith("(?#")) return start;
         var depth = 0;
         for (var at = start; at < expression.Length; at++)
         {
+            if (expression.AsSpan(at) is ['(', '?', '#', ..] or ['\\', 'c', ..] || HasOption(expression, at, 'x')) return start;
             switch (expression[at])
             {
                 case '\\': at++; break;
@@ -115,4 +124,10 @@ internal static class ExpressionNeedle
 
         return start;
     }
+
+    /// <summary>Returns whether inline options such as <c>(?ix)</c> begin at a position and turn an option on or off.</summary>
+    private static bool HasOption(string expression, int at, char option) =>
+        expression.AsSpan(at).StartsWith("(?") && expression[(at + 2)..]
+            .TakeWhile(character => char.IsAsciiLetter(character) || character is '-' or '+')
+            .Any(character => char.ToLowerInvariant(character) == option);
 }

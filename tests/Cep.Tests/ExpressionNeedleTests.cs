@@ -21,6 +21,9 @@ public sealed class ExpressionNeedleTests
     [InlineData("ab*?cde", "cde")]
     [InlineData("ungültiger", "ltiger")]
     [InlineData(@"abcd\€ef", "abcd")]
+    [InlineData("(?i)mimikatz", "mimi")]
+    [InlineData("session-[0-9]+", "session-")]
+    [InlineData(@"[^\]]abc", "abc")]
     public void The_longest_text_outside_of_groups_is_found(string expression, string expected)
     {
         Assert.Equal(expected, Encoding.ASCII.GetString(ExpressionNeedle.Of(expression)));
@@ -39,6 +42,80 @@ public sealed class ExpressionNeedleTests
     {
         Assert.Equal(words, string.Join(' ', ExpressionNeedle.AlternativesOf(expression).Select(Encoding.ASCII.GetString)));
         Assert.True(MatchesExpression.Parse(expression, out _)!.Holds(Encoding.UTF8.GetBytes(match)));
+    }
+
+    /// <summary>Level 1 must miss what release 0.1.0 misses.</summary>
+    [Theory]
+    [InlineData("(?x) r o o t", "root", true)]
+    [InlineData("(?ix) r o o t", "ROOT", false)]
+    [InlineData("(?X) r o o t", "root", false)]
+    [InlineData("(r(?#()oot)|((?#))admin", "root", true)]
+    [InlineData("[a-z-[aeiou]]oot", "root", false)]
+    [InlineData(@"[^\]]oot", "root", false)]
+    [InlineData(@"[\](one|two)]", "o", true)]
+    [InlineData("a{b|c}root", "a{b", false)]
+    [InlineData("(?i)mimikatz", "MIMIKATZ", true)]
+    [InlineData("(?i)mimikatz", "mimi\u212Aatz", false)]
+    public void A_rule_finds_what_its_expression_matches(string expression, string user, bool isFoundAtLevel1)
+    {
+        var rules = RuleSet.Of(TestBatches.Rule(threshold: 1) with { Where = $"user.name matches {Token.Quote(expression)}" });
+        bool Finds(RuleSet set)
+        {
+            var engine = new CorrelationEngine(set);
+            engine.OnBatch(TestBatches.Edge, 1, TestBatches.Of(new TestEvent(1) { User = user }), new TestEngine(TestBatches.Rule()));
+            return engine.Counters.Alarms == 1;
+        }
+
+        Assert.Equal((true, isFoundAtLevel1), (Finds(rules), Finds(Level1.Level1Needles.ApplyTo(rules))));
+    }
+
+    /// <summary>The long s (U+017F) and the dotted and dotless i do not, so needles can keep s and i.</summary>
+    [Fact]
+    public void Only_the_Kelvin_sign_matches_an_ASCII_character_when_case_is_ignored()
+    {
+        var test = MatchesExpression.Parse("(?i)[ -~]", out _)!;
+        var others = Enumerable.Range(0x80, 0x10000 - 0x80).Where(code => test.Holds(Encoding.UTF8.GetBytes([(char)code])));
+        Assert.Equal([0x212A], others);
+    }
+
+    [Fact]
+    public void Unusual_syntax_hides_no_match()
+    {
+        var random = new Random(7);
+        string[] pieces =
+        [
+            "a", "bk", "abc", " ", "#", "\n", "(", ")", "[", "[^", "]", "-[", "[:a:]", @"\", @"\]", @"\c", "{", "}", "{1}", ",", "|", "?",
+            "*", "+", "(?i)", "(?ix)", "(?x:", "(?#", "(abc|bca)",
+        ];
+        var matched = 0;
+        for (var i = 0; i < 20_000; i++)
+        {
+            var expression = string.Concat(random.GetItems(pieces, random.Next(2, 8)));
+            var (needle, words) = (ExpressionNeedle.Of(expression), ExpressionNeedle.AlternativesOf(expression));
+            if ((needle.Length == 0 && words.Length == 0) || TryParse(expression) is not { } regex) continue;
+            for (var tries = 0; tries < 30; tries++)
+            {
+                var text = string.Concat(expression.Where(_ => random.Next(3) > 0).Select(one => one == 'k' && tries < 9 ? '\u212A' : one));
+                if (!regex.IsMatch(text)) continue;
+                matched++;
+                bool Has(byte[] part) => text.Contains(Encoding.ASCII.GetString(part), StringComparison.Ordinal);
+                Assert.True(Has(needle) && (words.Length == 0 || words.Any(Has)), $"'{expression}' matches '{text}'");
+            }
+        }
+
+        Assert.InRange(matched, 1_000, int.MaxValue);
+
+        static Regex? TryParse(string expression)
+        {
+            try
+            {
+                return new(expression, RegexOptions.CultureInvariant);
+            }
+            catch (ArgumentException)
+            {
+                return null;
+            }
+        }
     }
 
     [Fact]
