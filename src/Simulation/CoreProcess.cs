@@ -76,7 +76,7 @@ internal class CoreProcess : SimulatedNode
             5,
             NextNonce,
             new Counters());
-        Host = new(parts, DomainKit.Rules, now, hasArchive: World.Plan.HasOverload);
+        Host = new(parts, World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules, now, hasArchive: World.Plan.HasOverload);
         World.Timeliness?.Watch(this);
         Started();
     }

@@ -85,6 +85,17 @@ internal sealed class DomainKit
         CloseSeconds = 0,
     });
 
+    /// <summary>Gets <see cref="Rules"/> with a count of its alarms, a second link, and a sequence of an alarm and an event.</summary>
+    public static RuleSet ChainedRules { get; } = RuleSet.Of(
+        Counting("wide", "again") with { Key = ["massif.alarm.severity"], Distinct = "source.ip", Threshold = 2 },
+        Counting("again", "ssh-bruteforce") with { Threshold = 2 },
+        Counting("continued") with
+        {
+            Steps = [new() { AlarmsOf = ["ssh-bruteforce"], Where = "" }, new() { Where = "event.outcome == failure", Count = 3 }],
+            InOrder = true,
+        },
+        Rules.Rules[0].Definition);
+
     /// <summary>Returns the kit of a run that begins on this thread.</summary>
     public static DomainKit For(int replicas, bool hasLines, bool hasGateway)
     {
@@ -175,6 +186,9 @@ internal sealed class DomainKit
     /// <summary>Like the method above, with a time that counts from the start of the run, so that the decision has not expired.</summary>
     public SignedText SignInRun(DomainDescription present, string kind, long second, string text, bool byFormer = false) =>
         Sign(present, kind, (SimulatedClock.WallStart / VirtualTime.Second) + second, text, byFormer);
+
+    private static RuleDefinition Counting(string id, params string[] counted) =>
+        Rules.Rules[0].Definition with { Id = id, Title = id, AlarmsOf = counted, Where = "", Threshold = 1, WindowSeconds = 60 };
 
     private static DomainChannel[] ChannelsOf(RunPlan plan) => plan.HasOverload
         ? [new("events", StreamClass.Bulk, plan.Paths), new("urgent", StreamClass.Urgent, plan.Paths)]

@@ -75,6 +75,9 @@ internal sealed record RunPlan
     /// <summary>Whether nothing fails and nothing is slow, as <see cref="TimelinessChecker"/> requires.</summary>
     public bool IsTimely { get; init; }
 
+    /// <summary>Whether the cores have <see cref="DomainKit.ChainedRules"/>.</summary>
+    public bool HasChains { get; init; }
+
     /// <summary>Whether cores have archives, which <see cref="OverloadDriver"/> runs.</summary>
     public bool HasOverload => Scenario == Scenario.Overload;
 
@@ -106,6 +109,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Upgrade)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
+        if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
         var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
         return DrawAtNewestLevel(settings, prng) with { FeatureLevel = isLevel1 ? FeatureLevels.Level1 : FeatureLevels.Newest };
@@ -152,6 +156,8 @@ internal sealed record RunPlan
             JournalLimit = 4 * 1024 * 1024,
         };
     }
+
+    private RunPlan WithChains() => this with { HasChains = true, Faults = Faults | FaultKinds.Crash | FaultKinds.PowerCut };
 
     private RunPlan WithUpgrade() => this with
     {

@@ -66,6 +66,9 @@ public enum Scenario
 
     /// <summary>Archives stall or are slow while one edge floods the bulk stream and another sends urgent batches.</summary>
     Overload,
+
+    /// <summary>As <see cref="Lines"/>, with rules that count the alarms of other rules. Cores crash and restore snapshots.</summary>
+    Chains,
 }
 
 /// <summary>One run of the simulated domain.</summary>

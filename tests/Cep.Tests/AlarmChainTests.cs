@@ -5,6 +5,9 @@ public sealed class AlarmChainTests
 {
     private static readonly RuleDefinition Burst = TestBatches.Rule(threshold: 2, window: 5, close: 5) with { Id = "burst" };
 
+    private static readonly RuleDefinition Silent =
+        Burst with { Id = "silent", Threshold = 1, Unless = new() { Where = "event.outcome == success" } };
+
     [Fact]
     public void Each_alarm_counts_once_and_its_events_are_the_evidence()
     {
@@ -34,6 +37,101 @@ public sealed class AlarmChainTests
         run.Take(new(1), new(2), new(3, "192.0.2.9"));
         run.Engine.OnTime(run);
         Assert.Equal("192.0.2.9", Assert.Single(run.Of("lone")).Key[0].Value);
+    }
+
+    [Fact]
+    public void Alarms_count_after_all_rules_have_seen_the_event_and_before_the_next_one()
+    {
+        var run = new Run(Counting("again", "burst"), Burst, Burst with { Id = "other" });
+        run.Take(new(1), new(2), new(3, "192.0.2.9"), new(4, "192.0.2.9"));
+        Assert.Equal(["burst", "other", "again", "burst", "other", "again"], run.Alarms.Select(alarm => alarm.RuleId));
+    }
+
+    [Fact]
+    public void An_alarm_of_unless_counts_at_the_end_of_its_window_and_answers_a_rule_that_is_also_due()
+    {
+        var lone = Silent with { Id = "lone", WindowSeconds = 10, Unless = new() { AlarmsOf = ["silent"], Where = "" } };
+        var run = new Run(lone, Counting("again", "silent"), Silent);
+        run.Take(new TestEvent(1));
+        run.Engine.OnTime(run);
+        Assert.Empty(run.Of("lone"));
+        Assert.Equal(6_000_000_000, Assert.Single(run.Of("again")).Last);
+    }
+
+    [Fact]
+    public void Replayed_and_live_alarms_are_counted_separately()
+    {
+        var run = new Run(Counting("again", "burst") with { Threshold = 2 }, Burst);
+        run.Take(new(1), new(2), new(20) { ReplayedAt = 100 }, new(21) { ReplayedAt = 100 });
+        Assert.Empty(run.Of("again"));
+
+        run.Take(new(40) { ReplayedAt = 100 }, new(41) { ReplayedAt = 100 });
+        Assert.True(Assert.Single(run.Of("again")).Replayed);
+    }
+
+    [Fact]
+    public void The_condition_of_a_rule_applies_except_to_steps_with_their_own_alarms_of()
+    {
+        const string Where = "source.ip == 192.0.2.9";
+        RuleStep inherited = new() { Where = "" }, own = new() { AlarmsOf = ["other"], Where = "" };
+        var run = new Run(
+            Counting("plain", "burst") with { Where = Where },
+            Counting("steps", "burst") with { Where = Where, Key = ["massif.alarm.severity"], Steps = [inherited, own] },
+            Burst with { Where = "user.name == root" },
+            Burst with { Id = "other", Where = "user.name == ann" });
+        run.Take(new(1), new(2), new(3) { User = "ann" }, new(4) { User = "ann" });
+        Assert.Equal(["burst", "other"], run.Alarms.Select(alarm => alarm.RuleId));
+
+        run.Take(new(5, "192.0.2.9"), new(6, "192.0.2.9"));
+        Assert.Equal(["burst", "plain", "steps"], run.Alarms.Skip(2).Select(alarm => alarm.RuleId));
+    }
+
+    [Fact]
+    public void A_step_takes_only_the_alarms_of_its_rules()
+    {
+        RuleStep[] steps = [new() { AlarmsOf = ["burst"], Where = "" }, new() { AlarmsOf = ["silent"], Where = "" }];
+        var run = new Run(Counting("both") with { Steps = steps }, Burst, Silent);
+        run.Take(new(1), new(2), new(20), new(21));
+        Assert.Empty(run.Of("both"));
+    }
+
+    [Fact]
+    public void An_alarm_without_a_required_key_field_does_not_count()
+    {
+        var run = new Run(Counting("again", "burst") with { Key = ["user.name"] }, Burst with { Key = ["source.ip", "user.name?"] });
+        run.Take(new(1) { User = "" }, new(2) { User = "" }, new(3), new(4));
+        Assert.Equal((2, 1), (run.Of("burst").Count(), run.Of("again").Count()));
+    }
+
+    [Fact]
+    public void The_evidence_has_the_latest_events_once_and_the_edges_of_all()
+    {
+        var many = Burst with { Threshold = 20 };
+        var run = new Run(Counting("again", "burst", "other") with { Threshold = 2 }, many, many with { Id = "other" });
+        run.Engine.OnBatch(new("edge-2", 0, 7), 1, TestBatches.Of(new TestEvent(1)), run);
+        run.Take([.. Enumerable.Repeat(new TestEvent(2), 19)]);
+        var alarm = Assert.Single(run.Of("again"));
+        Assert.Equal(Assert.Single(run.Of("burst")).Events.TakeLast(16), alarm.Events);
+        Assert.Equal(["edge-1", "edge-2"], alarm.Edges.ToArray());
+    }
+
+    [Fact]
+    public void A_rule_that_counts_other_alarms_starts_without_state()
+    {
+        var again = Counting("again", "burst") with { Threshold = 2 };
+        var other = Burst with { Id = "other" };
+        var (before, after) = (new Run(again, Burst, other), new Run(again with { AlarmsOf = ["other"] }, Burst, other));
+        before.Take(new(1), new(2));
+        after.Engine.Restore(TestBatches.SnapshotOf(before.Engine));
+        after.Engine.OnBatch(TestBatches.Edge, 2, TestBatches.Of(new(20), new(21)), after);
+        Assert.Equal((1, 0), (after.Of("other").Count(), after.Of("again").Count()));
+    }
+
+    [Fact]
+    public void Only_rules_that_count_alarms_change_the_snapshot_version()
+    {
+        static int VersionOf(params RuleDefinition[] rules) => TestBatches.SnapshotOf(new Run(rules).Engine)[4];
+        Assert.Equal((8, 9), (VersionOf(Burst), VersionOf(Burst, Counting("again", "burst"))));
     }
 
     [Fact]
@@ -70,9 +168,12 @@ public sealed class AlarmChainTests
     [InlineData("a:gone", "'a' counts the alarms of 'gone', which is not in the rule set")]
     [InlineData("a:a", "'a' cannot count its own alarms")]
     [InlineData("x:a a:b b:c c:a", "in a cycle: a -> b -> c -> a")]
-    [InlineData("a:b b:c c:d d:e e:burst", "at most 4 rules in a row can count alarms: a -> b -> c -> d -> e -> burst")]
     public void A_wrong_chain_is_rejected(string links, string message) =>
         Assert.Contains(message, ErrorOf(links.Split(' ').Select(link => Counting(link[..1], link[2..]))), StringComparison.Ordinal);
+
+    [Fact]
+    public void The_depth_is_limited() =>
+        A_wrong_chain_is_rejected("a:b b:c c:d d:e e:burst", "at most 4 rules in a row can count alarms: a -> b -> c -> d -> e -> burst");
 
     [Fact]
     public void The_work_per_alarm_is_limited() => Assert.Contains(

@@ -56,6 +56,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Upgrade, 7, 10)]
     [InlineData(Scenario.Timely, 4, 30)]
     [InlineData(Scenario.Timely, 7, 6)]
+    [InlineData(Scenario.Chains, 4, 40)]
     [Trait(Tier.Name, Tier.Deep)]
     public void Every_promise_holds_in_each_scenario(Scenario scenario, int replicas, int seeds)
     {
