@@ -9,6 +9,7 @@ using Massif.Mis.Edge;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
+using Massif.Replicated.Rules;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.Cli;
@@ -64,28 +65,33 @@ internal static partial class CheckConfigCommand
     {
         var errors = new List<ConfigError>(NodeConfig.Check(path, EdgeOptions.Read));
         var rules = NodeOptions.RulesFileIn(path);
-        if (File.Exists(rules)) errors.AddRange(CheckRules(rules, examples)); // A missing file is already reported.
+        if (File.Exists(rules)) errors.AddRange(CheckRules(rules, examples, DomainOf(path))); // A missing file is already reported.
         return errors;
     }
 
     /// <summary>Checks several nodes like <see cref="CheckNode"/>, but compiles identical rule files only once.</summary>
     public static IReadOnlyList<ConfigError> CheckNodes(IEnumerable<string> paths)
     {
-        var (errors, valid) = (new List<ConfigError>(), new List<byte[]>());
+        var (errors, valid) = (new List<ConfigError>(), new List<(int? Level, byte[] Content)>());
         foreach (var path in paths)
         {
             errors.AddRange(NodeConfig.Check(path, EdgeOptions.Read));
             var rules = NodeOptions.RulesFileIn(path);
             if (!File.Exists(rules)) continue;
-            var content = ReadOrNull(rules);
-            if (content is not null && valid.Exists(known => known.AsSpan().SequenceEqual(content))) continue;
-            var found = CheckRules(rules, examples: false);
+            var (content, domain) = (ReadOrNull(rules), DomainOf(path));
+            var level = domain?.FeatureLevel;
+            if (content is not null && valid.Exists(known => known.Level == level && known.Content.SequenceEqual(content))) continue;
+            var found = CheckRules(rules, examples: false, domain);
             errors.AddRange(found);
-            if (found.Count == 0 && content is not null) valid.Add(content);
+            if (found.Count == 0 && content is not null) valid.Add((level, content));
         }
 
         return errors;
     }
+
+    /// <summary>Returns the domain of a node; null if its files have errors, which are reported elsewhere.</summary>
+    private static DomainDescription? DomainOf(string path) =>
+        NodeOptions.Load(path, EdgeOptions.Read).Options is { } options ? NodeConfig.LoadDomain(options).Domain : null;
 
     private static byte[]? ReadOrNull(string path)
     {
@@ -141,10 +147,12 @@ internal static partial class CheckConfigCommand
         return errors.Items;
     }
 
-    private static IReadOnlyList<ConfigError> CheckRules(string path, bool examples)
+    private static IReadOnlyList<ConfigError> CheckRules(string path, bool examples, DomainDescription? domain = null)
     {
         var errors = new ConfigErrors();
-        if (LocalRules.Load(path, errors) is { } rules && examples) ExampleTest.Check(rules, path, errors);
+        if (LocalRules.Load(path, errors) is not { } rules) return errors.Items;
+        if (domain is not null) RuleFile.CheckLevel(path, rules, domain, errors);
+        if (examples) ExampleTest.Check(rules, path, errors);
         return errors.Items;
     }
 

@@ -167,6 +167,25 @@ public sealed class DomainCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Rules_of_a_node_that_count_alarms_need_level_2()
+    {
+        await CommandLineTests.Run("init", _directory["domain"]);
+        var (node, domain) = (_directory["domain/nodes/core1/node.yaml"], _directory["domain/nodes/core1/domain.yaml"]);
+        var rules = _directory.Write("domain/nodes/core1/rules.yaml", """
+            rules:
+              - {id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}
+              - {id: two, version: 1, title: Two, alarms_of: one, key: [source.ip]}
+            """);
+        Assert.Equal(0, (await CommandLineTests.Run("check-config", node)).Code);
+
+        var lines = File.ReadAllLines(domain);
+        File.WriteAllLines(domain, lines.Where(line => !line.StartsWith(FeatureLevels.Key, StringComparison.Ordinal)));
+        var (code, _, error) = await CommandLineTests.Run("check-config", node);
+        Assert.Equal(2, code);
+        Assert.Contains($"{rules}: two.alarms_of: requires feature level 2; run: massif domain upgrade", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_file_that_is_not_there_is_a_mistake_too()
     {
         var (code, _, error) = await CommandLineTests.Run("check-config", _directory["nothing.yaml"]);
