@@ -157,7 +157,16 @@ internal sealed record RunPlan
         };
     }
 
-    private RunPlan WithChains() => this with { HasChains = true, Faults = Faults | FaultKinds.Crash | FaultKinds.PowerCut };
+    /// <summary>Batches wait for their time order, so the faults must last longer to hit cores that have counted alarms.</summary>
+    private RunPlan WithChains() => this with
+    {
+        HasChains = true,
+        Faults = FaultKinds.Crash | FaultKinds.PowerCut,
+        LossBudget = 0,
+        LinesPerEdge = 100,
+        Trouble = 12 * VirtualTime.Second,
+        MeanPause = VirtualTime.Second / 2,
+    };
 
     private RunPlan WithUpgrade() => this with
     {

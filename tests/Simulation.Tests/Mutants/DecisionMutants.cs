@@ -49,6 +49,15 @@ public sealed class DecisionMutants
             Find: "FeatureLevels.Level2 ? Rules : null",
             Replace: "FeatureLevels.Level1 ? Rules : null",
             Replicas: 4, KilledBy: "RewordedRuleTests.Counts_and_open_alarms_survive_only_a_new_title_at_level_2 1 Two 2 False"),
+        new("Rules count alarms at level 1", "src/Replicated/Handlers/RulesHandler.cs",
+            Find: " && RuleFile.CheckLevel(\"rules\", rules, domain, errors)",
+            Replace: "",
+            Replicas: 4, KilledBy: "ChainedRuleTests.They_need_level_2"),
+        new("An analyst changes a rule whose alarms lead to a block", "src/Replicated/Commands/Reactions.cs",
+            Find: "after.WithCounted([.. after.Rules.Select(rule => rule.Definition).Where(Blocks)])",
+            Replace: "after.Rules.Select(rule => rule.Definition).Where(Blocks)",
+            Replicas: 4,
+            KilledBy: "ChainedRuleTests.An_analyst_cannot_change_a_rule_that_leads_to_a_block_without_approval first False True"),
     ];
 
     public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];

@@ -6,7 +6,7 @@ public sealed class MutantListTests
     private static readonly Mutant[] OfSimulation =
     [
         .. MutantList.Cores, .. HostMutantList.Hosts, .. EpochMutantList.Epoch, .. OutputMutantList.Outputs, .. PairMutantList.Pairs,
-        .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants,
+        .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants, ChainMutants.OfSimulation,
     ];
 
     [Fact]
@@ -19,7 +19,7 @@ public sealed class MutantListTests
         [
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
-            .. TimingMutants.Mutants,
+            .. TimingMutants.Mutants, .. ChainMutants.Mutants,
         ];
         Assert.All(all, mutant =>
         {
