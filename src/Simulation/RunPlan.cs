@@ -157,7 +157,7 @@ internal sealed record RunPlan
         };
     }
 
-    /// <summary>Batches wait for their time order, so the faults must last longer to hit cores that have counted alarms.</summary>
+    /// <summary>Many crashes over a long run, so that they hit cores whose snapshots have counted alarms.</summary>
     private RunPlan WithChains() => this with
     {
         HasChains = true,
