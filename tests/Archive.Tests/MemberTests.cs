@@ -179,7 +179,8 @@ public sealed class MemberTests : IDisposable
         var bytes = File.ReadAllBytes(path);
         bytes[^40] ^= 1;
         File.WriteAllBytes(path, bytes);
-        Assert.Contains("is damaged", Assert.Throws<IOException>(() => new Catalog(_core.Directory, null)).Message, StringComparison.Ordinal);
+        var error = Assert.Throws<IOException>(() => new Catalog(_core.Directory, null));
+        Assert.Contains("is damaged", error.Message, StringComparison.Ordinal);
     });
 
     [Fact]

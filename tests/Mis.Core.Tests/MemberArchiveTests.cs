@@ -20,7 +20,7 @@ public sealed class MemberArchiveTests
             FeatureLevel = 2,
             Members = member,
         };
-        long? Stored() => keeper.WithStoredBytes(new MemberReport("m1") { Mode = "active" }).StoredBytes;
+        long? Stored() => keeper.WithStoredBytes([new MemberReport("m1") { Mode = "active" }]).First().StoredBytes;
         Assert.Equal(1, Stored());
 
         using var stop = new CancellationTokenSource();

@@ -52,8 +52,8 @@ internal sealed class NodeCluster : IAsyncDisposable
     public bool CanPlace => _placement.IsReady;
 
     /// <summary>Gets why the node must found a new cluster; null if this one works.</summary>
-    public string? Defect =>
-        _cluster.IsTerminated || _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Joining) ? "a member has downed the node"
+    public string? Defect => _cluster.IsTerminated || _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Joining)
+        ? "a member has downed the node"
         : _stuckSeconds > StuckAfterSeconds ? "the shard coordinator places no blocks"
         : _placement.AllocationCount > AllocationsMax ? "the journal of the shard coordinator is full"
         : null;
