@@ -111,6 +111,12 @@ public static class EventActions
     /// <summary>Gets the word for a clock of Massif that stepped.</summary>
     public static EventWord ClockStepped { get; } = EventWord.Of("clock_stepped");
 
+    /// <summary>Gets the word for an edge whose clock claims to be synchronized, but differs from the time of the cores.</summary>
+    public static EventWord ClockSkewed { get; } = EventWord.Of("clock_skewed");
+
+    /// <summary>Gets the word for such a clock that agrees with the cores again.</summary>
+    public static EventWord ClockRecovered { get; } = EventWord.Of("clock_recovered");
+
     /// <summary>Gets the word for a source that has been silent for unusually long.</summary>
     public static EventWord SourceSilent { get; } = EventWord.Of("source_silent");
 

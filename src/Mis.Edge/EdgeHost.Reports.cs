@@ -158,6 +158,15 @@ public sealed partial class EdgeHost
         }
     }
 
+    private void ReportClock(in ClockReading now)
+    {
+        if (_commands.Clock.TakeReport() is not { } report) return;
+        _internal.Fill(_draft, report.Action, report.Message, Read(now));
+        _draft.AddAttribute("offset_ms"u8, report.OffsetMilliseconds);
+        _internalEvents.Add();
+        Add(now);
+    }
+
     private void ReportStep(long nanoseconds, in ClockReading now)
     {
         _waiting?.PassAll(); // They arrived before the step.

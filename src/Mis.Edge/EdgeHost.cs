@@ -143,6 +143,9 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Gets why this edge does not block what the cores order; null if it does.</summary>
     public string? BlockingTrouble => _commands.Trouble;
 
+    /// <summary>Gets how the clock of this edge differs from the time of the cores; null unless it is skewed.</summary>
+    public string? ClockWarning => _commands.Clock.Warning;
+
     /// <summary>Gets the memory for incomplete frames of all connections, in bytes.</summary>
     public long PartialFrameBytes => _connections.Bytes;
 
@@ -233,6 +236,7 @@ public sealed partial class EdgeHost : IInputHost
         PassPositions();
         _commands.EndTurn(now);
         ReportCommands(now);
+        ReportClock(now);
         Accepts = true;
         foreach (var stream in _streams.All)
         {
@@ -441,6 +445,7 @@ public sealed partial class EdgeHost : IInputHost
     {
         _now = now;
         _trusted = _clock.Read(now.WallNanoseconds, now.Now.Nanoseconds, (TimeQuality)now.Quality, now.ErrorMicroseconds);
+        _trusted = _commands.Clock.Mark(_trusted);
         if (_clock.StepNanoseconds == 0) return _trusted;
         _routed?.PassAll();
         ReportStep(_clock.StepNanoseconds, now);

@@ -194,7 +194,7 @@ public sealed partial class EdgeNode : INode
     {
         var holding = _host.Source.IsHoldingBack ? HoldLog.Reason : null;
         string?[] all = [holding, _host.PairWarning, _host.BlockingTrouble, _parsers.Warning, _members.Warning, _host.MemberWarning];
-        var warnings = string.Join("; ", all.OfType<string>());
+        var warnings = string.Join("; ", all.Append(_host.ClockWarning).OfType<string>());
         return warnings.Length > 0 ? warnings : null;
     }
 

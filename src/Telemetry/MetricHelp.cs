@@ -232,6 +232,7 @@ public static class MetricHelp
         [
             new("massif_clock_state", Nodes, ["state"],
                 "1 for the current clock state: sync (synchronized), holdover (recently synchronized) or unsync (error unknown)."),
+            new("massif_edge_clock_skewed", Edge, [], "1 while the clock differs from the cores' time by more than it claims."),
             new("massif_clock_error_seconds", Nodes, [], "Maximum error of the system clock. Absent while the state is unsync."),
             new("massif_clock_offset_seconds", Nodes, [],
                 "How far the system clock is ahead of its time source. Absent if no time daemon reports it."),

@@ -58,6 +58,7 @@ internal sealed class CommandHost : ICommandEffects
     {
         (_options, _enforcement, _source, _parts, _verifier) = (options, enforcement, source, parts, new(parts.Domain));
         Settings = new(senders, parts.Counters);
+        Clock = new(parts.Counters);
         _log = new(parts.Disk);
         _inForce = parts.Counters.Of("massif_commands_in_force");
         _refused = parts.Counters.Of("massif_command_messages_refused_total{reason=\"malformed\"}");
@@ -78,6 +79,9 @@ internal sealed class CommandHost : ICommandEffects
 
     /// <summary>Gets when <see cref="EndTurn"/> is due without an input.</summary>
     public Instant? NextDeadline => _follower.NextDeadline;
+
+    /// <summary>Gets the comparison of this edge's clock with the time of the cores.</summary>
+    public ClockMonitor Clock { get; }
 
     /// <summary>Gets the settings that commands have changed.</summary>
     public CommandSettings Settings { get; }
@@ -246,6 +250,7 @@ internal sealed class CommandHost : ICommandEffects
         }
 
         _follower.OnAnswer(from, message.Question, message.Time, now.Now);
+        Clock.Compare(_follower.ClockSample, now);
         _time = _follower.TimeAt(now.Now);
         _onOffer.Count(_follower.OnOffer(from, offer, now.Now, now.WallNanoseconds, this));
     }

@@ -22,10 +22,15 @@ public sealed class AgreedClock(Quorums quorums, AgreedClock? before = null)
     /// <summary>Gets whether enough replicas have ever answered.</summary>
     public bool IsKnown => _known is not null;
 
+    /// <summary>
+    /// Gets the result of the first quorum of answers to the latest question; null before it. A late answer cannot lengthen its round trip.
+    /// </summary>
+    public ClockSample? Sample { get; private set; }
+
     /// <summary>Begins to collect answers to a new question.</summary>
     public void Ask(ulong question, Instant now)
     {
-        (_question, _asked) = (question, now);
+        (_question, _asked, Sample) = (question, now, null);
         Array.Clear(_answers);
     }
 
@@ -40,6 +45,7 @@ public sealed class AgreedClock(Quorums quorums, AgreedClock? before = null)
             .OrderDescending().ToList();
         if (times.Count < quorums.CorrectMajority) return false;
         _known = (times[quorums.Faults], now);
+        Sample ??= new(_known.Value.Time, now.Nanoseconds - _asked.Nanoseconds);
         return true;
     }
 

@@ -73,6 +73,9 @@ public sealed partial class CommandFollower
     /// <summary>Gets how many blocks of the state have not ended here, whether they are in force already or not.</summary>
     public int Blocks { get; private set; }
 
+    /// <summary>Gets the time of the replicas when a quorum had answered the latest question; null until then.</summary>
+    public ClockSample? ClockSample => _clock.Sample;
+
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => Instant.Earlier(_next, _askAt);
 

@@ -81,6 +81,22 @@ internal sealed class OrderedEdge : IDisposable
         Pass(0);
     }
 
+    /// <summary>The first cores answer the edge's pending question, if any, with clocks that are this many milliseconds ahead.</summary>
+    public void AnswerWithTime(params int[] ahead)
+    {
+        ulong question = 0;
+        foreach (var (_, frame) in _links.Sent)
+        {
+            if (Envelope.TryOpen(frame.Span, out var envelope) && envelope.Content == EnvelopeContent.CommandQuestion)
+                question = CommandQuestion.Read(envelope.Body) is { Question: > 0 } asked ? asked.Question : question;
+        }
+
+        if (question == 0) return;
+        if (_state.Epoch == 0) _state = _state.With(1, 0, new(false, [], []));
+        foreach (var (core, milliseconds) in ahead.Index())
+            SendState(TestDomain.Members[core].Id, question, Now.WallNanoseconds + (milliseconds * 1_000_000L));
+    }
+
     public void Restart()
     {
         Pass(5);
@@ -154,30 +170,32 @@ internal sealed class OrderedEdge : IDisposable
     private void Offer(CommandState state)
     {
         _state = state;
-        foreach (var core in (string[])["core1", "core2"])
-        {
-            var (index, keys) = (TestDomain.Index(core), _test.KeysOf(core));
-            var signer = new StatementSigner(_domain, index, keys.Signature);
-            var statement = CommandStatement.Of(TestDomain.Index("edge1").Value, state.Epoch, state.Index, state.Digest);
-            var offer = new CommandOffer(state.Epoch, state.Index, state.Digest, 0, CommandChange.WholeOf(state), 0);
-            var body = new CommandMessage(0, Now.WallNanoseconds, offer, signer.Sign(statement)).ToBytes();
-            using var pairwise = new PairwiseKeys(_domain, index, keys.Agreement);
-            var address = new EnvelopeAddress(index, 1, ++_envelope, EnvelopeContent.Commands, 0, default);
-            var frame = Envelope.Build(address, [TestDomain.Index("edge1")], Digest.Of(body), body, pairwise);
-            Host.Step(new(EdgeInputKind.Bus, HostInput.OfFrame(index, frame)), Now);
-        }
-
+        foreach (var core in (string[])["core1", "core2"]) SendState(core, 0, Now.WallNanoseconds);
         Pass(0);
+    }
+
+    private void SendState(string core, ulong question, long time)
+    {
+        var (index, keys, state) = (TestDomain.Index(core), _test.KeysOf(core), _state);
+        var signer = new StatementSigner(_domain, index, keys.Signature);
+        var statement = CommandStatement.Of(TestDomain.Index("edge1").Value, state.Epoch, state.Index, state.Digest);
+        var offer = new CommandOffer(state.Epoch, state.Index, state.Digest, 0, CommandChange.WholeOf(state), 0);
+        var body = new CommandMessage(question, time, offer, signer.Sign(statement)).ToBytes();
+        using var pairwise = new PairwiseKeys(_domain, index, keys.Agreement);
+        var address = new EnvelopeAddress(index, 1, ++_envelope, EnvelopeContent.Commands, 0, default);
+        var frame = Envelope.Build(address, [TestDomain.Index("edge1")], Digest.Of(body), body, pairwise);
+        Host.Step(new(EdgeInputKind.Bus, HostInput.OfFrame(index, frame)), Now);
     }
 }
 
 /// <summary>What a test reads of an event.</summary>
-internal sealed record SeenEvent(string Message, string Action, string Dataset, string Parser, CommandReport? Report)
+internal sealed record SeenEvent(string Message, string Action, string Dataset, string Parser, CommandReport? Report, TimeQuality Quality)
 {
     public static SeenEvent Of(in EventView view) => new(
         Encoding.UTF8.GetString(view.Text(EventField.Message)),
         Encoding.UTF8.GetString(view.Action),
         Encoding.UTF8.GetString(view.Dataset),
         Encoding.UTF8.GetString(view.ParserName),
-        CommandReport.TryRead(view, out var report) ? report : null);
+        CommandReport.TryRead(view, out var report) ? report : null,
+        view.Quality);
 }

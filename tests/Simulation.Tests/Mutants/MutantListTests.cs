@@ -18,6 +18,7 @@ public sealed class MutantListTests
         Mutant[] all =
         [
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
+            .. ClockMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. TimingMutants.Mutants,
         ];
