@@ -25,7 +25,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     private readonly Inbox<TInput> _requestInbox;
     private readonly TaskCompletionSource<SignedText> _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly LinkInputs _links;
-    private readonly HashSet<NodeIndex> _dialled = [];
+    private readonly HashSet<DialTarget> _dialled = [];
     private TaskCompletionSource _mayLink = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly NodeIdentity _identity; // The same in all epochs: the key of the certificate stays.
     private readonly CertificateRenewal _certificate;
@@ -48,7 +48,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         _certificate = new(config.Domain, config.Self, _identity, config.Options.DataDirectory, TimeProvider.System);
         _links = new(this);
         Links = NewLinks(config);
-        Memory.AddNode(config.Domain, config.Index);
+        Memory.AddNode(config.Domain, config.Index, config.Options.Uplinks);
         OnShown = shown =>
         {
             if (shown.IsTrue) GoOnWith(shown.Text);
@@ -220,6 +220,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
             Listen = config.Options.BusListen,
             StartNonce = Nonces.Next(),
             Machine = _machine,
+            Uplinks = config.Options.Uplinks,
             DescriptionAfter = config.Options.Descriptions.After,
         };
         return new(config.Domain, config.Index, _identity, options, _links);
@@ -227,7 +228,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
 
     private void StartDiallers()
     {
-        foreach (var peer in Links.Dialled.Where(_dialled.Add)) Start(Dialler(peer));
+        foreach (var target in Links.Dialled.Where(_dialled.Add)) Start(Dialler(target));
     }
 
     /// <summary>Runs a service of the links, and continues it with the new ones when a new epoch begins.</summary>
@@ -251,12 +252,15 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         }
     }
 
-    private Service Dialler(NodeIndex peer) => new(
-        $"link-{Config.Domain[peer].Id}",
+    private Service Dialler(DialTarget target) => new(
+        $"link-{Config.Domain[target.Peer].Id}{(target.Uplink is null ? "" : $"@{target.Uplink}")}{(target.IsMetered ? "-metered" : "")}",
         cancel => OnLinksAsync(
-            (links, stop) => links.Dialled.Contains(peer) ? links.DialAsync(peer, stop) : links.WhenDisposedAsync(stop), cancel))
+            (links, stop) => links.Dialled.Contains(target) ? links.DialAsync(target, stop) : links.WhenDisposedAsync(stop), cancel))
     {
-        Restart = new(Links.Options.RedialMin, Links.Options.RedialMax, Links.Options.RedialForgetsAfter),
+        Restart = new(
+            Links.Options.RedialMin,
+            target.IsMetered ? Links.Options.MeteredRedialMax : Links.Options.RedialMax,
+            Links.Options.RedialForgetsAfter),
         ShowsInHealth = false, // The health check already counts the links that are up.
     };
 
@@ -313,6 +317,9 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     [LoggerMessage(Level = LogLevel.Warning, Message = "link to {Peer}: down ({Reason})")]
     private static partial void LogDown(ILogger logger, string peer, string reason);
 
+    [LoggerMessage(Level = LogLevel.Warning, Message = "link to {Peer}: switched from uplink {From} to {To} with cost {Cost} ({Reason})")]
+    private static partial void LogSwitched(ILogger logger, string peer, string from, string to, int cost, string reason);
+
     [LoggerMessage(Level = LogLevel.Warning, Message = "link to {Peer}: {Count} state changes were not logged because of rate limiting")]
     private static partial void LogUntold(ILogger logger, string peer, long count);
 
@@ -358,6 +365,12 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         {
             if (MayTell(peer)) LogDown(_node._logger, _domain![peer].Id, reason);
             await _inboxes[peer.Value].PostAsync(_node._wrap(HostInput.OfLinkDown(peer)));
+        }
+
+        public void OnSwitched(UplinkSwitch change)
+        {
+            if (!MayTell(change.Peer)) return;
+            LogSwitched(_node._logger, _domain![change.Peer].Id, change.From, change.To, change.Cost, change.Reason);
         }
 
         public void OnDescription(NodeIndex from, ReadOnlyMemory<byte> description)

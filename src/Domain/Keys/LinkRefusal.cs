@@ -59,6 +59,9 @@ public enum LinkRefusal : byte
 
     /// <summary>The peer does not answer at any of its addresses.</summary>
     Unreachable,
+
+    /// <summary>The peer violated the protocol for several uplinks, or used it at feature level 1.</summary>
+    BadUplink,
 }
 
 /// <summary>Texts of the reasons for log lines, also used in the log of the other node.</summary>
@@ -89,6 +92,7 @@ public static class LinkRefusals
         LinkRefusal.FrameVersion => "unknown frame version",
         LinkRefusal.FrameType => "handshake frame after the handshake",
         LinkRefusal.Unreachable => "unreachable",
+        LinkRefusal.BadUplink => "invalid uplink message",
         _ => "unknown reason",
     };
 
@@ -114,6 +118,7 @@ public static class LinkRefusals
         LinkRefusal.FrameVersion => "it sent a frame with an unknown version",
         LinkRefusal.FrameType => "it sent a handshake frame after the handshake",
         LinkRefusal.Unreachable => "it is unreachable",
+        LinkRefusal.BadUplink => "it sent an invalid message about its uplinks",
         _ => "the reason is unknown",
     };
 }

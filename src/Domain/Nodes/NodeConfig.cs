@@ -64,6 +64,7 @@ public sealed class NodeConfig : IDisposable
         var self = domain?.Find(options.Id);
         if (domain is not null && options.Id.Length > 0) CheckSelf(domain, self, options, map, roleIsKnown);
         if (domain is not null && !isRunning) CheckChannels(domain, options); // A running edge must not lose events for it.
+        if (self is not null && !isRunning) Uplink.Check(options.Uplinks, domain!, self, map);
         CheckFiles(options, map);
         // A running edge goes on with the one that it has read.
         if (options.Edge is not null && !isRunning && File.Exists(PairOptions.Beside(nodeFile)))

@@ -62,6 +62,9 @@ public sealed record NodeOptions
     /// <summary>Gets the address on which relays and cores accept links; null for an edge, which does not.</summary>
     public IPEndPoint? BusListen { get; init; }
 
+    /// <summary>Gets the uplinks over which the node opens links; empty if the routing table alone decides.</summary>
+    public IReadOnlyList<Uplink> Uplinks { get; init; } = [];
+
     /// <summary>Gets the loopback address of <c>/healthz</c> and <c>/metrics</c>.</summary>
     public required IPEndPoint HttpListen { get; init; }
 

@@ -46,6 +46,7 @@ internal static class NodeOptionsReader
             Durability = map.Enum<Durability>("durability", Durability.Power),
             LogLevel = map.Enum<LogThreshold>("log_level", LogThreshold.Information),
             BusListen = bus?.Listen("listen"),
+            Uplinks = Uplink.Read(map, role),
             HttpListen = http is null ? new(IPAddress.Loopback, 1) : Loopback(http, "listen"),
             Edge = edgeSection is null ? null : edge?.Invoke(edgeSection),
             Core = core is null ? null : Core(core, FullPath("data", "data"), directory),

@@ -17,6 +17,16 @@ public static class LinkTelemetry
         yield return By("massif_link_sent_bytes_total", s => s.BytesOut);
         yield return By("massif_link_queued_bytes", s => s.QueuedBytes);
         yield return By("massif_link_dropped_frames_total", s => s.Dropped);
+        yield return By("massif_link_uplink_switches_total", s => s.Switches);
+        var uplinks = links.Uplinks;
+        if (uplinks.Count > 0)
+        {
+            yield return ByUplink("massif_uplink_up", s => s.Up ? 1 : 0);
+            yield return ByUplink("massif_uplink_active", s => s.Active ? 1 : 0);
+            yield return ByUplink("massif_uplink_received_bytes_total", s => s.BytesIn);
+            yield return ByUplink("massif_uplink_sent_bytes_total", s => s.BytesOut);
+        }
+
         yield return Metric.By(
             "reason",
             "massif_connections_refused_total",
@@ -24,6 +34,9 @@ public static class LinkTelemetry
 
         Metric By(string name, Func<LinkStatus, long> value) =>
             Metric.By("peer", name, statuses.Select(s => KeyValuePair.Create(s.Id, value(s.Status))));
+
+        Metric ByUplink(string name, Func<UplinkStatus, long> value) => Metric.Of(
+            name, uplinks.Select(s => new MetricSample(value(s), new MetricLabel("uplink", s.Uplink), new("peer", domain[s.Peer].Id))));
     }
 
     /// <summary>Returns the health of the links: a node needs at least one.</summary>

@@ -8,7 +8,7 @@ namespace Massif.Hosting;
 public static class NodeMemory
 {
     /// <summary>Adds the limits of every node: its links, and the connections to its metrics.</summary>
-    public static void AddNode(this MemoryBound bound, DomainDescription domain, NodeIndex self)
+    public static void AddNode(this MemoryBound bound, DomainDescription domain, NodeIndex self, IReadOnlyList<Uplink>? uplinks = null)
     {
         ArgumentNullException.ThrowIfNull(bound);
         ArgumentNullException.ThrowIfNull(domain);
@@ -20,9 +20,16 @@ public static class NodeMemory
         bound.Add("queued incoming frames", neighbours,
             (NodeLimits.FramesPerNeighbour + 2L) * Frames.MaxLength);
         bound.Add("link buffers", machines, NodeLimits.LinkBufferBytes);
+        if (domain.FeatureLevel >= FeatureLevels.Level2 && near.Sum(UplinksOf) is > 0 and var connections)
+            bound.Add("connections of uplinks", connections, NodeLimits.LinkBufferBytes + LinkManager.UplinkBytesMax);
         if (domain[self].Role != NodeRole.Edge) // An edge does not accept links.
             bound.Add("unauthenticated connections to the bus", links.UnauthenticatedMax, NodeLimits.NewcomerBytes);
         bound.Add("connections to /metrics", MetricsServer.ConnectionsMax, NodeLimits.WebConnectionBytes);
+
+        // The uplinks of a neighbour that dials are in its own configuration, so the maximum counts.
+        int UplinksOf(DomainNode node) => domain.Dials(self, node.Index)
+            ? uplinks?.Count(uplink => uplink.Serves(node.Id)) ?? 0
+            : node.Role switch { NodeRole.Core => 0, NodeRole.Edge => 2 * Uplink.CountMax, _ => Uplink.CountMax };
     }
 }
 

@@ -27,7 +27,7 @@ public static class Frames
     /// <summary>The answer to Hello.</summary>
     public const byte HelloAck = 2;
 
-    /// <summary>Keep-alive; no body, no answer.</summary>
+    /// <summary>Keep-alive; no body, no answer. On a link with several uplinks, a Ping with a body is a control frame.</summary>
     public const byte Ping = 3;
 
     /// <summary>The signed description of the epoch after that of the peer, which missed its end. The connection then ends.</summary>

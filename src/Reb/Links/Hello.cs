@@ -4,9 +4,15 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Reb.Links;
 
+/// <summary>Identifies an uplink of the node that dials.</summary>
+/// <param name="Index">Its position in the node's list, from 0.</param>
+/// <param name="Cost">Its cost.</param>
+internal readonly record struct UplinkTag(byte Index, ushort Cost);
+
 /// <summary>The first message of two nodes: {u16 protocol version, u32 epoch, u64 start nonce, domain hash, u8 machine}.</summary>
 /// <remarks>
-/// Each side compares the values itself, and sends its own even when it refuses, so that both logs show the same reason.
+/// Each side compares the values itself, and sends its own even when it refuses, so that both logs show the same reason. From
+/// feature level 2, a connection of a <see cref="MultiLink"/> appends {u8 uplink, u16 cost}.
 /// </remarks>
 internal readonly record struct Hello(ushort ProtocolVersion, uint Epoch, ulong StartNonce, Digest DomainHash, byte Machine)
 {
@@ -17,6 +23,10 @@ internal readonly record struct Hello(ushort ProtocolVersion, uint Epoch, ulong 
     public const int BodyMax = 1_024;
 
     private const int BodyLength = 14 + Digest.Length + 1;
+    private const int UplinkLength = 3;
+
+    /// <summary>Gets the uplink of a connection that belongs to a <see cref="MultiLink"/>; otherwise null.</summary>
+    public UplinkTag? Uplink { get; init; }
 
     public static Hello Of(DomainDescription domain, ulong startNonce, byte machine) =>
         new(CurrentVersion, domain.Epoch, startNonce, domain.Hash, machine);
@@ -24,12 +34,15 @@ internal readonly record struct Hello(ushort ProtocolVersion, uint Epoch, ulong 
     /// <summary>Returns the frame.</summary>
     public byte[] ToFrame(byte type)
     {
-        Span<byte> body = stackalloc byte[BodyLength];
+        Span<byte> body = stackalloc byte[BodyLength + UplinkLength];
         BinaryPrimitives.WriteUInt16LittleEndian(body, ProtocolVersion);
         BinaryPrimitives.WriteUInt32LittleEndian(body[2..], Epoch);
         BinaryPrimitives.WriteUInt64LittleEndian(body[6..], StartNonce);
         DomainHash.Write(body[14..]);
-        body[^1] = Machine;
+        body[BodyLength - 1] = Machine;
+        if (Uplink is not { } uplink) return Frames.Make(type, body[..BodyLength]);
+        body[BodyLength] = uplink.Index;
+        BinaryPrimitives.WriteUInt16LittleEndian(body[(BodyLength + 1)..], uplink.Cost);
         return Frames.Make(type, body);
     }
 
@@ -39,13 +52,16 @@ internal readonly record struct Hello(ushort ProtocolVersion, uint Epoch, ulong 
         if (body.Length < sizeof(ushort)) return null;
         var version = BinaryPrimitives.ReadUInt16LittleEndian(body);
         if (version != CurrentVersion) return new(version, 0, 0, default, 0); // The other fields depend on the version.
-        if (body.Length != BodyLength) return null;
+        if (body.Length is not (BodyLength or BodyLength + UplinkLength)) return null;
         return new(
             version,
             BinaryPrimitives.ReadUInt32LittleEndian(body[2..]),
             BinaryPrimitives.ReadUInt64LittleEndian(body[6..]),
             Digest.Read(body[14..]),
-            body[^1]);
+            body[BodyLength - 1])
+        {
+            Uplink = body.Length == BodyLength ? null : new(body[BodyLength], BinaryPrimitives.ReadUInt16LittleEndian(body[^2..])),
+        };
     }
 
     /// <summary>Compares it with the Hello of the peer; null if the nodes may communicate.</summary>

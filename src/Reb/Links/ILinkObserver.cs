@@ -34,6 +34,11 @@ public interface ILinkObserver
     {
     }
 
+    /// <summary>The traffic of a link has moved to another uplink. The link stays up. For logs; it must not wait.</summary>
+    void OnSwitched(UplinkSwitch change)
+    {
+    }
+
     /// <summary>
     /// A connection did not become a link. For logs: the same reason is reported at most once a second, but counters include all.
     /// </summary>
@@ -47,6 +52,23 @@ public interface ILinkObserver
 /// <param name="Detail">Details for the log; may be empty. It never contains text from the peer.</param>
 /// <param name="Total">How often this reason occurred so far.</param>
 public sealed record LinkRefused(LinkRefusal Reason, string Remote, NodeIndex? Peer, string Detail, long Total);
+
+/// <summary>A move of a link's traffic from one uplink to another.</summary>
+/// <param name="Peer">The peer.</param>
+/// <param name="From">The previous uplink: its name, or its position if it belongs to the peer.</param>
+/// <param name="To">The new uplink.</param>
+/// <param name="Cost">The cost of the new uplink.</param>
+/// <param name="Reason">The reason.</param>
+public sealed record UplinkSwitch(NodeIndex Peer, string From, string To, int Cost, string Reason);
+
+/// <summary>State and counters of the connection to one peer over one uplink of this node.</summary>
+/// <param name="Peer">The peer.</param>
+/// <param name="Uplink">The name of the uplink.</param>
+/// <param name="Up">Whether the connection is established.</param>
+/// <param name="Active">Whether it carries the traffic.</param>
+/// <param name="BytesIn">Bytes of all frames received, including those of the link itself.</param>
+/// <param name="BytesOut">Bytes of all frames sent.</param>
+public sealed record UplinkStatus(NodeIndex Peer, string Uplink, bool Up, bool Active, long BytesIn, long BytesOut);
 
 /// <summary>Counters of one peer.</summary>
 /// <param name="Peer">The peer.</param>
@@ -75,6 +97,9 @@ public sealed record LinkStatus(
     long PingsIn,
     string? LastTrouble)
 {
+    /// <summary>Gets how often the traffic moved to another uplink.</summary>
+    public long Switches { get; init; }
+
     /// <summary>Returns the counters of two machines of one peer.</summary>
     internal LinkStatus With(LinkStatus other) => new(
         Peer,
@@ -88,5 +113,8 @@ public sealed record LinkStatus(
         Dropped + other.Dropped,
         Connects + other.Connects,
         PingsIn + other.PingsIn,
-        Up ? LastTrouble : other.LastTrouble);
+        Up ? LastTrouble : other.LastTrouble)
+    {
+        Switches = Switches + other.Switches,
+    };
 }

@@ -8,7 +8,7 @@ namespace Massif.Reb.Links;
 /// One authenticated connection, with a bounded queue and one writer, and one reader that waits for the receiver. It exists until
 /// either side closes it; a new connection needs a new object.
 /// </summary>
-internal sealed class Link(AuthenticatedConnection connection, LinkOptions options, LinkCounters counters) : IAsyncDisposable
+internal sealed class Link(AuthenticatedConnection connection, LinkOptions options, LinkCounters counters) : IPeerLink
 {
     // Smaller frames are combined, so that a single vote does not become a TLS record. Larger frames fill records by themselves.
     private const int GatherBelow = 16 * 1024;
@@ -36,31 +36,50 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     private volatile bool _receiverWorks;
     private string? _reason;
 
-    /// <summary>Gets which machine of a paired edge the peer is: 1 or 2; otherwise 0.</summary>
+    /// <inheritdoc />
     public byte PeerMachine => connection.PeerMachine;
 
-    /// <summary>Gets the highest feature level that both ends support.</summary>
+    /// <inheritdoc />
     public int SupportedLevel { get; } = LevelNegotiation.LevelOf(connection.Tls.NegotiatedApplicationProtocol);
 
-    /// <summary>Gets the start nonce of the peer.</summary>
+    /// <inheritdoc />
     public ulong PeerStartNonce => connection.PeerStartNonce;
 
-    /// <summary>Gets the address of the other end.</summary>
+    /// <inheritdoc />
     public string Remote => connection.Remote;
 
-    /// <summary>Gets how many bytes wait to be sent.</summary>
+    /// <inheritdoc />
+    public UplinkTag? Uplink => connection.Uplink;
+
+    /// <inheritdoc />
     public long QueuedBytes => Interlocked.Read(ref _queuedBytes);
 
-    /// <summary>Gets whether it has ended or is ending.</summary>
+    /// <inheritdoc />
     public bool IsClosed => _closed.IsCancellationRequested;
 
-    /// <summary>Gets the token that is cancelled when the link ends.</summary>
+    /// <inheritdoc />
     public CancellationToken Closed => _closed.Token;
 
     /// <summary>Gets the error in a frame of the peer; null if the link ended for another reason.</summary>
     public LinkRefusal? Offence { get; private set; }
 
-    /// <summary>Queues a frame. Returns false if the queue is full or the link closed. Never waits.</summary>
+    /// <summary>Gets what is called when a frame has left the queue.</summary>
+    public Action? OnWritten { get; init; }
+
+    /// <summary>Gets what is called when a part of a frame has arrived, unless it is a Ping.</summary>
+    public Action? OnPartialFrame { get; init; }
+
+    /// <summary>Returns for how many milliseconds nothing has arrived, counted from <paramref name="start"/> at the earliest.</summary>
+    public long SilenceSince(long start, long now) => _receiverWorks ? 0 : now - Math.Max(start, Volatile.Read(ref _heardAt));
+
+    /// <summary>Ends the link because of an error in a frame of the peer.</summary>
+    public void Reject(LinkRefusal offence)
+    {
+        Offence = offence;
+        Abort(offence.Text());
+    }
+
+    /// <inheritdoc />
     public bool TrySend(ReadOnlyMemory<byte> frame)
     {
         // Reserves the space before checking the limit, so that two senders cannot both use the last of it.
@@ -71,7 +90,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         return false;
     }
 
-    /// <summary>Ends the link; only the first reason is kept.</summary>
+    /// <inheritdoc />
     public void Abort(string reason)
     {
         if (Interlocked.CompareExchange(ref _reason, reason, null) is not null) return;
@@ -79,18 +98,16 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         _closed.Cancel();
     }
 
-    /// <summary>Reads and writes until the link ends.</summary>
-    /// <returns>The reason why it ended.</returns>
-    public async Task<string> RunAsync(ILinkObserver observer)
+    /// <inheritdoc />
+    public async Task<string> RunAsync(FrameReceiver receiver)
     {
         connection.Transport.StartBuffering();
         // Each loop runs as a separate task. Otherwise reading could prevent writing from starting, as long as it need not wait.
-        await Task.WhenAll(Task.Run(() => EndsLink(() => ReadAsync(observer))), Task.Run(() => EndsLink(WriteAsync)));
+        await Task.WhenAll(Task.Run(() => EndsLink(() => ReadAsync(receiver))), Task.Run(() => EndsLink(WriteAsync)));
         return _reason!;
     }
 
-    /// <summary>Called periodically: sends a Ping on an idle link, and ends a dead one.</summary>
-    /// <param name="now">Milliseconds of <see cref="LinkOptions.Now"/>.</param>
+    /// <inheritdoc />
     public void Tick(long now)
     {
         // While the receiver is busy, nothing is read, so silence says nothing about the peer.
@@ -103,9 +120,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         if (!_isWriting && sinceSent >= 1.25 * options.PingInterval.TotalMilliseconds) TrySend(PingFrame);
     }
 
-    /// <summary>
-    /// Restarts the measurement of silence, because this process did not run for a while and could not receive anything.
-    /// </summary>
+    /// <inheritdoc />
     public void Forgive(long now)
     {
         Volatile.Write(ref _heardAt, now);
@@ -152,6 +167,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             {
                 await PutAsync(frame);
                 Unqueue(frame.Length);
+                OnWritten?.Invoke();
                 counters.FramesOut++;
                 counters.BytesOut += frame.Length;
                 if ((turn += frame.Length) < TurnBytes) continue;
@@ -195,7 +211,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         Interlocked.Decrement(ref _queuedFrames);
     }
 
-    private async Task ReadAsync(ILinkObserver observer)
+    private async Task ReadAsync(FrameReceiver receiver)
     {
         var buffer = GC.AllocateUninitializedArray<byte>(ReadBytes);
         var (start, end, turn) = (0, 0, 0);
@@ -212,7 +228,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             }
 
             if (!TryReadHeader(buffer.AsSpan(start), out var header)) return;
-            if (header.Type == Frames.Ping)
+            if (header is { Type: Frames.Ping, TotalLength: Frames.HeaderLength })
             {
                 start += Frames.HeaderLength;
                 counters.PingsIn++;
@@ -226,6 +242,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             start += have;
             while (have < frame.Length)
             {
+                if (header.Type != Frames.Ping) OnPartialFrame?.Invoke();
                 var count = await ReceiveAsync(frame.AsMemory(have));
                 if (count == 0) throw new IOException("the connection closed in the middle of a frame");
                 have += count;
@@ -234,7 +251,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             counters.FramesIn++;
             counters.BytesIn += frame.Length;
             _receiverWorks = true;
-            await observer.OnFrameAsync(connection.Peer.Index, frame, _closed.Token);
+            await receiver(connection.Peer.Index, frame, _closed.Token);
             Volatile.Write(ref _heardAt, options.Now);
             _receiverWorks = false;
             if ((turn += frame.Length) < TurnBytes) continue;
@@ -252,11 +269,10 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
 
     private bool TryReadHeader(ReadOnlySpan<byte> bytes, out FrameHeader header)
     {
-        Offence = Frames.TryReadHeader(bytes, out header);
-        var isLinksOwn = header.Type < Frames.FirstOpaque;
-        if (Offence is null && isLinksOwn && (header.Type != Frames.Ping || header.TotalLength != Frames.HeaderLength))
-            Offence = LinkRefusal.FrameType;
-        if (Offence is { } offence) Abort(offence.Text());
-        return Offence is null;
+        var error = Frames.TryReadHeader(bytes, out header);
+        var isValidPing = header.Type == Frames.Ping && (header.TotalLength == Frames.HeaderLength || connection.IsOfMultiLink);
+        if (error is null && header.Type < Frames.FirstOpaque && !isValidPing) error = LinkRefusal.FrameType;
+        if (error is { } offence) Reject(offence);
+        return error is null;
     }
 }

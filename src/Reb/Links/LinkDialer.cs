@@ -1,19 +1,52 @@
+using System.Net;
 using System.Net.Sockets;
 using Massif.Configuration;
 using Massif.Domain;
 
 namespace Massif.Reb.Links;
 
-/// <summary>Connects to one peer, trying its addresses in turn.</summary>
+/// <summary>A connection that a node keeps open.</summary>
+/// <param name="Peer">The peer.</param>
+/// <param name="Uplink">The name of the uplink; null if the routing table alone decides.</param>
+/// <param name="IsMetered">Whether the uplink is metered.</param>
+public readonly record struct DialTarget(NodeIndex Peer, string? Uplink = null, bool IsMetered = false);
+
+/// <summary>Connects to one peer over one uplink or none, trying the peer's addresses in turn.</summary>
 internal sealed class LinkDialer(
     DomainNode peer,
     LinkHandshake handshake,
     LinkOptions options,
     RefusalLog refusals,
     LinkSlot slot,
-    Func<AuthenticatedConnection, CancellationToken, Task> serve)
+    Func<AuthenticatedConnection, LinkCounters, CancellationToken, Task> serve)
 {
+    private readonly LinkCounters _counters = new(); // Of the uplink, if it is part of a MultiLink.
     private string? _lastUnreachable;
+    private volatile bool _isConnected;
+
+    /// <summary>Gets the uplink; null for none.</summary>
+    public UplinkTag? Tag { get; init; }
+
+    /// <summary>Gets whether the connections belong to a <see cref="MultiLink"/>.</summary>
+    public bool IsOfMultiLink { get; init; }
+
+    /// <summary>Gets what it connects.</summary>
+    public DialTarget Target => new(peer.Index, Uplink?.Name, Tag?.Cost > 1);
+
+    /// <summary>Gets the state of the uplink; null without one.</summary>
+    public UplinkStatus? Status
+    {
+        get
+        {
+            if (Uplink is not { } uplink) return null;
+            var counters = IsOfMultiLink ? _counters : slot.Counters;
+            var received = Volatile.Read(ref counters.BytesIn) + (Volatile.Read(ref counters.PingsIn) * Frames.HeaderLength);
+            var isActive = _isConnected && slot.Current?.Uplink == Tag;
+            return new(peer.Index, uplink.Name, _isConnected, isActive, received, Volatile.Read(ref counters.BytesOut));
+        }
+    }
+
+    private Uplink? Uplink => Tag is { } tag ? options.Uplinks[tag.Index] : null;
 
     /// <summary>Tries every address once. If a connection succeeds, returns when it ends.</summary>
     public async Task RunAsync(CancellationToken cancel)
@@ -22,7 +55,9 @@ internal sealed class LinkDialer(
         {
             if (await ConnectAsync(address, cancel) is not { } connection) continue;
             _lastUnreachable = null;
-            await serve(connection, cancel);
+            _isConnected = true;
+            await serve(connection with { Uplink = Tag }, _counters, cancel);
+            _isConnected = false;
             cancel.ThrowIfCancellationRequested();
         }
     }
@@ -31,14 +66,19 @@ internal sealed class LinkDialer(
     {
         using var late = new CancellationTokenSource(options.HandshakeTimeout, options.Time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel, late.Token);
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var local = Uplink?.Address;
+        var socket = local is null
+            ? new Socket(SocketType.Stream, ProtocolType.Tcp)
+            : new Socket(local.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        socket.NoDelay = true;
         var connected = false;
         try
         {
-            if (address.Address is { } ip) await socket.ConnectAsync(ip, address.Port, limit.Token);
+            if (local is not null) await ConnectFromAsync(socket, local, address, limit.Token);
+            else if (address.Address is { } ip) await socket.ConnectAsync(ip, address.Port, limit.Token);
             else await socket.ConnectAsync(address.Host, address.Port, limit.Token);
             connected = true;
-            return await handshake.ConnectAsync(socket, peer, address.ToString(), limit.Token);
+            return await handshake.ConnectAsync(socket, peer, address.ToString(), IsOfMultiLink ? Tag : null, limit.Token);
         }
         catch (LinkRefusedException e)
         {
@@ -62,19 +102,38 @@ internal sealed class LinkDialer(
         return null;
     }
 
+    private static async Task ConnectFromAsync(Socket socket, IPAddress local, HostPort address, CancellationToken cancel)
+    {
+        try
+        {
+            socket.Bind(new IPEndPoint(local, 0));
+        }
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.AddressNotAvailable)
+        {
+            throw new IOException($"the local address {local} does not exist on this machine", e);
+        }
+
+        var candidates = address.Address is { } ip ? [ip] : await Dns.GetHostAddressesAsync(address.Host, cancel);
+        var remote = Array.Find(candidates, one => one.AddressFamily == local.AddressFamily)
+            ?? throw new IOException($"it has no address of the same IP version as the local address {local}");
+        await socket.ConnectAsync(remote, address.Port, cancel);
+    }
+
+    private string Describe(HostPort address) => Uplink is { } uplink ? $"{address} over uplink {uplink.Name}" : address.ToString();
+
     private void Refused(LinkRefusal reason, HostPort address, string detail)
     {
-        slot.Trouble($"{address}: {reason.Text()}{(detail.Length > 0 ? $" ({detail})" : "")}");
-        refusals.Add(reason, address.ToString(), peer.Index, detail);
+        slot.Trouble($"{Describe(address)}: {reason.Text()}{(detail.Length > 0 ? $" ({detail})" : "")}");
+        refusals.Add(reason, Describe(address), peer.Index, detail, Uplink?.Name);
     }
 
     // A peer is often down for a long time. This is logged once, and again only when something changes.
     private void Unreachable(HostPort address, string detail)
     {
-        var text = $"{address}: {detail}";
+        var text = $"{Describe(address)}: {detail}";
         slot.Trouble(text);
         if (text == _lastUnreachable) return;
         _lastUnreachable = text;
-        refusals.Add(LinkRefusal.Unreachable, address.ToString(), peer.Index, detail);
+        refusals.Add(LinkRefusal.Unreachable, Describe(address), peer.Index, detail, Uplink?.Name);
     }
 }

@@ -18,7 +18,17 @@ internal sealed class LinkRefusedException(LinkRefusal reason, string detail, Do
 
 /// <summary>A connection with an authenticated peer.</summary>
 internal sealed record AuthenticatedConnection(
-    DomainNode Peer, byte PeerMachine, ulong PeerStartNonce, string Remote, SslStream Tls, TransportStream Transport);
+    DomainNode Peer, byte PeerMachine, ulong PeerStartNonce, string Remote, SslStream Tls, TransportStream Transport)
+{
+    /// <summary>Gets whether this node opened it.</summary>
+    public bool IsDialled { get; init; }
+
+    /// <summary>Gets the uplink that it uses; null if none is known.</summary>
+    public UplinkTag? Uplink { get; init; }
+
+    /// <summary>Gets whether it belongs to a <see cref="MultiLink"/>.</summary>
+    public bool IsOfMultiLink { get; init; }
+}
 
 /// <summary>The handshake: TLS 1.3 with both sides authenticated, then Hello and its answer.</summary>
 internal sealed class LinkHandshake
@@ -54,7 +64,12 @@ internal sealed class LinkHandshake
             await tls.WriteAsync(_hello.ToFrame(Frames.HelloAck), cancel); // Also before a refusal: the peer compares too.
             await tls.FlushAsync(cancel);
             await CompareAsync(theirs, peer, tls, cancel);
-            return new(peer, theirs.Machine, theirs.StartNonce, remote, tls, transport);
+            if (theirs.Uplink is { } uplink && !IsAllowed(uplink, peer)) throw new LinkRefusedException(LinkRefusal.BadUplink, "", peer);
+            return new(peer, theirs.Machine, theirs.StartNonce, remote, tls, transport)
+            {
+                Uplink = theirs.Uplink,
+                IsOfMultiLink = theirs.Uplink is not null,
+            };
         }
         catch
         {
@@ -65,18 +80,23 @@ internal sealed class LinkHandshake
 
     /// <summary>Authenticates the node to which this node connected.</summary>
     /// <exception cref="LinkRefusedException">It is another node, or the two nodes are not compatible.</exception>
-    public async Task<AuthenticatedConnection> ConnectAsync(Socket socket, DomainNode peer, string remote, CancellationToken cancel)
+    public async Task<AuthenticatedConnection> ConnectAsync(
+        Socket socket, DomainNode peer, string remote, UplinkTag? announced, CancellationToken cancel)
     {
         var seen = new Seen { Expected = peer };
         var (tls, transport) = Wrap(socket);
         try
         {
             await AuthenticateAsync(() => tls.AuthenticateAsClientAsync(ClientOptions(peer, seen), cancel), seen, cancel);
-            await tls.WriteAsync(_hello.ToFrame(Frames.Hello), cancel);
+            await tls.WriteAsync((_hello with { Uplink = announced }).ToFrame(Frames.Hello), cancel);
             await tls.FlushAsync(cancel);
             var theirs = await ReadHelloAsync(tls, Frames.HelloAck, peer, cancel);
             await CompareAsync(theirs, peer, tls, cancel);
-            return new(peer, theirs.Machine, theirs.StartNonce, remote, tls, transport);
+            return new(peer, theirs.Machine, theirs.StartNonce, remote, tls, transport)
+            {
+                IsDialled = true,
+                IsOfMultiLink = announced is not null,
+            };
         }
         catch
         {
@@ -84,6 +104,9 @@ internal sealed class LinkHandshake
             throw;
         }
     }
+
+    private bool IsAllowed(UplinkTag uplink, DomainNode peer) => _domain.FeatureLevel >= FeatureLevels.Level2 && peer.Role != NodeRole.Core
+        && uplink is { Index: < Uplink.CountMax, Cost: >= 1 and <= Uplink.CostMax };
 
     /// <summary>Refuses a peer that differs. If it is in another epoch, the later one shows the earlier one how to go on (T13).</summary>
     private async Task CompareAsync(Hello theirs, DomainNode peer, SslStream tls, CancellationToken cancel)

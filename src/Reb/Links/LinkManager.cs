@@ -6,7 +6,7 @@ namespace Massif.Reb.Links;
 
 /// <summary>
 /// The links of one node to its neighbours: TCP with TLS 1.3, both sides authenticated against the domain description, one connection
-/// per pair of nodes, and one for each machine of a paired edge. It transports frames and does not interpret them.
+/// per pair of nodes, or one for each uplink and for each machine of a paired edge. It transports frames and does not interpret them.
 /// </summary>
 /// <remarks>
 /// The node must run <see cref="AcceptAsync"/>, <see cref="WatchAsync"/> and one <see cref="DialAsync"/> for each of <see
@@ -17,6 +17,9 @@ namespace Massif.Reb.Links;
 /// </remarks>
 public sealed class LinkManager : ILinks, IAsyncDisposable
 {
+    /// <summary>The memory of one connection of a link with uplinks, without its buffers: its queue, and a frame being received.</summary>
+    public const int UplinkBytesMax = UplinkConnection.QueueBytesMax + Frames.MaxLength;
+
     private readonly LinkOptions _options;
     private readonly LinkHandshake _handshake;
     private readonly RefusalLog _refusals;
@@ -24,7 +27,7 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     private readonly LinkSlot?[] _seconds; // Of the second machines of paired edges; null for other nodes.
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskSet _running = new();
-    private readonly Dictionary<NodeIndex, LinkDialer> _dialers;
+    private readonly Dictionary<DialTarget, LinkDialer> _dialers;
     private LinkListener? _listener;
 
     /// <summary>Prepares the links without opening anything.</summary>
@@ -40,15 +43,18 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
         _refusals = new(observer);
         _slots = [.. domain.Nodes.Select(node => new LinkSlot(node.Index, observer))];
         _seconds = [.. domain.Nodes.Select(node => node.Role == NodeRole.Edge ? new LinkSlot(node.Index, observer) : null)];
-        _dialers = domain.Nodes.Where(node => node.Index != self && domain.Dials(self, node.Index)).ToDictionary(
-            node => node.Index, node => new LinkDialer(node, _handshake, options, _refusals, _slots[node.Index.Value], ServeAsync));
+        _dialers = domain.Nodes.Where(node => node.Index != self && domain.Dials(self, node.Index))
+            .SelectMany(node => DialersOf(node, domain.FeatureLevel)).ToDictionary(dialer => dialer.Target);
     }
 
     /// <summary>Gets the limits and times.</summary>
     public LinkOptions Options => _options;
 
-    /// <summary>Gets the peers to which this node connects.</summary>
-    public IReadOnlyCollection<NodeIndex> Dialled => _dialers.Keys;
+    /// <summary>Gets the connections that this node opens.</summary>
+    public IReadOnlyCollection<DialTarget> Dialled => _dialers.Keys;
+
+    /// <summary>Gets the state of each connection over an uplink of this node.</summary>
+    public IReadOnlyList<UplinkStatus> Uplinks => [.. _dialers.Values.Select(dialer => dialer.Status).OfType<UplinkStatus>()];
 
     /// <summary>Gets the address on which links are accepted; null before <see cref="Listen"/>.</summary>
     public IPEndPoint? ListenAddress => _listener?.Address;
@@ -61,13 +67,13 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
 
     /// <summary>Opens the port of <see cref="LinkOptions.Listen"/>. Call it before each <see cref="AcceptAsync"/>.</summary>
     /// <exception cref="IOException">The port is in use, or the address is not on this machine.</exception>
-    public void Listen() => _listener = new(_options.Listen!, _handshake, _options, _refusals, ServeAsync);
+    public void Listen() => _listener = new(_options.Listen!, _handshake, _options, _refusals, ServeAcceptedAsync);
 
     /// <summary>Accepts links until cancelled. When it completes, the observer knows that all of them are down.</summary>
     public Task AcceptAsync(CancellationToken cancel) => RunAsync(_listener!.RunAsync, cancel);
 
-    /// <summary>Tries once to connect to a peer. Returns when the attempt has failed or the link has ended.</summary>
-    public Task DialAsync(NodeIndex peer, CancellationToken cancel) => RunAsync(_dialers[peer].RunAsync, cancel);
+    /// <summary>Tries once to connect to a peer. Returns when the attempt has failed or the connection has ended.</summary>
+    public Task DialAsync(DialTarget target, CancellationToken cancel) => RunAsync(_dialers[target].RunAsync, cancel);
 
     /// <summary>Checks all links once per Ping interval, until cancelled.</summary>
     public Task WatchAsync(CancellationToken cancel) => RunAsync(LookAfterLinksAsync, cancel);
@@ -95,6 +101,11 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
 
     /// <inheritdoc />
     public byte MissingMachine(NodeIndex edge) => MissingMachineOf(OpenLinks(edge));
+
+    /// <inheritdoc />
+    /// <remarks>Frames go to both machines of a paired edge, so the higher cost counts.</remarks>
+    public int CostOf(NodeIndex to) =>
+        Math.Max(_slots[to.Value].Current?.Uplink?.Cost ?? 1, _seconds[to.Value]?.Current?.Uplink?.Cost ?? 1);
 
     /// <summary>Returns the feature level that a peer supports, or null if it is not connected.</summary>
     public PeerFeatures? FeaturesOf(DomainNode peer)
@@ -131,11 +142,25 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
 
     private IEnumerable<LinkSlot> AllSlots => _slots.Concat(_seconds.OfType<LinkSlot>());
 
-    private List<Link> OpenLinks(NodeIndex peer) =>
-        [.. new[] { _slots[peer.Value].Current, _seconds[peer.Value]?.Current }.OfType<Link>().Where(link => !link.IsClosed)];
+    private List<IPeerLink> OpenLinks(NodeIndex peer) =>
+        [.. new[] { _slots[peer.Value].Current, _seconds[peer.Value]?.Current }.OfType<IPeerLink>().Where(link => !link.IsClosed)];
 
-    private static byte MissingMachineOf(List<Link> links) =>
+    private static byte MissingMachineOf(List<IPeerLink> links) =>
         links is [{ PeerMachine: 1 or 2 } only] ? (byte)(3 - only.PeerMachine) : (byte)0;
+
+    private IEnumerable<LinkDialer> DialersOf(DomainNode peer, int level)
+    {
+        var tags = _options.Uplinks.Index().Where(one => one.Item.Serves(peer.Id))
+            .Select(one => (UplinkTag?)new UplinkTag((byte)one.Index, (ushort)one.Item.Cost)).ToList();
+        // A single unmetered uplink needs only its local address, and level 1 allows no more than that.
+        var isMulti = level >= FeatureLevels.Level2 && (tags.Count > 1 || tags.Exists(tag => tag?.Cost > 1));
+        return (isMulti ? tags : [tags.FirstOrDefault()]).Select(tag =>
+            new LinkDialer(peer, _handshake, _options, _refusals, _slots[peer.Index.Value], ServeAsync)
+            {
+                Tag = tag,
+                IsOfMultiLink = isMulti,
+            });
+    }
 
     private Task RunAsync(Func<CancellationToken, Task> run, CancellationToken cancel)
     {
@@ -151,12 +176,23 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
         await run(stop.Token);
     }
 
-    private async Task ServeAsync(AuthenticatedConnection connection, CancellationToken cancel)
+    private Task ServeAcceptedAsync(AuthenticatedConnection connection, CancellationToken cancel) => ServeAsync(connection, new(), cancel);
+
+    private async Task ServeAsync(AuthenticatedConnection connection, LinkCounters ofUplink, CancellationToken cancel)
     {
         var slot = SlotOf(connection);
+        var offence = await (connection.IsOfMultiLink
+            ? slot.JoinAsync(connection, _options, ofUplink, cancel)
+            : ServeAloneAsync(slot, connection, cancel));
+        if (offence is { } reason) _refusals.Add(reason, connection.Remote, connection.Peer.Index, "");
+    }
+
+    private async Task<LinkRefusal?> ServeAloneAsync(LinkSlot slot, AuthenticatedConnection connection, CancellationToken cancel)
+    {
         var link = new Link(connection, _options, slot.Counters);
         using var stopping = cancel.Register(() => link.Abort("this node is shutting down"));
-        if (await slot.RunAsync(link) is { } offence) _refusals.Add(offence, connection.Remote, connection.Peer.Index, "");
+        await slot.RunAsync(link);
+        return link.Offence;
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Net;
+using Massif.Domain;
 
 namespace Massif.Reb.Links;
 
@@ -15,6 +16,9 @@ public sealed record LinkOptions
 
     /// <summary>Gets which machine of a paired edge this is: 1 or 2. Everybody else is 0.</summary>
     public byte Machine { get; init; }
+
+    /// <summary>Gets the uplinks over which this node connects. A peer that none of them serves is dialled without one.</summary>
+    public IReadOnlyList<Uplink> Uplinks { get; init; } = [];
 
     /// <summary>Gets the clock for the times below.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -36,6 +40,12 @@ public sealed record LinkOptions
     /// <summary>Gets the silence after which a peer counts as down. Default 4 s: nearly twice the longest one of a working link.</summary>
     public TimeSpan SilenceMax { get; init; } = TimeSpan.FromSeconds(4);
 
+    /// <summary>Gets <see cref="PingInterval"/> for a metered uplink. A Ping follows after 25 s, before NAT forgets a connection.</summary>
+    public TimeSpan MeteredPingInterval { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>Gets <see cref="SilenceMax"/> for a metered uplink without traffic.</summary>
+    public TimeSpan MeteredSilenceMax { get; init; } = TimeSpan.FromSeconds(60);
+
     /// <summary>Gets how long one write may take before the link to a peer that does not read is closed.</summary>
     public TimeSpan WriteTimeMax { get; init; } = TimeSpan.FromSeconds(30);
 
@@ -44,6 +54,9 @@ public sealed record LinkOptions
 
     /// <summary>Gets the longest pause before connecting again.</summary>
     public TimeSpan RedialMax { get; init; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>Gets the longest pause before connecting again over a metered uplink.</summary>
+    public TimeSpan MeteredRedialMax { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Gets how long a link must be up before the pauses begin again with the shortest one.</summary>
     public TimeSpan RedialForgetsAfter { get; init; } = TimeSpan.FromSeconds(5);

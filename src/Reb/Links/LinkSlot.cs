@@ -12,6 +12,7 @@ internal sealed class LinkCounters
     public long Dropped;
     public long Connects;
     public long PingsIn;
+    public long Switches;
 }
 
 /// <summary>
@@ -20,13 +21,15 @@ internal sealed class LinkCounters
 internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1);
-    private Link? _newest;
-    private volatile Link? _current;
+    private readonly Lock _joining = new();
+    private (MultiLink Link, Task Ended)? _multi;
+    private IPeerLink? _newest;
+    private volatile IPeerLink? _current;
     private volatile string? _lastTrouble;
 
     public LinkCounters Counters { get; } = new();
 
-    public Link? Current => _current;
+    public IPeerLink? Current => _current;
 
     public LinkStatus Status
     {
@@ -45,7 +48,10 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
                 Volatile.Read(ref Counters.Dropped),
                 Volatile.Read(ref Counters.Connects),
                 Volatile.Read(ref Counters.PingsIn),
-                _lastTrouble);
+                _lastTrouble)
+            {
+                Switches = Volatile.Read(ref Counters.Switches),
+            };
         }
     }
 
@@ -53,36 +59,61 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
     public void Trouble(string reason) => _lastTrouble = reason;
 
     /// <summary>Replaces the old link with a new one and runs it until it ends.</summary>
-    /// <returns>The error in a frame; null if the link ended for another reason.</returns>
-    public async Task<LinkRefusal?> RunAsync(Link link)
+    public async Task RunAsync(IPeerLink link)
     {
         // A peer that connects again has lost the first connection, perhaps before this node detected it.
         Interlocked.Exchange(ref _newest, link)?.Abort("replaced by a newer connection");
-        if (!await TryTakeTurnAsync(link)) return null;
+        if (!await TryTakeTurnAsync(link)) return;
         try
         {
             _current = link; // Set before the observer is told, because the host may answer at once.
             Counters.Connects++;
             await TellAsync(() => observer.OnUpAsync(peer, link.PeerStartNonce), link);
-            var reason = await link.RunAsync(observer);
+            var reason = await link.RunAsync(observer.OnFrameAsync);
             _current = null;
             _lastTrouble = reason;
             await TellAsync(() => observer.OnDownAsync(peer, reason), link);
-            return link.Offence;
         }
         finally
         {
             await link.DisposeAsync();
             Interlocked.CompareExchange(ref _newest, null, link);
+            lock (_joining) _multi = _multi?.Link == link ? null : _multi; // Frees its frames.
             _turn.Release();
         }
+    }
+
+    /// <summary>Adds the connection of an uplink to the peer's link, or starts a new link with it, and runs it until it ends.</summary>
+    /// <returns>The error in a frame; null if the connection ended for another reason.</returns>
+    public async Task<LinkRefusal?> JoinAsync(
+        AuthenticatedConnection connection, LinkOptions options, LinkCounters counters, CancellationToken cancel)
+    {
+        UplinkConnection? added;
+        (MultiLink Link, Task Ended) multi;
+        lock (_joining)
+        {
+            added = _multi?.Link.TryAdd(connection, counters);
+            if (added is null)
+            {
+                var link = new MultiLink(connection, options, Counters, observer.OnSwitched);
+                added = link.TryAdd(connection, counters)!;
+                _multi = (link, RunAsync(link));
+            }
+
+            multi = _multi!.Value;
+        }
+
+        using var stopping = cancel.Register(() => multi.Link.Abort("this node is shutting down"));
+        await multi.Link.ServeAsync(added);
+        if (multi.Link.IsClosed) await multi.Ended;
+        return added.Link.Offence;
     }
 
     public void Dispose() => _turn.Dispose();
 
     // Waits until the observer knows that the old link is down. A link that is replaced while it waits ends at once. So a peer that
     // connects again and again has at most two links: the current and the newest.
-    private async Task<bool> TryTakeTurnAsync(Link link)
+    private async Task<bool> TryTakeTurnAsync(IPeerLink link)
     {
         try
         {
@@ -97,7 +128,7 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
     }
 
     // A failure of the observer ends its link, but not the dialler or the listener.
-    private async Task TellAsync(Func<ValueTask> tell, Link link)
+    private async Task TellAsync(Func<ValueTask> tell, IPeerLink link)
     {
         try
         {

@@ -9,20 +9,20 @@ internal sealed class RefusalLog(ILinkObserver observer)
     private const long QuietMilliseconds = 1_000;
 
     private readonly long[] _counts = new long[LinkRefusals.Count];
-    private readonly Dictionary<(LinkRefusal Reason, NodeIndex? Peer), long> _toldAt = []; // At most reasons times nodes.
+    private readonly Dictionary<(LinkRefusal Reason, NodeIndex? Peer, string? Uplink), long> _toldAt = []; // All three are bounded.
     private readonly Lock _lock = new();
 
     public IReadOnlyDictionary<LinkRefusal, long> Counts =>
         Enum.GetValues<LinkRefusal>().ToDictionary(reason => reason, reason => Volatile.Read(ref _counts[(int)reason]));
 
-    public void Add(LinkRefusal reason, string remote, NodeIndex? peer, string detail)
+    public void Add(LinkRefusal reason, string remote, NodeIndex? peer, string detail, string? uplink = null)
     {
         var total = Interlocked.Increment(ref _counts[(int)reason]);
         var now = Environment.TickCount64;
         lock (_lock)
         {
-            if (_toldAt.TryGetValue((reason, peer), out var before) && now - before < QuietMilliseconds) return;
-            _toldAt[(reason, peer)] = now;
+            if (_toldAt.TryGetValue((reason, peer, uplink), out var before) && now - before < QuietMilliseconds) return;
+            _toldAt[(reason, peer, uplink)] = now;
         }
 
         observer.OnRefused(new(reason, remote, peer, detail, total));

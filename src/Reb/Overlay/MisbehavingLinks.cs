@@ -64,6 +64,9 @@ public sealed class MisbehavingLinks(ILinks inner, Misbehaviours kinds, int node
     public bool IsUp(NodeIndex to) => inner.IsUp(to);
 
     /// <inheritdoc />
+    public int CostOf(NodeIndex to) => inner.CostOf(to);
+
+    /// <inheritdoc />
     public void Close(NodeIndex to, string reason) => inner.Close(to, reason);
 
     /// <inheritdoc />

@@ -3,6 +3,9 @@ namespace Massif.Integration.Tests.BadDays;
 /// <summary>A network namespace on an <see cref="OwnNetwork"/>, like a separate machine.</summary>
 internal sealed class OwnMachine(string name, string address, string switchName, string port)
 {
+    /// <summary>Gets the name of its namespace.</summary>
+    public string Name => name;
+
     /// <summary>Gets its address.</summary>
     public string Address => address;
 

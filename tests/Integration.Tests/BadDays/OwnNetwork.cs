@@ -40,7 +40,7 @@ internal sealed class OwnNetwork : IDisposable
         foreach (var address in new[] { AlsoHere, Here }) await IpAsync("addr", "add", $"{address}/28", "dev", _link);
     }
 
-    /// <summary>Adds a machine; there is room for twelve.</summary>
+    /// <summary>Adds a machine; there is room for eleven.</summary>
     public async Task<OwnMachine> AddAsync()
     {
         var number = _namespaces.Count;
@@ -51,6 +51,17 @@ internal sealed class OwnNetwork : IDisposable
         await IpAsync("-n", name, "addr", "add", $"{address}/28", "dev", "eth0");
         await IpAsync("-n", name, "link", "set", "lo", "up");
         return new(name, address, Switch, port);
+    }
+
+    /// <summary>Gives one machine a second interface, eth1, and returns it with an address that is not assigned yet.</summary>
+    public async Task<OwnMachine> AddInterfaceAsync(OwnMachine machine)
+    {
+        const string Port = "second";
+        await IpAsync("-n", machine.Name, "link", "add", "eth1", "up", "type", "veth", "peer", "name", Port, "netns", Switch);
+        await IpAsync("-n", Switch, "link", "set", Port, "master", "switch", "up");
+        // Both interfaces are on one switch, so each must answer ARP requests only for its own address.
+        await IpAsync("netns", "exec", machine.Name, "sh", "-c", "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore");
+        return new(machine.Name, AddressOf(14), Switch, Port);
     }
 
     /// <summary>Removes everything. The processes of its machines must have ended.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Massif.Domain;
 using Massif.Domain.Tests;
@@ -11,12 +12,19 @@ internal sealed class LinkRecorder : ILinkObserver
     private readonly Channel<(NodeIndex From, byte[] Frame)> _frames = Channel.CreateUnbounded<(NodeIndex, byte[])>();
     private readonly Channel<string> _events = Channel.CreateUnbounded<string>();
     private readonly Channel<LinkRefused> _refusals = Channel.CreateUnbounded<LinkRefused>();
+    private readonly TaskCompletionSource _firstFrame = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes when a frame has reached the <see cref="Gate"/>.</summary>
+    public Task FirstFrame => _firstFrame.Task.WaitAsync(Wait.Hang);
+
+    public ConcurrentQueue<UplinkSwitch> Switches { get; } = new();
 
     /// <summary>Until this task completes, the receiver accepts no frame.</summary>
     public Task Gate { get; set; } = Task.CompletedTask;
 
     public async ValueTask OnFrameAsync(NodeIndex from, ReadOnlyMemory<byte> frame, CancellationToken closed)
     {
+        _firstFrame.TrySetResult();
         await Gate.WaitAsync(closed);
         await _frames.Writer.WriteAsync((from, frame.ToArray()), closed);
     }
@@ -26,6 +34,8 @@ internal sealed class LinkRecorder : ILinkObserver
 
     public ValueTask OnDownAsync(NodeIndex peer, string reason) =>
         _events.Writer.WriteAsync($"down {TestDomain.Members[peer.Value].Id}: {reason}");
+
+    public void OnSwitched(UplinkSwitch change) => Switches.Enqueue(change);
 
     public void OnRefused(LinkRefused refused) => _refusals.Writer.TryWrite(refused);
 

@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Reb.Links;
 
 namespace Massif.Reb.Tests.Links;
@@ -7,7 +8,7 @@ internal static class LinkRuns
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
 
-    public static void Start(this LinkManager links)
+    public static void Start(this LinkManager links, NodeIndex? onlyPeer = null)
     {
         if (links.Options.Listen is not null)
         {
@@ -15,7 +16,8 @@ internal static class LinkRuns
             _ = links.AcceptAsync(CancellationToken.None);
         }
 
-        foreach (var peer in links.Dialled) _ = AgainAndAgainAsync(() => links.DialAsync(peer, CancellationToken.None));
+        foreach (var target in links.Dialled.Where(target => onlyPeer is null || target.Peer == onlyPeer))
+            _ = AgainAndAgainAsync(() => links.DialAsync(target, CancellationToken.None));
         _ = links.WatchAsync(CancellationToken.None);
     }
 

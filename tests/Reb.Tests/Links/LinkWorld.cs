@@ -14,11 +14,11 @@ internal sealed class LinkWorld : IAsyncDisposable
 {
     private readonly List<IAsyncDisposable> _nodes = [];
 
-    public LinkWorld(LinkOptions? options = null, LinkRecorder? observer = null)
+    public LinkWorld(LinkOptions? options = null, LinkRecorder? observer = null, int featureLevel = FeatureLevels.Level1)
     {
         At = observer ?? new();
         Core = new(
-            Domains.Describe(),
+            Domains.Describe(featureLevel: featureLevel),
             TestDomain.Index("core1"),
             Domains.IdentityOf("core1"),
             (options ?? Options) with { Listen = OwnAddress.AnyPort },
