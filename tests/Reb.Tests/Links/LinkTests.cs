@@ -230,7 +230,7 @@ public sealed class LinkTests
             world.Domains.IdentityOf("core2"),
             LinkWorld.Options with { Listen = taken },
             world.At);
-        var error = Assert.Throws<IOException>(second.Start);
+        var error = Assert.Throws<IOException>(() => second.Start());
         Assert.Equal($"bus.listen {taken}: the port is in use by another program", error.Message);
     }
 
