@@ -253,7 +253,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     }
 
     private Service Dialler(DialTarget target) => new(
-        $"link-{Config.Domain[target.Peer].Id}{(target.Uplink is null ? "" : $"@{target.Uplink}")}{(target.IsMetered ? "-metered" : "")}",
+        $"link-{Config.Domain[target.Peer].Id}{(target.Uplink is null ? "" : $"@{target.Uplink}")}{(target.IsMetered ? "@metered" : "")}",
         cancel => OnLinksAsync(
             (links, stop) => links.Dialled.Contains(target) ? links.DialAsync(target, stop) : links.WhenDisposedAsync(stop), cancel))
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.BadDays;
@@ -9,7 +10,7 @@ namespace Massif.Integration.Tests.BadDays;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class UplinkFaultTests(ITestOutputHelper output)
 {
-    private const int Lines = 500;
+    private const int Count = 500;
 
     [ToolFact("ip", asRoot: true)]
     public async Task An_edge_waits_for_its_address_survives_a_silent_cut_and_returns_to_the_cheap_uplink()
@@ -19,7 +20,7 @@ public sealed class UplinkFaultTests(ITestOutputHelper output)
         var wan = await network.AddAsync();
         var lte = await network.AddInterfaceAsync(wan);
         await using var domain = new LiveDomain(options => options with { Address = OwnNetwork.Here, Relays = 0 });
-        var syslog = new System.Net.IPEndPoint(System.Net.IPAddress.Parse(lte.Address), domain.Listener("syslog-tcp").Port);
+        var syslog = new IPEndPoint(IPAddress.Parse(lte.Address), domain.Listener("syslog-tcp").Port);
         domain.Edit("edge1", $"{OwnNetwork.Here}:", "0.0.0.0:");
         await File.AppendAllTextAsync(
             domain.NodeFile("edge1"),
@@ -33,21 +34,21 @@ public sealed class UplinkFaultTests(ITestOutputHelper output)
         await OwnNetwork.IpAsync("-n", lte.Name, "rule", "add", "from", lte.Address, "table", "102");
         await UplinksAsync("up", "lte");
         await UplinksAsync("active", "wan");
-        await LiveDomain.SendAsync(syslog, LiveDomain.Numbered("before", Lines));
-        await domain.DeliveredAsync("before", Lines, domain.Cores);
+        await Senders.SendAsync(syslog, Senders.Numbered("before", Count));
+        await domain.DeliveredAsync("before", Count, domain.Cores);
 
         await wan.SetCutAsync(true);
         var watch = Stopwatch.StartNew();
-        await LiveDomain.SendAsync(syslog, LiveDomain.Numbered("during", Lines));
+        await Senders.SendAsync(syslog, Senders.Numbered("during", Count));
         await LoggedAsync(edge, "switched from uplink wan to lte with cost 10", 4);
         output.WriteLine($"all links had switched after {watch.ElapsedMilliseconds} ms");
-        Assert.All(await domain.DeliveredAsync("during", Lines, domain.Cores), lines => Assert.Equal(Lines, lines.Count));
+        Assert.All(await domain.DeliveredAsync("during", Count, domain.Cores), lines => Assert.Equal(Count, lines.Count));
         await UplinksAsync("active", "lte");
 
         await wan.SetCutAsync(false);
         await UplinksAsync("active", "wan");
-        await LiveDomain.SendAsync(syslog, LiveDomain.Numbered("after", Lines));
-        await domain.DeliveredAsync("after", Lines, domain.Cores);
+        await Senders.SendAsync(syslog, Senders.Numbered("after", Count));
+        await domain.DeliveredAsync("after", Count, domain.Cores);
         output.WriteLine(await File.ReadAllTextAsync(edge.LogFile));
         Assert.Equal(0, await edge.TerminateAsync());
 
@@ -62,7 +63,7 @@ public sealed class UplinkFaultTests(ITestOutputHelper output)
     }
 
     private static Task LoggedAsync(TestProcess node, string text, int times) => Wait.UntilAsync(
-        () => Task.FromResult(
-            File.Exists(node.LogFile) && File.ReadLines(node.LogFile).Count(line => line.Contains(text, StringComparison.Ordinal)) >= times),
+        () => Task.FromResult(File.Exists(node.LogFile)
+            && File.ReadLines(node.LogFile).Count(line => line.Contains(text, StringComparison.Ordinal)) >= times),
         () => $"not logged: {text}. {node.LastWords()}");
 }
