@@ -11,6 +11,7 @@ public sealed class ClockMonitorTests : IDisposable
     [Fact]
     public void A_drifting_clock_is_reported_within_a_minute_and_again_when_it_is_right()
     {
+        _edge.ConnectRelays();
         Assert.Empty(RunFor(60, second => second * 16));
         Assert.Equal(TimeQuality.Sync, QualityOfALine());
 

@@ -97,6 +97,13 @@ internal sealed class OrderedEdge : IDisposable
             SendState(TestDomain.Members[core].Id, question, Now.WallNanoseconds + (milliseconds * 1_000_000L));
     }
 
+    /// <summary>Brings up the links to the relays, because questions take each path in turn.</summary>
+    public void ConnectRelays()
+    {
+        _links.With(TestDomain.Index("relay1"), TestDomain.Index("relay2"));
+        Host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("relay1"))), Now);
+    }
+
     public void Restart()
     {
         Pass(5);
