@@ -179,8 +179,10 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         CheckRange("reaction.for", reaction.Seconds, RuleReaction.SecondsMin, RuleReaction.SecondsMax);
         CheckRange("reaction.at_least", reaction.AtLeast, 1, RuleDefinition.AmountMax);
         if (keyNames.Length != definition.Key.Count) return; // The key has mistakes.
+        if (reaction.Agent is { } agent && !keyNames.Contains(agent))
+            Report("reaction.agent", 0, $"'{agent}' is not a field in the rule's key; add it to the key");
         var addresses = keyNames.Where(name => FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Address);
-        if (addresses.Contains(reaction.Deny)) return;
+        if (reaction.Action.Key != "deny" || addresses.Contains(reaction.Deny)) return;
         var allowed = string.Join(", ", addresses);
         Report("reaction.deny", 0, $"'{reaction.Deny}' is not an address field in the rule's key; "
             + (allowed.Length > 0 ? $"allowed: {allowed}" : "the key has no address field"));

@@ -20,7 +20,7 @@ public enum ReactionMode : byte
     On,
 }
 
-/// <summary>What happens without a person when a rule raises an alarm: an address is blocked for some time.</summary>
+/// <summary>What happens without a person when a rule raises an alarm: a block, more detail, or a collection.</summary>
 /// <remarks>It has no influence on alarms, so a rule with another reaction keeps what it has counted.</remarks>
 public sealed record RuleReaction
 {
@@ -30,10 +30,23 @@ public sealed record RuleReaction
     /// <summary>Longest time of a block in seconds: thirty days.</summary>
     public const int SecondsMax = 30 * 24 * 3600;
 
-    /// <summary>Gets the field of the rule's key that has the address.</summary>
-    public required string Deny { get; init; }
+    /// <summary>Gets the field of the rule's key that has the address to block; null if it blocks nothing.</summary>
+    public string? Deny { get; init; }
 
-    /// <summary>Gets for how long the address is blocked, in seconds.</summary>
+    /// <summary>Gets the name of the detail that it switches on; null for none.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>Gets the name of the collection that it runs; null for none.</summary>
+    public string? Collect { get; init; }
+
+    /// <summary>Gets the field of the rule's key that names the agent for the detail or collection; null for the edges.</summary>
+    public string? Agent { get; init; }
+
+    /// <summary>Gets the key in a rule file that says what it does, and the value of that key.</summary>
+    public (string Key, string Value) Action =>
+        Detail is not null ? ("detail", Detail) : Collect is not null ? ("collect", Collect) : ("deny", Deny ?? "");
+
+    /// <summary>Gets for how long its command holds, in seconds.</summary>
     public required int Seconds { get; init; }
 
     /// <summary>Gets whether it takes effect.</summary>
@@ -58,7 +71,7 @@ public sealed record RuleReaction
     internal byte[] Digest()
     {
         var bytes = new ArrayBufferWriter<byte>();
-        bytes.WriteText(Deny);
+        bytes.WriteText(Deny ?? $"{Action.Key} {Action.Value} {Agent}");
         bytes.WriteInt32(Seconds);
         bytes.WriteByte((byte)Mode);
         bytes.WriteByte(IsAtOrigin ? (byte)1 : (byte)0);

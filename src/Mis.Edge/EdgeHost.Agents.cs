@@ -5,6 +5,7 @@ using Massif.Get.Framing;
 using Massif.Get.Framing.Relp;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
+using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 
@@ -15,6 +16,9 @@ public sealed partial class EdgeHost
 {
     /// <summary>Gets the agents that this edge expects to hear from, which may be read between turns.</summary>
     public AgentWatch Agents { get; }
+
+    /// <summary>Gets the commands, whose link to the inputs and whose relay other threads may use.</summary>
+    internal CommandHost CommandHost => _commands;
 
     /// <summary>Any bytes show that an agent is running, because its heartbeats may be queued behind a backlog.</summary>
     private void OnChunk(in EdgeInput chunk, in ClockReading now)

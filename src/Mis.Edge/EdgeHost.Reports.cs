@@ -101,7 +101,7 @@ public sealed partial class EdgeHost
     {
         var (id, state) = (news.Command.Id.ToString("x16", CultureInfo.InvariantCulture), YamlMap.Word(news.Outcome));
         var why = news.Detail.Length == 0 ? "" : $": {news.Detail}";
-        var what = $"{YamlMap.Word(news.Command.Kind)} {news.Command.Target}";
+        var what = OnDemand.Describe(news.Command);
         _internal.Fill(_draft, EventActions.Command, $"command {id} ({what}) {state}{why}", Read(now));
         SendReport(id, state, news.Detail, now);
     }

@@ -84,10 +84,10 @@ public sealed partial class EdgeHost : IInputHost
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters);
         Agents = new(parts.Counters);
-        _commands = new(options.Commands, parts, Source, _sources, enforcement, now);
+        _commands = CommandHost.OfEdge(options.Commands, new(options.Inputs, options.Pipeline), parts, Source, _sources, enforcement, now);
         _clock = new(Source.LastWallNanoseconds); // The edge's own events go there, so the last one before a stop too.
         _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, parts.Counters))];
-        if (options.Pipeline.Count > 0) _pipeline = new(options.Pipeline, parts.Counters);
+        if (options.Pipeline.Count > 0) _pipeline = new(options.Pipeline, parts.Counters) { IsDetailOn = _commands.Demands.IsOn };
         var name = parts.Domain[parts.Self].Id;
         if (options.Probes.Count > 0) _probes = new(options.Probes, options.Pipeline, name, parts.Counters);
         _internal = new(name);
@@ -260,7 +260,7 @@ public sealed partial class EdgeHost : IInputHost
         PassWaiting();
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
-        _commands.ChangeDomain(_parts = parts, now.Now);
+        _commands.ChangeDomain((_parts = parts).Domain, now.Now);
         _pair?.ChangeDomain(parts);
     }
 

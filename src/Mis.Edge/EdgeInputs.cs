@@ -1,5 +1,6 @@
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -19,17 +20,22 @@ internal sealed partial class EdgeInputs : IDisposable
     private readonly CancellationTokenSource _end = new();
     private readonly Func<bool> _holdsTurn;
     private readonly HashSet<string> _once;
+    private readonly IReadOnlyList<InputOptions> _options;
+    private readonly InputCommands _commands;
+    private readonly string _directory;
     private bool _isRestored;
     private int _turns; // How many inputs run now that must run once.
 
-    private EdgeInputs(IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, ILogger logger)
+    private EdgeInputs(
+        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger)
     {
-        (_logger, _holdsTurn) = (logger, holdsTurn);
+        (_logger, _holdsTurn, _options, _commands, _directory) = (logger, holdsTurn, options, commands, directory);
         _losses = [.. options.Select((one, i) => new InputLosses(i, one.Name, gate, directory, logger))];
         _once = [.. options.Where(one => one.IsOnce).Select(one => one.Name)];
         _make = i => options[i].Create(new(i, gate, TimeProvider.System)
         {
             Logger = logger,
+            Commands = commands,
             Gaps = _losses[i].Gaps,
             StateDirectory = Path.Combine(directory, options[i].Name),
         });
@@ -41,16 +47,17 @@ internal sealed partial class EdgeInputs : IDisposable
     /// <param name="gate">Receives the data.</param>
     /// <param name="directory">Here each input has a directory for its state.</param>
     /// <param name="holdsTurn">Returns whether inputs that must run once run on this machine.</param>
+    /// <param name="commands">What commands require of them.</param>
     /// <param name="logger">The log of the node.</param>
     /// <exception cref="IOException">An address or a file is not available.</exception>
     public static EdgeInputs Open(
-        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, ILogger logger)
+        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger)
     {
-        var inputs = new EdgeInputs(options, gate, directory, holdsTurn, logger);
+        var inputs = new EdgeInputs(options, gate, directory, holdsTurn, commands, logger);
         try
         {
-            foreach (var (name, input) in inputs._inputs)
-                if (!inputs._once.Contains(name)) input.Open();
+            for (var i = 0; i < options.Count; i++)
+                if (!inputs.RunsInTurns(i)) inputs._inputs[i].Input.Open();
         }
         catch
         {
@@ -96,11 +103,11 @@ internal sealed partial class EdgeInputs : IDisposable
     /// <summary>The first run uses the input as opened at the start; later runs open it again.</summary>
     private Service ServiceOf(string name, IInput input, int number)
     {
-        var isOpen = !_once.Contains(name);
+        var isOpen = !RunsInTurns(number);
         return new($"listener-{name}", async cancel =>
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, _end.Token);
-            if (_once.Contains(name))
+            if (RunsInTurns(number))
             {
                 await RunInTurnAsync(number, end.Token);
             }
@@ -117,31 +124,41 @@ internal sealed partial class EdgeInputs : IDisposable
         });
     }
 
-    /// <summary>Runs an input while this machine of a pair has the turn.</summary>
+    private bool RunsInTurns(int number) => _options[number].IsOnce || _options[number].OnDemand is not null;
+
+    private bool IsDemanded(InputOptions input) => input.OnDemand is not { } detail || _commands.Details.Contains(detail);
+
+    private bool MayRun(InputOptions input) => IsDemanded(input) && (!input.IsOnce || _holdsTurn());
+
+    /// <summary>Runs an input while its detail is switched on, and while this machine of a pair has the turn.</summary>
     /// <remarks>
     /// Each turn has an input of its own: one that has run before would go on from where it was, and the other machine has read on since.
     /// </remarks>
     private async Task RunInTurnAsync(int number, CancellationToken cancel)
     {
+        var options = _options[number];
+        var (position, turns) = (new StateFile(Path.Combine(_directory, options.Name)), options.IsOnce ? 1 : 0);
         while (!cancel.IsCancellationRequested)
         {
-            if (_holdsTurn())
+            // What is written while the detail is off is not wanted later either. A restart while it is on keeps the position.
+            if (!IsDemanded(options) && File.Exists(position.Path)) File.Delete(position.Path);
+            if (MayRun(options))
             {
                 using var turn = CancellationTokenSource.CreateLinkedTokenSource(cancel);
                 using var input = _make(number);
                 _inputs[number].Input = input;
-                Interlocked.Increment(ref _turns);
+                Interlocked.Add(ref _turns, turns);
                 try
                 {
                     input.Open();
                     var run = input.RunAsync(turn.Token);
-                    while (_holdsTurn() && !run.IsCompleted && !cancel.IsCancellationRequested) await NextAsync(cancel);
+                    while (MayRun(options) && !run.IsCompleted && !cancel.IsCancellationRequested) await NextAsync(cancel);
                     await turn.CancelAsync();
                     await run;
                 }
                 finally
                 {
-                    Interlocked.Decrement(ref _turns);
+                    Interlocked.Add(ref _turns, -turns);
                 }
             }
 

@@ -4,8 +4,10 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pairs;
+using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Source;
 using Massif.Storage;
@@ -26,7 +28,7 @@ public sealed partial class EdgeNode : INode
     private readonly HostWithInputs _inputs;
     private readonly EdgeSources _sources;
     private readonly EdgeParsers _parsers;
-    private readonly EdgeCommandServices _commands;
+    private readonly CommandServices _commands;
     private readonly NodeMembers _members;
     private readonly PairLink? _pair; // Null if the edge has one machine.
 
@@ -55,7 +57,7 @@ public sealed partial class EdgeNode : INode
         }
 
         var parts = _pair is null ? null : new PairParts(machine, Nonces.Next(), pair!.IsAwaited, _pair);
-        _commands = new(_runtime, options.Commands, logger);
+        _commands = new(options.Commands, config.Options.DataDirectory, _runtime.Counters, () => _runtime.Config.Domain, PostAsync, logger);
         var accessPoints = AccessPointActors.Start(actors, Environment.ProcessorCount);
         var membersFile = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config.Options.File))!, MemberList.FileName);
         _members = new(membersFile, config.Options.Id, () => config.Identity.Certificate, EdgeMember.Build, logger);
@@ -67,7 +69,10 @@ public sealed partial class EdgeNode : INode
         _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Trouble() ?? ""))
         {
             AfterTurn = () => hold.Take(_host.Source.IsHoldingBack),
+            Commands = _host.CommandHost.Demands.Inputs,
         };
+        _inputs.Commands.Collected = _commands.Post;
+        if (_host.CommandHost.Relay is { } relay) _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);
         InputGate.AddTo(_runtime.Memory);
         _host.AddTo(_runtime.Memory);
         _parsers = new(_runtime, options.Parsers, options.Probes, logger);
@@ -121,6 +126,9 @@ public sealed partial class EdgeNode : INode
         _pair?.Dispose();
         _keys.Dispose();
     }
+
+    private async Task PostAsync(object message, CancellationToken cancel) =>
+        await _runtime.AskAsync(HostInput.OfRequest(new ForCommands(message)), cancel);
 
     private static string InputsOf(NodeConfig config) => Path.Combine(config.Options.DataDirectory, "inputs");
 
@@ -204,4 +212,9 @@ public sealed partial class EdgeNode : INode
         (false, null) => "the spool is full: TCP senders are blocked",
         (false, var standstill) => $"the spool is full: TCP senders are blocked. {standstill}",
     };
+
+    private sealed class ForCommands(object message) : IHostRequest
+    {
+        public void Answer(object host) => ((EdgeHost)host).Post(message);
+    }
 }

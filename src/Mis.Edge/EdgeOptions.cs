@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Mis.Edge.Collections;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Parsers;
@@ -135,7 +136,8 @@ public sealed record EdgeOptions(
         }
 
         var options = kind.Read(name, entry);
-        if (entry.Flag("once", false)) options = options with { IsOnce = true };
+        if (options is not CollectionOptions && entry.Flag("once", false)) options = options with { IsOnce = true };
+        if (kind.CanBeOnDemand && entry.Has("on_demand")) options = options with { OnDemand = entry.Name("on_demand") };
         entry.End();
         return options;
     }

@@ -19,6 +19,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <summary>Gets what runs on the host's thread after each turn.</summary>
     public Action? AfterTurn { get; init; }
 
+    /// <summary>Gets what commands require of the inputs.</summary>
+    public InputCommands Commands { get; init; } = new();
+
     /// <inheritdoc />
     public long? NextDeadlineNanoseconds => host.NextDeadline?.Nanoseconds;
 
@@ -31,7 +34,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     public IEnumerable<Service> Open(
         IReadOnlyList<InputOptions> options, string directory, Func<bool> holdsTurn, ILogger logger)
     {
-        _inputs = EdgeInputs.Open(options, _gate, directory, holdsTurn, logger);
+        _inputs = EdgeInputs.Open(options, _gate, directory, holdsTurn, Commands, logger);
         return _inputs.Services();
     }
 

@@ -1,3 +1,4 @@
+using Massif.Mis.Edge.Collections;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Beats;
 using Massif.Mis.Edge.Inputs.Containers;
@@ -26,11 +27,12 @@ public static class InputKinds
         new("files", Protocol: null, FilesOptions.Read),
         new("journal", Protocol: null, JournalOptions.Read),
         new("containers", Protocol: null, ContainersOptions.Read),
-        new("stdin", Protocol: null, StandardInputOptions.Read) { Most = 1 },
+        new("stdin", Protocol: null, StandardInputOptions.Read) { Most = 1, CanBeOnDemand = false },
         new("http", Protocol: null, HttpOptions.Read),
         new("gelf", "udp", GelfUdpOptions.Read),
         new("gelf", "tcp", GelfTcpOptions.Read),
         new("beats", Protocol: null, BeatsOptions.Read),
         new("kafka", Protocol: null, KafkaOptions.Read),
+        new("collections", Protocol: null, CollectionOptions.Read) { CanBeOnDemand = false },
     ];
 }

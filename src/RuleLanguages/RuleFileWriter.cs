@@ -69,7 +69,8 @@ public static class RuleFileWriter
     private static void Write(StringBuilder text, RuleReaction reaction, string indent)
     {
         var edges = reaction.IsAtOrigin ? "origin" : reaction.Edges.Count == 0 ? "all" : List(reaction.Edges);
-        text.Append(indent).Append("deny: ").Append(reaction.Deny).Append('\n');
+        text.Append(indent).Append(reaction.Action.Key).Append(": ").Append(reaction.Action.Value).Append('\n');
+        if (reaction.Agent is not null) text.Append(indent).Append("agent: ").Append(reaction.Agent).Append('\n');
         text.Append(indent).Append("for: ").Append(Number(reaction.Seconds)).Append("s\n");
         text.Append(indent).Append("mode: ").Append(YamlMap.Word(reaction.Mode)).Append('\n');
         text.Append(indent).Append("edges: ").Append(edges).Append('\n');

@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Commands;
+using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -207,6 +208,28 @@ public sealed class ReactionTests
         using var wrong = new ReactingCore(With("edges: [edge1, edge7]"));
         Assert.Equal(
             "guessing: reaction.edges: the domain has no edge edge7", Reactions.MistakeIn(wrong.Host.Correlation.Rules, core.Domain));
+    }
+
+    [Fact]
+    public void A_rule_requests_a_detail_from_the_agent_that_its_key_names_if_that_is_a_host_name()
+    {
+        using var core = new ReactingCore(With("mode: on").Replace("deny:", "detail: debug, agent:", StringComparison.Ordinal));
+        core.Logins(100, 5, "2001:db8::9");
+        for (var i = 1; i < 9; i++) core.Logins(100 + (i * 10), 3);
+        var command = Assert.Single(core.Commands);
+        Assert.Equal((CommandDeed.Detail, "debug", "203.0.113.9"), (command.Action, command.Target, command.Agent));
+        Assert.Equal("detail debug on 203.0.113.9", OnDemand.Describe(core.Host.Commands.StateOf(new(4)).Commands.Values.Single()));
+    }
+
+    [Fact]
+    public void A_rule_that_collects_requires_level_2()
+    {
+        using var core = new ReactingCore(With("mode: on"), FeatureLevels.Level1);
+        var errors = new ConfigErrors();
+        var text = With("mode: on").Replace("deny: source.ip", "collect: ports", StringComparison.Ordinal);
+        var rules = RuleFile.Parse("rules", text, errors);
+        Assert.False(RuleFile.CheckLevel("rules", rules!, core.Domain, errors));
+        Assert.Equal("guessing.reaction.collect", Assert.Single(errors.Items).Key);
     }
 
     private static string With(string reaction, int closeSeconds = 14_400) =>

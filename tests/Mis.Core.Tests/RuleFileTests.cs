@@ -118,6 +118,11 @@ public sealed class RuleFileTests
     [InlineData(
         "deny: source.ip, for: 1h, allow: x",
         "8: rules[0].reaction.allow: unknown key (allowed: approval, at_least, deny, edges, except, for, mode)")]
+    [InlineData("detail: debug, for: 2d", "8: rules[0].reaction.for: is 2d (allowed: 10s to 1d)")]
+    [InlineData("detail: debug, collect: ports", "8: rules[0].reaction: requires exactly one of deny, detail and collect")]
+    [InlineData(
+        "collect: ports, agent: host.name",
+        "8: rules[0].reaction.agent: 'host.name' is not a field in the rule's key; add it to the key")]
     public void A_mistake_in_a_reaction_has_its_line_and_what_is_allowed(string reaction, string mistake)
     {
         var errors = new ConfigErrors();

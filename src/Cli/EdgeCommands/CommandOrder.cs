@@ -55,9 +55,13 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         foreach (var one in results) Print(view, one, place => !isUndo || place.State == CommandStage.Undone);
         if (!isJson && results.Any(IsOnlyListed))
             session.Say("Traffic is not blocked until a firewall fetches the list. To verify: massif command ls");
-        var hasFailed = results.Any(one => one.Edges.Any(place => isUndo
+        foreach (var one in results.Where(one => !isJson && !isUndo && HasEvents(one)))
+            session.Say($"To see the result: massif search 'labels.command_id == \"{one.Id}\"'");
+        bool Fails(CommandPlace place) => isUndo
             ? place.IsNotLifted
-            : place.State is CommandStage.Failed or CommandStage.Refused || place.Detail == CommandPlace.NeverConfirmed));
+            : place.State is CommandStage.Failed or CommandStage.Refused || place.Detail == CommandPlace.NeverConfirmed;
+        // An agent has only one edge, so the others need not relay its command.
+        var hasFailed = results.Any(one => one.Agent is null ? one.Edges.Any(Fails) : one.Edges.All(Fails));
         if (results.Count > 0) return hasFailed ? ExitCodes.Failed : ExitCodes.Ok;
         session.Say("The cores accepted the command, but do not list it yet. See: massif command ls");
         return ExitCodes.Failed;
@@ -81,6 +85,10 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         return found;
     }
 
+    private static bool HasEvents(CommandRecord one) =>
+        one.State is CommandStage.Sent or CommandStage.Active or CommandStage.Answered
+        && (one.Action == CommandDeed.Collect || one.Agent is not null);
+
     private static bool IsOnlyListed(CommandRecord one) => one.Edges.Any(place => place.Detail == EnforcementDetail.Listed)
         && !one.Edges.Any(place => EnforcementDetail.IsEnforced(place.Detail));
 
@@ -91,7 +99,8 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
     {
         var known = before.Commands.GetValueOrDefault(one.Id);
         if (request.Commands.Count > 0) return names.Contains(one.Id) && one.Change > (known?.Change ?? 0);
-        return known is null && one.Action == request.Deed && names.Contains(one.Target);
+        return known is null && one.Action == request.Deed && names.Contains(one.Target)
+            && string.Equals(one.Agent, request.Agent, StringComparison.OrdinalIgnoreCase);
     }
 
     private void Print(CommandView view, CommandRecord one, Func<CommandPlace, bool> isShown)
@@ -103,7 +112,8 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
             return;
         }
 
-        output.WriteLine(Output.Printable($"{one.Id}  {YamlMap.Word(one.Action)} {one.Target}: {view.StateOf(one)}"));
+        var target = OnDemand.Describe(one.Target, one.Agent);
+        output.WriteLine(Output.Printable($"{one.Id}  {YamlMap.Word(one.Action)} {target}: {view.StateOf(one)}"));
         var isBlock = BlockEnforcement.AppliesTo(one);
         foreach (var place in one.Edges.Where(place => isShown(place) && (isBlock || place.Detail is not null || place.State != one.State)))
             output.WriteLine(Output.Printable($"  {place.Id}: {view.StateOf(one, place)}"));

@@ -21,6 +21,8 @@ internal static class EdgeCommandGroup
             EndCommands.CreateApprove(),
             SettingCommands.CreateSet(),
             SettingCommands.CreateQuery(),
+            OnDemandCommands.CreateDetail(),
+            OnDemandCommands.CreateCollect(),
             PolicyCommand.Create(),
         };
         return command.WithExamples(

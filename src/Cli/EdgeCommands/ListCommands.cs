@@ -51,7 +51,7 @@ internal static class ListCommands
                 table.Row(
                     one.Id,
                     YamlMap.Word(one.Action),
-                    one.Value is null ? one.Target : $"{one.Target}={one.Value}",
+                    one.Value is null ? OnDemand.Describe(one.Target, one.Agent) : $"{one.Target}={one.Value}",
                     CommandView.WordOf(one),
                     EnforcementCell(view.EnforcementOf(one)),
                     CommandView.Time(one.Until),
@@ -101,7 +101,8 @@ internal static class ListCommands
     private static void Print(ParseResult parse, CommandView view, CommandRecord one)
     {
         void Line(string text) => parse.InvocationConfiguration.Output.WriteLine(Output.Printable(text));
-        Line($"{one.Id}  {YamlMap.Word(one.Action)} {one.Target}{(one.Value is null ? "" : $" = {one.Value}")}");
+        var target = OnDemand.Describe(one.Target, one.Agent);
+        Line($"{one.Id}  {YamlMap.Word(one.Action)} {target}{(one.Value is null ? "" : $" = {one.Value}")}");
         Line($"state   {view.StateOf(one)}");
         Line($"by      {one.By}");
         if (one.Reason is not null) Line($"reason  {one.Reason}");

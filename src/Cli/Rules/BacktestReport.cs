@@ -92,7 +92,7 @@ internal static class BacktestReport
         var reactions = new Reactions(rules);
         foreach (var rule in result.Alarms.GroupBy(alarm => alarm.Rule))
         {
-            if (rule.Key.Reaction is not { Mode: not ReactionMode.Off and var mode }) continue;
+            if (rule.Key.Reaction is not { Deny: not null, Mode: not ReactionMode.Off and var mode }) continue;
             var targets = rule.Select(alarm => reactions.TargetOf(rule.Key.Id, alarm.Key, alarm.Count));
             var count = targets.OfType<AddressRange>().Distinct().Count();
             var blocked = $"{Number(count)} address{(count == 1 ? "" : "es")}";

@@ -42,7 +42,7 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
         {
             CommandClass.Network => request.Addresses.Any(range => !range.IsSingle),
             CommandClass.Lasting => request.Length > Day,
-            CommandClass.Setting => request.Deed == CommandDeed.Set,
+            CommandClass.Setting => request.Deed is CommandDeed.Set or CommandDeed.Detail,
             _ => true,
         });
     }

@@ -40,7 +40,7 @@ public enum CommandStage : byte
     [JsonStringEnumMemberName("undone")]
     Undone,
 
-    /// <summary>It was a question, and was answered.</summary>
+    /// <summary>It was a query that was answered, or a collection that has run.</summary>
     [JsonStringEnumMemberName("answered")]
     Answered,
 }
@@ -81,8 +81,8 @@ public sealed record CommandStep(DateTimeOffset Time, string Did, string? By, st
 /// <summary>A command to edges with its state and history.</summary>
 /// <param name="Id">Its id: 16 hex digits.</param>
 /// <param name="Change">Number of its last change, counted across all commands.</param>
-/// <param name="Action">What it does: deny, allow, set or query.</param>
-/// <param name="Target">An address range, a setting or a query.</param>
+/// <param name="Action">What it does: deny, allow, set, query, detail or collect.</param>
+/// <param name="Target">An address range, or the name of a setting, query, detail or collection.</param>
 /// <param name="State">Its state across all edges.</param>
 /// <param name="By">Who issued it, or <c>rule NAME</c>.</param>
 /// <param name="From">When it was issued.</param>
@@ -111,6 +111,9 @@ public sealed record CommandRecord(
 
     /// <summary>Gets the value of a setting.</summary>
     public string? Value { get; init; }
+
+    /// <summary>Gets the agent that a detail or collection is for, or <c>*</c> for all. Absent if it is for the edges.</summary>
+    public string? Agent { get; init; }
 
     /// <summary>Gets why it was issued.</summary>
     public string? Reason { get; init; }

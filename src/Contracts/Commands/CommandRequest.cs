@@ -37,6 +37,14 @@ public enum CommandDeed : byte
     /// <summary>Decides who has to approve what, and what is never blocked.</summary>
     [JsonStringEnumMemberName("policy")]
     Policy,
+
+    /// <summary>Makes edges or agents report more for some time.</summary>
+    [JsonStringEnumMemberName("detail")]
+    Detail,
+
+    /// <summary>Makes edges or agents run a collection once.</summary>
+    [JsonStringEnumMemberName("collect")]
+    Collect,
 }
 
 /// <summary>What a person wants of edges: a small text that the person signs, and all cores put into their one order.</summary>
@@ -73,8 +81,11 @@ public sealed partial record CommandRequest(CommandDeed Deed)
     /// <summary>Gets the commands that end or are approved: 16 hex digits each.</summary>
     public IReadOnlyList<string> Commands { get; init; } = [];
 
-    /// <summary>Gets the name of the setting, or the question.</summary>
+    /// <summary>Gets the name of the setting, question, detail or collection.</summary>
     public string? Setting { get; init; }
+
+    /// <summary>Gets the agent that a detail or collection is for, or <see cref="OnDemand.AllAgents"/>; null for the edges.</summary>
+    public string? Agent { get; init; }
 
     /// <summary>Gets the value of the setting.</summary>
     public string? Value { get; init; }
@@ -84,6 +95,9 @@ public sealed partial record CommandRequest(CommandDeed Deed)
 
     /// <summary>Gets the policy.</summary>
     public CommandPolicy? Policy { get; init; }
+
+    /// <summary>Gets whether it asks for a detail or a collection, which requires feature level 2.</summary>
+    public bool IsOnDemand => Deed is CommandDeed.Detail or CommandDeed.Collect;
 
     /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
     public static CommandRequest? Parse(string text, ConfigErrors errors)
@@ -111,6 +125,11 @@ public sealed partial record CommandRequest(CommandDeed Deed)
             {
                 Setting = root.Text("setting", pattern: SettingForm(), allowed: "the name of a question"),
             }),
+            CommandDeed.Detail or CommandDeed.Collect => WithPlace(root, request with
+            {
+                Setting = root.Name("name"),
+                Agent = root.Value("agent", ReadAgent, $"{OnDemand.AgentForm}, or {OnDemand.AllAgents}", required: false),
+            }),
             _ => request with { Policy = CommandPolicy.Read(root) },
         };
         if (root.Has("reason")) request = request with { Reason = Short(root, "reason") };
@@ -136,6 +155,8 @@ public sealed partial record CommandRequest(CommandDeed Deed)
             CommandDeed.Approve => [.. Commands.Select(one => Change.Of("command.approved", ("command", one), ("reason", Reason)))],
             CommandDeed.Set => [Timed(Change.Of("edge.setting_changed", ("setting", Setting), ("value", Value)))],
             CommandDeed.Query => [Change.Of("edge.queried", ("query", Setting), ("edges", Edges), ("reason", Reason))],
+            CommandDeed.Detail => [Timed(Change.Of("detail.requested", ("name", Setting), ("agent", Agent)))],
+            CommandDeed.Collect => [Timed(Change.Of("collection.requested", ("name", Setting), ("agent", Agent)))],
             _ => Policy!.Describe(),
         };
     }
@@ -152,9 +173,10 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         Line($"do: {YamlMap.Word(Deed)}");
         if (Addresses.Count > 0) Line($"addresses: {List(Addresses.Select(one => one.ToString()))}");
         if (Commands.Count > 0) Line($"commands: {List(Commands)}");
-        if (Setting is not null) Line($"setting: {YamlText.Quoted(Setting)}");
+        if (Setting is not null) Line($"{(IsOnDemand ? "name" : "setting")}: {YamlText.Quoted(Setting)}");
+        if (Agent is not null) Line($"agent: {YamlText.Quoted(Agent)}");
         if (Value is not null) Line($"value: {YamlText.Quoted(Value)}");
-        if (Deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Set or CommandDeed.Query)
+        if (Deed is not (CommandDeed.Undo or CommandDeed.Approve or CommandDeed.Policy))
         {
             if (Edges.Count > 0) Line($"edges: {List(Edges)}");
             Line(string.Create(CultureInfo.InvariantCulture, $"seconds: {(long)Length.TotalSeconds}"));
@@ -179,6 +201,8 @@ public sealed partial record CommandRequest(CommandDeed Deed)
 
         return ranges;
     }
+
+    private static string? ReadAgent(string text) => text == OnDemand.AllAgents ? text : OnDemand.AgentOf(text);
 
     private static List<string> ReadWords(YamlMap root, string key, Func<string, bool> isOne, string allowed)
     {

@@ -27,15 +27,24 @@ public static class ChangeWording
         "alarm.closed" when c["until"] is not null =>
             $"alarm {c["alarm"]} closed until {ReleasedWording.Until(c)}, even if it fires again{ReleasedWording.Reason(c)}",
         "edge.queried" => $"{c["query"]} queried at {ReleasedWording.Edges(c)}{ReleasedWording.Reason(c)}",
+        "detail.requested" => $"{Demand("detail", c)} for {ReleasedWording.Length(c)}{ReleasedWording.Reason(c)}{Alarm(c)}",
+        "collection.requested" => $"{Demand("collection", c)}{ReleasedWording.Reason(c)}{Alarm(c)}",
+        "demand.rejected" => $"{OnDemand.Describe(c["name"] ?? "", c["agent"])} not requested: {Of(ReleasedWording.CauseOf(c))}{Alarm(c)}",
         "address.not_denied" => $"{c["address"]} not denied: {Of(ReleasedWording.CauseOf(c))} (alarm {c["alarm"]})",
         _ => null,
     };
+
+    private static string Demand(string kind, Change c) => (c["mode"] is { } mode ? $"{mode}: " : "")
+        + $"{kind} {OnDemand.Describe(c["name"] ?? "", c["agent"])} requested at {ReleasedWording.Edges(c)}";
+
+    private static string Alarm(Change c) => c["alarm"] is { } alarm ? $" (alarm {alarm})" : "";
 
     private static string? OfCauses(Change c) => c.Code switch
     {
         "note.closed" when c["until"] is not null => $"closed until {ReleasedWording.Until(c)}, even if it fires again",
         "cause.fired_again" => "the rule fired again",
         "cause.longer_block" => $"command {c["command"]} blocks it for longer",
+        "cause.longer_detail" => $"command {c["command"]} keeps it on for longer",
         "cause.allowed" => "an allow command covers it",
         "cause.rule_limit" => "the limit of automatic commands is reached",
         "cause.edge_removed" => "the edge was removed from the domain",

@@ -47,7 +47,7 @@ public static class ReleasedWording
 
     private static string Part(string before, string? value, string after = "") => value is null ? "" : before + value + after;
 
-    private static string Length(Change c) => Length(c["seconds"]);
+    internal static string Length(Change c) => Length(c["seconds"]);
 
     private static string? OfDomain(Change c) => c.Code switch
     {

@@ -32,6 +32,13 @@ public sealed class DescriptionVotes(DomainDescription present)
         return new(decision, showing >= present.Quorums.OneCorrect || HasEnded(decision, digest));
     }
 
+    /// <summary>Returns whether 2f + 1 cores have signed that the present epoch ended with a description, whoever shows it.</summary>
+    public bool HasEnded(SignedText decision)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        return HasEnded(decision, decision.Digest);
+    }
+
     private bool HasEnded(SignedText decision, in Digest digest)
     {
         var statement = OrderStatements.OfEnd(present.Epoch, digest);

@@ -5,7 +5,9 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
+using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Pipeline;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Storage;
@@ -14,11 +16,14 @@ using Massif.Telemetry;
 namespace Massif.Mis.Edge.Agent;
 
 /// <summary>The synchronous part of an agent: it keeps what its inputs read in the queue until the edge has acknowledged it.</summary>
-/// <remarks>The edge makes the events, with what the inputs know of each message. The agent translates them only for its probes.</remarks>
+/// <remarks>The edge makes the events, with what the inputs know of each message. The agent parses only for probes and pipeline.</remarks>
 internal sealed class AgentHost : IInputHost
 {
     private const int LookForRoomMilliseconds = 250;
     private const int SavePlaceMilliseconds = 250;
+    private const int FacilitySyslog = 5; // RFC 5424 table 1.
+    private const int SeverityNotice = 5;
+    private const int SeverityWarning = 4;
     private const int MessageBytesMax = 64 * 1024; // What an edge takes by default, with the facts before the text.
 
     private static readonly byte[] Machine = Encoding.UTF8.GetBytes(Environment.MachineName);
@@ -26,7 +31,7 @@ internal sealed class AgentHost : IInputHost
     private readonly MessageQueue _queue;
     private readonly SenderConnections _connections;
     private readonly InputState[] _inputs;
-    private readonly AgentProbes? _probes; // Null if there are none.
+    private readonly AgentEvents? _events; // Null without probes and pipeline.
     private readonly Queue<(long Message, long Question)> _questions = [];
     private readonly ArrayBufferWriter<byte> _message = new();
     private readonly Counters.Counter _bytes;
@@ -39,12 +44,21 @@ internal sealed class AgentHost : IInputHost
 
     /// <summary>Opens the queue, and continues where the last run ended.</summary>
     /// <exception cref="StorageFormatException">The queue has another format version.</exception>
-    public AgentHost(AgentOptions options, IDisk disk, Counters counters)
+    public AgentHost(AgentOptions options, IDisk disk, Counters counters, AgentCommandStart? start = null)
     {
         _queue = new(disk, options.QueueLimitBytes, options.StopAtFreePercent);
         _connections = new(EdgeOptions.PartialFrameBytesDefault, counters, ReadMessages);
         _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, counters))];
-        if (options.Probes.Count > 0) _probes = new(options.Probes, options.Parsers ?? ParserSet.Standard, counters);
+        Demands = new(options.Inputs, options.Pipeline);
+        var pipeline = options.Pipeline.Count == 0 ? null : new EventPipeline(options.Pipeline, counters) { IsDetailOn = Demands.IsOn };
+        if (options.Probes.Count > 0 || pipeline is not null)
+            _events = new(options.Probes, pipeline, options.Parsers ?? ParserSet.Standard, counters);
+        if (options.Commands is { } commands && start is not null)
+        {
+            Commands = new(commands, Demands, start, disk, _queue.RequestSync, counters);
+            Commands.EndTurn(start.Now); // The inputs must see the stored details when they open.
+        }
+
         _bytes = counters.Of("massif_agent_queue_bytes");
         _waiting = counters.Of("massif_agent_queue_messages");
         _acknowledged = counters.Of("massif_agent_acknowledged_messages_total");
@@ -55,21 +69,31 @@ internal sealed class AgentHost : IInputHost
     /// <summary>Gets whether the host accepts more input: the queue has room and the disk keeps up.</summary>
     public bool Accepts { get; private set; }
 
+    /// <summary>Gets the commands; null if the agent executes none.</summary>
+    public AgentCommands? Commands { get; }
+
+    /// <summary>Gets the details and collections.</summary>
+    public OnDemandCommands Demands { get; }
+
     /// <summary>Gets how many messages wait for the edge.</summary>
     public long Waiting => _waiting.Value;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
-    public Instant? NextDeadline => Instant.Earlier(Instant.Earlier(_lookForRoom, _savePlace), _probes?.NextDeadline);
+    public Instant? NextDeadline =>
+        Instant.Earlier(Instant.Earlier(_lookForRoom, _savePlace), Instant.Earlier(_events?.NextDeadline, Commands?.NextDeadline));
 
-    /// <summary>Gets the memory that the probes and their parsers can use, in bytes.</summary>
-    public long ProbeBytes => _probes?.MemoryBytes ?? 0;
+    /// <summary>Gets the memory that the probes, the pipeline and their parsers can use, in bytes.</summary>
+    public long ProbeBytes => _events?.MemoryBytes ?? 0;
 
     /// <summary>Processes one input.</summary>
     public void Step(in EdgeInput input, in ClockReading now)
     {
         switch (input.Kind)
         {
-            case EdgeInputKind.Bus when input.Bus.Kind == HostInputKind.DiskSynced: _queue.OnSynced(input.Bus.Ticket); break;
+            case EdgeInputKind.Bus when input.Bus.Kind == HostInputKind.DiskSynced:
+                _queue.OnSynced(input.Bus.Ticket);
+                Commands?.OnSynced(input.Bus.Ticket, now.Now);
+                break;
             case EdgeInputKind.Bus when input.Bus.Kind == HostInputKind.Request: input.Bus.Request!.Answer(this); break;
             case EdgeInputKind.Opened: Open(input); break;
             case EdgeInputKind.Chunk: _connections.Take(input.Connection, input.Bytes.Span, now); break;
@@ -93,12 +117,14 @@ internal sealed class AgentHost : IInputHost
     /// <summary>Ends a turn: everything that was added in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
-        if (_probes?.NextDeadline <= now.Now)
+        if (_events?.NextDeadline <= now.Now)
         {
-            _probes.Advance(now.Now);
+            _events.Advance(now.Now);
             AddAlerts(now);
         }
 
+        Commands?.EndTurn(now);
+        while (Commands?.TakeReport() is { } report) Add(report, now);
         ReadQueue(now);
         _queue.EndTurn();
         if (_queue.HasMoved) _savePlace ??= now.Now.PlusMilliseconds(SavePlaceMilliseconds);
@@ -194,9 +220,23 @@ internal sealed class AgentHost : IInputHost
         AgentReport.OfGap(Machine, gap.Known!.Labels, now.WallNanoseconds),
         MessageBytesMax);
 
+    private void Add(AgentCommandReport report, in ClockReading now)
+    {
+        var facts = new MessageFacts
+        {
+            Host = Machine,
+            App = "massif-agent"u8.ToArray(),
+            Time = now.WallNanoseconds,
+            Facility = FacilitySyslog,
+            Severity = report.IsWarning ? SeverityWarning : SeverityNotice,
+            Labels = report.Labels,
+        };
+        Write(Encoding.UTF8.GetBytes(report.Text), new(facts), MessageBytesMax);
+    }
+
     private void AddAlerts(in ClockReading now)
     {
-        while (_probes?.NextAlert(now) is { } alert)
+        while (_events?.NextAlert(now) is { } alert)
             Write(alert.View.Text(EventField.Message), AgentReport.OfAlert(Machine, alert.View), MessageBytesMax);
     }
 
@@ -224,8 +264,7 @@ internal sealed class AgentHost : IInputHost
             ? LogZones.OffsetMinutes(zone, now.WallNanoseconds)
             : input.Options.Messages.DefaultTimezoneMinutes;
         var known = new AgentFacts(facts, offset, isCut) { ReadAt = now.WallNanoseconds, Zones = zones };
-        Write(text, known, Math.Max(input.Options.Messages.BytesMax, MessageBytesMax));
-        _probes?.Take(text, known, now);
+        if (_events?.Take(text, known, now) != false) Write(text, known, Math.Max(input.Options.Messages.BytesMax, MessageBytesMax));
         AddAlerts(now);
     }
 

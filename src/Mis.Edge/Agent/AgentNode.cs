@@ -1,4 +1,5 @@
 using Massif.Hosting;
+using Massif.Mis.Edge.Commands;
 using Massif.Reb.Kernel;
 using Massif.Storage;
 using Massif.Telemetry;
@@ -9,7 +10,7 @@ namespace Massif.Mis.Edge.Agent;
 /// <summary>An agent: the inputs of an edge on the machine where events happen, a durable queue, and a connection to an edge.</summary>
 public sealed partial class AgentNode : INode
 {
-    private const int DiskAnswers = 64; // There is never more than one.
+    private const int DiskAnswers = 64; // One for the queue, and few for commands.
     private const int Requests = 64;
 
     private readonly AgentOptions _options;
@@ -25,6 +26,8 @@ public sealed partial class AgentNode : INode
     private readonly AgentHost _host;
     private readonly EdgeConnection _connection;
     private readonly HostWithInputs _inputs;
+    private readonly CommandServices? _commands; // Both are null if the agent executes no commands.
+    private readonly CommandConnection? _polls;
 
     private AgentNode(AgentOptions options, NodeSupervisor actors, ILogger logger)
     {
@@ -35,7 +38,17 @@ public sealed partial class AgentNode : INode
         _disk = FileDisk.Open(options.DataDirectory, disk, OnSynced, LogTrouble);
         try
         {
-            _host = new(options, _disk, _counters);
+            AgentCommandStart? start = null;
+            if (options.Commands is { } commands)
+            {
+                var domain = new AgentDomain(commands.Domain, options.DataDirectory);
+                _commands = new(
+                    commands.Limits, options.DataDirectory, _counters, () => domain.Current, PostAsync, logger, options.SendTo.Host);
+                _polls = new(options, domain, AskAsync, logger);
+                start = new(domain.Current, commands.Limits.Enforcers.Count > 0 ? _commands.Enforcement : null, _clock.Read());
+            }
+
+            _host = new(options, _disk, _counters, start);
         }
         catch
         {
@@ -43,7 +56,8 @@ public sealed partial class AgentNode : INode
             throw;
         }
 
-        _inputs = new(_host, _handle, _clock, new(logger, () => Health().Reason));
+        _inputs = new(_host, _handle, _clock, new(logger, () => Health().Reason)) { Commands = _host.Demands.Inputs };
+        if (_commands is not null) _inputs.Commands.Collected = _commands.Post;
         _connection = new(options, AskAsync, logger);
         AddTo(_memory);
     }
@@ -78,6 +92,7 @@ public sealed partial class AgentNode : INode
     {
         _inputs.EndInputs();
         await _actors.StopAsync();
+        if (_commands is not null) await _commands.DisposeAsync();
         _inputs.Dispose();
         _disk.Dispose();
     }
@@ -88,6 +103,13 @@ public sealed partial class AgentNode : INode
         _actors.Start(new Service("disk", _disk.RunAsync) { Restart = null });
         _actors.Start(_handle, _inputs, () => _clock.MonotonicNanoseconds);
         _actors.Start(new Service("connection", _connection.RunAsync));
+        if (_commands is not null)
+        {
+            await _commands.OpenAsync(default);
+            foreach (var service in _commands.Services) _actors.Start(service);
+            _actors.Start(new Service("commands", _polls!.RunAsync) { ShowsInHealth = false }); // Events flow without it.
+        }
+
         foreach (var service in _inputs.Open(_options.Inputs, Path.Combine(_options.DataDirectory, "inputs"), static () => true, _logger))
             _actors.Start(service);
         if (_options.HttpListen is not { } address) return;
@@ -100,6 +122,7 @@ public sealed partial class AgentNode : INode
         .. _inputs.Metrics(),
         _memory.ToMetric(),
         Metric.Of("massif_agent_connected", _connection.IsOpen ? 1 : 0),
+        .. _polls is null ? Array.Empty<Metric>() : [Metric.Of("massif_agent_commands_connected", _polls.IsOpen ? 1 : 0)],
     ];
 
     private NodeHealth Health()
@@ -113,6 +136,9 @@ public sealed partial class AgentNode : INode
         if (!await _requests.PostAsync(new(EdgeInputKind.Bus, HostInput.OfRequest(new Question(question)))))
             throw new OperationCanceledException("The agent has stopped.");
     }
+
+    private async Task PostAsync(object message, CancellationToken cancel) =>
+        await _requests.PostAsync(new(EdgeInputKind.Bus, HostInput.OfRequest(new Question(host => host.Commands!.Post(message)))), cancel);
 
     private async ValueTask TurnAsync(CancellationToken cancel)
     {
@@ -134,7 +160,8 @@ public sealed partial class AgentNode : INode
         InputGate.AddTo(bound);
         bound.Add("incomplete messages", EdgeOptions.PartialFrameBytesDefault);
         bound.Add("messages waiting to be written to disk", 2 * MessageQueue.UnsyncedBytesMax);
-        if (_host.ProbeBytes > 0) bound.Add("probe state and probe parsers", _host.ProbeBytes);
+        if (_host.ProbeBytes > 0) bound.Add("probe state, pipeline windows and their parsers", _host.ProbeBytes);
+        if (_commands is not null) bound.Add("command states", 16L * CommandPoll.ResponseBytesMax);
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
     }
 

@@ -2,7 +2,9 @@ using System.Net;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Pipeline;
 using Massif.Mis.Edge.Probes;
 using Massif.Storage;
 
@@ -42,8 +44,14 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>Gets the security probes that watch the messages of the inputs.</summary>
     public IReadOnlyList<ProbeOfFile> Probes { get; init; } = [];
 
-    /// <summary>Gets the parsers that read messages for the probes; null for those of the program.</summary>
+    /// <summary>Gets the parsers that read messages for the probes and the pipeline; null for those of the program.</summary>
     public ParserSet? Parsers { get; init; }
+
+    /// <summary>Gets the steps that drop messages before they are queued.</summary>
+    public IReadOnlyList<StepOptions> Pipeline { get; init; } = [];
+
+    /// <summary>Gets how commands are verified and limited; null if the agent executes none.</summary>
+    public AgentCommandOptions? Commands { get; init; }
 
     /// <summary>Reads and checks the file. The options are null exactly when there are errors.</summary>
     public static (AgentOptions? Options, IReadOnlyList<ConfigError> Errors) Load(string file)
@@ -70,7 +78,14 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             HttpListen = map.Map("http", required: false) is { } http ? ReadHttp(http) : null,
             Parsers = parsers,
             Probes = ProbeSet.Read(map, parsers),
+            Pipeline = PipelineSteps.Read(map),
+            Commands = map.Map("commands", required: false) is { } commands ? AgentCommandOptions.Read(commands, home) : null,
         };
+        // The agent sends the original text, so a step cannot change an event.
+        if (options.Pipeline.FirstOrDefault(step => !PipelineSteps.Filters.Contains(step.Kind)) is { } changing)
+            map.Error("pipeline", $"the step {changing.Kind} is only supported on an edge", string.Join(", ", PipelineSteps.Filters));
+        var isOnDemand = options.Inputs.Any(input => input.IsOccasional) || options.Pipeline.Any(step => step.OnDemand is not null);
+        if (isOnDemand && !map.Has("commands")) map.Error(map, "has on_demand or collections, which require the section commands");
         map.End();
         return options;
     }
@@ -83,6 +98,8 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
         section.End();
         if (inputs.FirstOrDefault(input => input.Messages.Mode != InputMode.Live) is { } replay)
             section.Error(section, $"{replay.Name} has mode: replay, which is only supported on an edge");
+        if (inputs.FirstOrDefault(input => input is RelpOptions { RelaysCommands: true }) is { } relay)
+            section.Error(section, $"{relay.Name} has commands: true, which is only supported on an edge");
         return inputs;
     }
 

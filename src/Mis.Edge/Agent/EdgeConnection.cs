@@ -39,7 +39,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
     {
         try
         {
-            await using var stream = await OpenAsync(cancel);
+            await using var stream = await OpenAsync(options, cancel);
             var session = new Session(stream, ask);
             try
             {
@@ -65,7 +65,8 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
         }
     }
 
-    private async Task<Stream> OpenAsync(CancellationToken cancel)
+    /// <summary>Connects to the edge, with TLS if it is configured.</summary>
+    public static async Task<Stream> OpenAsync(AgentOptions options, CancellationToken cancel)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try

@@ -129,10 +129,17 @@ internal sealed class MessageQueue
         SavePlace();
     }
 
+    /// <summary>Requests a sync for another log on the same disk, and returns its ticket.</summary>
+    public long RequestSync()
+    {
+        _disk.Sync(++_ticket);
+        return _ticket;
+    }
+
     /// <summary>The disk has made everything up to a ticket durable.</summary>
     public void OnSynced(long ticket)
     {
-        if (_syncing is not { } syncing || syncing.Ticket != ticket) return;
+        if (_syncing is not { } syncing || syncing.Ticket > ticket) return;
         (_synced, Durable, _syncing) = (syncing.End, syncing.Messages, null);
         _unsynced -= syncing.Bytes;
     }

@@ -2,6 +2,7 @@ using System.Globalization;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Edge.Enforcers;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
@@ -18,25 +19,25 @@ namespace Massif.Mis.Edge.Commands;
 /// <param name="Detail">Why; may be empty.</param>
 internal readonly record struct CommandNews(EdgeCommand Command, CommandOutcome Outcome, string Detail);
 
-/// <summary>The part of an edge host that carries out commands of the cores (docs/internals/protocols/commands.md).</summary>
+/// <summary>The part of an edge or agent that carries out commands of the cores (docs/internals/protocols/commands.md).</summary>
 /// <remarks>Like the edge host it is deterministic; <see cref="IEnforcement"/> is its only way out.</remarks>
 internal sealed class CommandHost : ICommandEffects
 {
     private const long SecondNanoseconds = 1_000_000_000;
+    private const string Relayed = "relayed to agents, which report the outcome as events";
 
     private static readonly TimeSpan ClocksApart = TimeSpan.FromMinutes(1); // Of this edge and the cores; it makes no block longer.
 
     private readonly CommandOptions _options;
     private readonly IEnforcement? _enforcement;
     private readonly CommandLog _log;
-    private readonly SourceHost _source;
     private readonly Queue<(long Ticket, uint Epoch, long Index)> _syncs = [];
     private readonly Queue<CommandNews> _news = [];
     private readonly Queue<object> _inbox = []; // Results and surroundings, which come between the turns.
     private readonly EnforcementTracker _tracker = new();
     private readonly Counters.Counter _inForce, _refused;
     private readonly VerdictCounters _onOffer;
-    private SourceParts _parts;
+    private CommandParts _parts;
     private StatementVerifier _verifier;
     private CommandFollower _follower;
     private EdgeSurroundings _surroundings = new(new Dictionary<AddressRange, string>(), false);
@@ -53,19 +54,30 @@ internal sealed class CommandHost : ICommandEffects
 
     /// <summary>Opens the stored commands and begins.</summary>
     /// <exception cref="Storage.StorageFormatException">They have another format version.</exception>
-    public CommandHost(
-        CommandOptions options, SourceParts parts, SourceHost source, SourceWatch senders, IEnforcement? enforcement, in ClockReading now)
+    public CommandHost(CommandOptions options, CommandParts parts, IEnforcement? enforcement, in ClockReading now)
     {
-        (_options, _enforcement, _source, _parts, _verifier) = (options, enforcement, source, parts, new(parts.Domain));
-        Settings = new(senders, parts.Counters);
+        (_options, _enforcement, _parts, _verifier) = (options, enforcement, parts, new(parts.Domain));
+        Settings = new(parts.Sources, parts.Counters);
+        Relay = parts.OnDemand.Relays ? new() : null;
         _log = new(parts.Disk);
         _inForce = parts.Counters.Of("massif_commands_in_force");
         _refused = parts.Counters.Of("massif_command_messages_refused_total{reason=\"malformed\"}");
         _onOffer = new("commands", parts.Counters);
-        _follower = new(parts.Domain.Quorums, parts.Domain.Epoch, _log.State, _log.Ended, parts.NextNonce()) { Longest = options.Longest };
+        _follower = new(parts.Domain.Quorums, parts.Domain.Epoch, _log.State, _log.Ended, parts.Nonce)
+        {
+            Longest = options.Longest,
+            IsOwn = parts.IsOwn,
+        };
         _follower.Start(now.Now, now.WallNanoseconds, this);
-        source.OnCommands = Take;
     }
+
+    /// <summary>Gets what relays the state to agents; null if no listener does.</summary>
+    public CommandRelay? Relay { get; }
+
+    /// <summary>Gets the details and collections.</summary>
+    public OnDemandCommands Demands => _parts.OnDemand;
+
+    private bool IsEdge => _parts.Sources is not null;
 
     /// <summary>Gets why stored commands were given up; null if they were not.</summary>
     public string? Damage => _log.Damage;
@@ -87,6 +99,26 @@ internal sealed class CommandHost : ICommandEffects
         ? $"all commands are stopped, so nothing is blocked; delete {_surroundings.StopFile} to resume them"
         : _result?.Trouble;
 
+    /// <summary>Opens the commands of an edge, which receives them from the cores.</summary>
+    /// <exception cref="Storage.StorageFormatException">They have another format version.</exception>
+    public static CommandHost OfEdge(
+        CommandOptions options, OnDemandCommands demands, SourceParts parts, SourceHost source, SourceWatch senders,
+        IEnforcement? enforcement, in ClockReading now)
+    {
+        var own = new CommandParts(parts.Domain, parts.Self, parts.Disk, parts.Counters, parts.NextNonce())
+        {
+            RequestSync = source.RequestSync,
+            Ask = question => source.SendToReplicas(EnvelopeContent.CommandQuestion, question.ToBytes()),
+            IsOwn = command => !OnDemand.IsForAgents(command),
+            OnDemand = demands,
+            Sources = senders,
+            AddressesMax = source.Machine is null ? EdgeAddress.Max : EdgeAddress.Max / 2,
+        };
+        var host = new CommandHost(options, own, enforcement, now);
+        source.OnCommands = host.Take;
+        return host;
+    }
+
     /// <summary>Takes <see cref="Trouble"/> if it must be reported, empty if there is none any more; null if there is no news.</summary>
     public string? TakeTrouble()
     {
@@ -102,7 +134,7 @@ internal sealed class CommandHost : ICommandEffects
     {
         if (!_mustName || _surroundings.Own.Count == 0) return null;
         _mustName = false;
-        return [.. _surroundings.Own.Take(_source.Machine is null ? EdgeAddress.Max : EdgeAddress.Max / 2)];
+        return [.. _surroundings.Own.Take(_parts.AddressesMax)];
     }
 
     /// <summary>Returns what is blocked, as the answer to a question.</summary>
@@ -132,11 +164,33 @@ internal sealed class CommandHost : ICommandEffects
     }
 
     /// <summary>Continues in the next epoch.</summary>
-    public void ChangeDomain(SourceParts parts, Instant now)
+    public void ChangeDomain(DomainDescription domain, Instant now)
     {
         // A domain that was restarted with an earlier state may not know them.
-        (_parts, _verifier, _mustName) = (parts, new(parts.Domain), true);
-        _follower = _follower.ContinueIn(parts.Domain.Quorums, parts.Domain.Epoch, now, this);
+        (_parts, _verifier, _mustName) = (_parts with { Domain = domain }, new(domain), true);
+        _follower = _follower.ContinueIn(domain.Quorums, domain.Epoch, now, this);
+    }
+
+    /// <summary>Takes a state that the edge has relayed. The edge is not trusted, so each signature is verified here (K12).</summary>
+    public void Take(CommandCertificate certificate, in ClockReading now)
+    {
+        foreach (var (core, signature) in certificate.Signatures)
+        {
+            if (core.Index >= _parts.Domain.Replicas.Count) _onOffer.Count(Verdict.BadSignature);
+            else if (Verify(core, certificate.Offer, signature))
+                _onOffer.Count(_follower.OnOffer(core, certificate.Offer, now.Now, now.WallNanoseconds, this));
+        }
+    }
+
+    /// <summary>
+    /// The edge has responded to an agent's poll, which shows that no block has cut the agent off (K6). The cores do not sign their time,
+    /// so the agent uses its own clock.
+    /// </summary>
+    public void OnEdgeResponse(ulong question, in ClockReading now)
+    {
+        for (byte core = 0; core < _parts.Domain.Quorums.CorrectMajority; core++)
+            _follower.OnAnswer(new(core), question, now.WallNanoseconds, now.Now);
+        _time = _follower.TimeAt(now.Now);
     }
 
     /// <summary>Ends a turn: what was stored is synced, and what changed takes effect.</summary>
@@ -147,7 +201,7 @@ internal sealed class CommandHost : ICommandEffects
         // Enforcers end blocks by the clock of this machine, which may be wrong.
         var offset = _follower.TimeAt(now.Now) is { } agreed ? now.WallNanoseconds - agreed : 0;
         if (Math.Abs(offset - _clockOffset) > SecondNanoseconds) (_clockOffset, _mustEnforce) = (offset, true);
-        if (_isUnsynced) _syncs.Enqueue((_source.RequestSync(), _follower.State.Epoch, _follower.State.Index));
+        if (_isUnsynced) _syncs.Enqueue((_parts.RequestSync(), _follower.State.Epoch, _follower.State.Index));
         _isUnsynced = false;
         if (_mustEnforce) EnforceList(now);
         _tracker.ReportChanges(_follower, _news);
@@ -159,6 +213,7 @@ internal sealed class CommandHost : ICommandEffects
         Settings.Apply(_follower.InForce);
         var before = _blocks;
         var (inForce, never) = (_follower.InForce.ToList(), _surroundings.Never.Keys.Concat(_options.Never).ToList());
+        Demands.Apply(inForce);
         _blocks = BlockPlan.Of(inForce, never, _clockOffset);
         _withoutEffect = BlockPlan.WithoutEffect(inForce, never);
         _tracker.OnList(_blocks, inForce);
@@ -184,16 +239,20 @@ internal sealed class CommandHost : ICommandEffects
 
     void ICommandEffects.Enforce() => _mustEnforce = true;
 
-    void ICommandEffects.Report(EdgeCommand command, CommandOutcome outcome, string detail) =>
-        _news.Enqueue(_tracker.Annotate(new(command, outcome, detail)));
+    void ICommandEffects.Report(EdgeCommand command, CommandOutcome outcome, string detail)
+    {
+        if (_parts.IsOwn(command)) _news.Enqueue(_tracker.Annotate(new(command, outcome, detail)));
+        else if (IsEdge) _news.Enqueue(new(command, outcome, outcome == CommandOutcome.Active ? Relayed : detail));
+    }
 
-    void ICommandEffects.Ask(ulong question) => _source.SendToReplicas(
-        EnvelopeContent.CommandQuestion,
-        // Epoch 0 means that it has nothing.
-        new CommandQuestion(question, _follower.NeedsAll ? 0 : _follower.State.Epoch, _follower.State.Index).ToBytes());
+    // Epoch 0 means that it has nothing.
+    void ICommandEffects.Ask(ulong question) =>
+        _parts.Ask(new(question, _follower.NeedsAll ? 0 : _follower.State.Epoch, _follower.State.Index));
 
     string? ICommandEffects.Refusal(EdgeCommand command)
     {
+        if (!_parts.IsOwn(command)) return IsEdge && Relay is null ? "no RELP listener of this edge has commands: true" : null;
+        if (OnDemand.Includes(command)) return Demands.Refusal(command);
         if (command.Kind == CommandKind.Set)
         {
             return _options.Settings.Contains(command.Target) || !EdgeSetting.Names.Contains(command.Target)
@@ -238,16 +297,19 @@ internal sealed class CommandHost : ICommandEffects
         }
 
         var offer = message.Offer;
-        var statement = CommandStatement.Of(_parts.Self.Value, offer.Epoch, offer.Index, offer.Digest);
-        if (!_verifier.Verify(_parts.Domain.NodeOf(from), statement, message.Signature.Span))
-        {
-            _onOffer.Count(offer.Epoch == _parts.Domain.Epoch ? Verdict.BadSignature : Verdict.Old);
-            return;
-        }
-
+        if (!Verify(from, offer, message.Signature)) return;
         _follower.OnAnswer(from, message.Question, message.Time, now.Now);
         _time = _follower.TimeAt(now.Now);
         _onOffer.Count(_follower.OnOffer(from, offer, now.Now, now.WallNanoseconds, this));
+        Relay?.Add(from, offer, message.Signature, _follower.State, _parts.Domain.Quorums);
+    }
+
+    private bool Verify(ReplicaId from, CommandOffer offer, ReadOnlyMemory<byte> signature)
+    {
+        var statement = CommandStatement.Of(_parts.Edge.Value, offer.Epoch, offer.Index, offer.Digest);
+        if (_verifier.Verify(_parts.Domain.NodeOf(from), statement, signature.Span)) return true;
+        _onOffer.Count(offer.Epoch == _parts.Domain.Epoch ? Verdict.BadSignature : Verdict.Old);
+        return false;
     }
 
     private void Take(object message, in ClockReading now)
@@ -267,6 +329,11 @@ internal sealed class CommandHost : ICommandEffects
                     Late = result.Late,
                 };
                 _follower.OnEnforced(list, now.Now, this);
+                break;
+            case CollectionResult collected:
+                Demands.OnCollected(collected);
+                _follower.OnCollected(collected.Command, collected.HasSucceeded, collected.Detail, this);
+                _mustEnforce = true; // Another command may wait for the same collection.
                 break;
             case FetchedBlocks fetched: _follower.OnFetched(fetched.Commands.Select(NumberOf), now.Now); break;
             case DeliveredBlocks delivered: _tracker.OnDelivered(delivered.Firewalls); break;

@@ -12,9 +12,9 @@ namespace Massif.Mis.Edge.Commands;
 /// The settings that commands have changed (<see cref="EdgeSetting"/>). They hold on top of those in <c>node.yaml</c>, and only while their
 /// commands are in force.
 /// </summary>
-/// <param name="sources">Reads the lines, with all parsers but the one that is switched off.</param>
+/// <param name="sources">Reads the lines, with all parsers but the one that is switched off; null on an agent.</param>
 /// <param name="counters">Count what is dropped.</param>
-internal sealed class CommandSettings(SourceWatch sources, Counters counters)
+internal sealed class CommandSettings(SourceWatch? sources, Counters counters)
 {
     private const string Reason = "command"; // Of all drops.
 
@@ -37,7 +37,7 @@ internal sealed class CommandSettings(SourceWatch sources, Counters counters)
     /// <summary>Returns why this edge cannot carry out a command; null if it can.</summary>
     public string? Refusal(EdgeCommand command)
     {
-        if (command.Target == EdgeSetting.Parser && !sources.Parsers.Names.Contains(command.Value))
+        if (command.Target == EdgeSetting.Parser && sources?.Parsers.Names.Contains(command.Value) != true)
             return $"this edge has no parser \"{command.Value}\"; massif get parsers lists them";
         Read(command, out var mistake);
         return mistake;
@@ -66,7 +66,7 @@ internal sealed class CommandSettings(SourceWatch sources, Counters counters)
         }
 
         Pipeline = steps.Count == 0 ? null : new(steps, counters);
-        sources.Failures.SwitchedOff = next.GetValueOrDefault(EdgeSetting.Parser)?.Value;
+        sources?.Failures.SwitchedOff = next.GetValueOrDefault(EdgeSetting.Parser)?.Value;
     }
 
     private static string IdOf(EdgeCommand command) => command.Id.ToString("x16", CultureInfo.InvariantCulture);

@@ -14,6 +14,9 @@ internal sealed class SurroundingsReader
 
     private readonly ConcurrentDictionary<string, IPAddress[]> _byName = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Gets the host to which an agent sends; null on an edge.</summary>
+    public string? EdgeHost { get; init; }
+
     /// <summary>Reads the addresses of the machine, and those of the domain that are known without a question.</summary>
     /// <param name="domain">The domain.</param>
     /// <param name="isStopped">Whether the operator of the edge has stopped all commands.</param>
@@ -23,6 +26,7 @@ internal sealed class SurroundingsReader
         ReadMachine(Add, own);
         foreach (var (node, host) in HostsOf(domain))
             foreach (var address in AddressesOf(host)) Add(address, $"{node} of its domain");
+        foreach (var address in EdgeHost is null ? [] : AddressesOf(EdgeHost)) Add(address, "its edge");
         return new(never, isStopped)
         {
             // A machine can have many networks of its own, for containers for example. Others see it in the one with the gateway.
@@ -38,7 +42,8 @@ internal sealed class SurroundingsReader
     /// <summary>Asks for the addresses of nodes with names. What cannot be found out stays as it was.</summary>
     public async Task AskAsync(DomainDescription domain, CancellationToken cancel)
     {
-        var names = HostsOf(domain).Select(one => one.Host).Where(host => !IPAddress.TryParse(host, out _)).Distinct().ToList();
+        var names = HostsOf(domain).Select(one => one.Host).Append(EdgeHost).OfType<string>()
+            .Where(host => !IPAddress.TryParse(host, out _)).Distinct().ToList();
         var answers = await Task.WhenAll(names.Select(name => AskAsync(name, cancel)));
         foreach (var (name, addresses) in names.Zip(answers))
             if (addresses.Length > 0) _byName[name] = addresses;

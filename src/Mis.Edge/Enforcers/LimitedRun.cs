@@ -16,7 +16,7 @@ internal static class LimitedRun
     // A process that the program leaves behind can hold its standard error open. The rest of it is not worth a longer wait.
     private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
 
-    // The reason of a failure is worth more, and on a busy machine the reader can be late.
+    // The output and the reason of a failure are worth more, and on a busy machine the reader can be late.
     private static readonly TimeSpan LastWordsOfFailure = TimeSpan.FromSeconds(10);
 
     /// <summary>Runs it to its end.</summary>
@@ -24,9 +24,11 @@ internal static class LimitedRun
     /// <param name="input">Its standard input.</param>
     /// <param name="limit">How long it may run. Then it is stopped, with the processes that it started.</param>
     /// <param name="cancel">Stops it, too.</param>
+    /// <param name="readOutput">Reads its standard output to the end; null to discard it.</param>
     /// <exception cref="Win32Exception">It cannot be started.</exception>
     /// <exception cref="TimeoutException">It did not end in time and was stopped.</exception>
-    public static async Task<ProgramEnd> RunAsync(ProcessStartInfo start, string input, TimeSpan limit, CancellationToken cancel)
+    public static async Task<ProgramEnd> RunAsync(
+        ProcessStartInfo start, string input, TimeSpan limit, CancellationToken cancel, Func<Stream, Task>? readOutput = null)
     {
         (start.RedirectStandardInput, start.RedirectStandardOutput, start.RedirectStandardError) = (true, true, true);
         start.WorkingDirectory = "/";
@@ -36,10 +38,11 @@ internal static class LimitedRun
         var (errors, others) = (new Lines(), new Lines());
         try
         {
-            var reading = Task.WhenAll(errors.ReadAsync(process.StandardError), others.ReadAsync(process.StandardOutput));
+            var output = readOutput?.Invoke(process.StandardOutput.BaseStream) ?? others.ReadAsync(process.StandardOutput);
+            var reading = Task.WhenAll(errors.ReadAsync(process.StandardError), output);
             await WriteAsync(process, input, end.Token);
             await process.WaitForExitAsync(end.Token);
-            var patience = process.ExitCode == 0 ? LastWords : LastWordsOfFailure;
+            var patience = process.ExitCode == 0 && readOutput is null ? LastWords : LastWordsOfFailure;
             await reading.WaitAsync(patience, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return new(process.ExitCode, errors.First, errors.Last);
         }

@@ -1,3 +1,5 @@
+using Massif.Configuration;
+
 namespace Massif.Mis.Edge.Inputs;
 
 /// <summary>Where an input that keeps its position begins when it runs for the first time.</summary>
@@ -8,4 +10,12 @@ public enum FirstRead : byte
 
     /// <summary>After the newest message, so that old ones are left out.</summary>
     End,
+}
+
+/// <summary>Reads the key <c>from</c> of an input.</summary>
+internal static class FirstReads
+{
+    /// <summary>An input that runs on demand begins at the end by default.</summary>
+    public static FirstRead Read(YamlMap entry) =>
+        entry.Enum<FirstRead>("from", entry.Has("on_demand") ? FirstRead.End : FirstRead.Beginning);
 }

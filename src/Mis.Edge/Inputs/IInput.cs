@@ -53,6 +53,9 @@ public sealed record InputContext(int Number, IInputSink Sink, TimeProvider Time
 
     /// <summary>Gets where the input notes losses of unknown size. Each is reported as an event.</summary>
     public InputGaps Gaps { get; init; } = new();
+
+    /// <summary>Gets what commands require of the inputs.</summary>
+    public InputCommands Commands { get; init; } = new();
 }
 
 /// <summary>One number of an input, shown at <c>/metrics</c> with the label <c>listener</c>.</summary>

@@ -16,6 +16,12 @@ public abstract record InputOptions(string Name)
     /// <summary>Gets whether only one machine of a paired edge runs it, because both would read the same.</summary>
     public bool IsOnce { get; init; }
 
+    /// <summary>Gets the detail that must be switched on for it to run; null if it always runs.</summary>
+    public string? OnDemand { get; init; }
+
+    /// <summary>Gets whether it runs only on request, so that its silence is normal.</summary>
+    public virtual bool IsOccasional => OnDemand is not null;
+
     /// <summary>Gets how messages reach the edge.</summary>
     public virtual EventTransport Transport => EventTransport.None;
 
@@ -40,4 +46,7 @@ public sealed record InputKind(string Section, string? Protocol, Func<string, Ya
 {
     /// <summary>Gets the most inputs in the section.</summary>
     public int Most { get; init; } = 64;
+
+    /// <summary>Gets whether its inputs can be started and stopped with <c>on_demand</c>.</summary>
+    public bool CanBeOnDemand { get; init; } = true;
 }

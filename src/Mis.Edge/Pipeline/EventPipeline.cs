@@ -45,6 +45,9 @@ public sealed class EventPipeline
     public IEnumerable<(int Number, string Kind, string? DropReason, long Events)> Steps =>
         _stages.Select((stage, index) => (index + 1, stage.Options.Kind, stage.Step.DropReason, stage.Events.Value));
 
+    /// <summary>Gets what returns whether a detail is switched on, which suspends the steps that name it.</summary>
+    public Func<string, bool> IsDetailOn { get; init; } = _ => false;
+
     /// <summary>Gets the memory that the states of the steps can use, in bytes.</summary>
     public long MemoryBytes => _stages.Sum(stage => stage.Step.MemoryBytes);
 
@@ -125,6 +128,7 @@ public sealed class EventPipeline
         for (var i = first; i < _stages.Length; i++)
         {
             var (options, step, events) = _stages[i];
+            if (options.OnDemand is { } detail && IsDetailOn(detail)) continue;
             if (!isSeen) _seen.Set(draft);
             isSeen = true;
             var view = _seen.View;

@@ -97,6 +97,9 @@ public sealed record StepOptions(string Kind, EventFilter? If, Func<PipelineStep
     /// <summary>Gets the channel into which it puts events; null if it does not.</summary>
     public NamedChannel? Channel { get; init; }
 
+    /// <summary>Gets the detail that suspends it while it is switched on; null if it always applies.</summary>
+    public string? OnDemand { get; init; }
+
     /// <summary>Gets the setting because of which a command of the cores added it; null if it is a step of <c>node.yaml</c>.</summary>
     public string? Setting { get; init; }
 }

@@ -13,6 +13,9 @@ public static class PipelineSteps
 
     private const int StepsMax = 64;
 
+    /// <summary>Gets the kinds that drop events and change none, which an agent can apply too.</summary>
+    public static IReadOnlyList<string> Filters { get; } = ["drop", "keep", "sample", "limit"];
+
     /// <summary>Gets all kinds.</summary>
     public static IReadOnlyList<StepKind> All { get; } =
     [
@@ -61,9 +64,13 @@ public static class PipelineSteps
         var condition = entry.Has("if") ? ReadCondition(entry) : null;
         var create = kind.Read(entry);
         entry.Know(map => map.Text("if", ""));
+        var detail = entry.Has("on_demand") ? entry.Name("on_demand") : null;
+        // No command may switch off what protects data, such as anonymise and channel.
+        if (detail is not null && kind.Key != "aggregate" && !Filters.Contains(kind.Key))
+            entry.Error("on_demand", $"cannot suspend the step {kind.Key}", $"on the steps {string.Join(", ", Filters)}, aggregate");
         entry.End();
         var channel = kind.Key == ChannelStep.Key && entry.Name(kind.Key) is { Length: > 0 } name ? new NamedChannel(name, entry) : null;
-        return new(kind.Key, condition, create) { Channel = channel };
+        return new(kind.Key, condition, create) { Channel = channel, OnDemand = detail };
     }
 
     private static EventFilter? ReadCondition(YamlMap entry)

@@ -33,7 +33,7 @@ public sealed class SourceWatch
     {
         Parsers = parsers;
         Failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
-        _list = new(inputs.Select(input => (input.Name, input.Messages.Mode == InputMode.Live)));
+        _list = new(inputs.Select(input => (input.Name, input.Messages.Mode == InputMode.Live && !input.IsOccasional)));
         _known = counters.Of("massif_sources");
         _silent = counters.Of("massif_sources_silent");
         _replaced = counters.Of("massif_sources_replaced_total");

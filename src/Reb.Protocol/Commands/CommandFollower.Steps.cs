@@ -53,6 +53,7 @@ public sealed partial class CommandFollower
         }
 
         var one = new Progress(command) { Epoch = State.Epoch, Index = State.Index, NewUntil = now.PlusMilliseconds(NewMs) };
+        one.IsForOthers = !IsOwn(command);
         Limit(one, now, own);
         _progress.Add(command.Id, one);
         if (one.IsOpenBlock) Blocks++;
@@ -61,8 +62,8 @@ public sealed partial class CommandFollower
 
     private void Limit(Progress one, Instant now, long own)
     {
-        var most = one.Command.Kind == CommandKind.Set && Longest > LongestSetting ? LongestSetting : Longest;
-        if (one.Command.Kind is CommandKind.Deny or CommandKind.Set)
+        var most = one.Command.Kind is CommandKind.Set or CommandKind.Detail && Longest > LongestSetting ? LongestSetting : Longest;
+        if (one.Command.Kind is CommandKind.Deny or CommandKind.Set or CommandKind.Detail)
             one.Longest = new(now.Nanoseconds + (long)(most.TotalSeconds * 1e9));
         (one.EndsBy, one.IsEndAgreed) = (EndOf(one, now, own), _clock.IsKnown);
         one.IsInDoubt = !_clock.IsKnown && own >= one.Command.Until && one.Command.Kind != CommandKind.Query;
@@ -126,7 +127,7 @@ public sealed partial class CommandFollower
     /// <summary>Answers a question, once. No enforcer is needed for that, and also an edge that has stopped all commands answers.</summary>
     private static void Answer(Progress one, ICommandEffects effects)
     {
-        if (one is { Command.Kind: CommandKind.Query, IsDurable: true, End: null }) Tell(one, "", effects);
+        if (one is { IsOnlyAnswered: true, IsDurable: true, End: null }) Tell(one, "", effects);
     }
 
     /// <summary>Reports whether a command is in force, if this is news.</summary>
@@ -253,12 +254,16 @@ public sealed partial class CommandFollower
 
         public CommandOutcome? End { get; set; }
 
+        public bool IsForOthers { get; set; }
+
+        public bool IsOnlyAnswered => IsForOthers || Command.Kind == CommandKind.Query;
+
         public bool IsOpenBlock => End is null && Command.Kind == CommandKind.Deny;
 
         public bool NeedsEnforcers => Command.Kind is CommandKind.Deny or CommandKind.Allow;
 
         /// <summary>Gets whether it must be in force now. A question is answered instead.</summary>
-        public bool IsDue => IsDurable && End is null && !IsInDoubt && Command.Kind != CommandKind.Query;
+        public bool IsDue => IsDurable && End is null && !IsInDoubt && !IsOnlyAnswered;
 
         public bool MustBeConfirmed => Command is { IsConfirmed: false, Kind: CommandKind.Deny };
     }

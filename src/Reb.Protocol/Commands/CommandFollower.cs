@@ -55,6 +55,12 @@ public sealed partial class CommandFollower
     /// <summary>Gets the longest time for which this edge blocks something, whatever the replicas say (K7).</summary>
     public TimeSpan Longest { get; init; } = TimeSpan.FromDays(366);
 
+    /// <summary>
+    /// Gets whether a command is for this node. An edge and its agents follow the same state. A command for another node is reported as
+    /// active when it is durable, and is never in force here (K10).
+    /// </summary>
+    public Func<EdgeCommand, bool> IsOwn { get; init; } = _ => true;
+
     /// <summary>Gets the state that was accepted last.</summary>
     public CommandState State { get; private set; }
 
@@ -86,10 +92,13 @@ public sealed partial class CommandFollower
     public void Start(Instant now, long own, ICommandEffects effects)
     {
         ArgumentNullException.ThrowIfNull(effects);
+        foreach (var one in _progress.Values) one.IsForOthers = !IsOwn(one.Command);
         foreach (var one in _progress.Values)
             if (one.End is { } outcome) effects.Report(one.Command, outcome, "");
         foreach (var one in _progress.Values.Where(one => one is { End: null, MustBeConfirmed: true }).ToList())
             End(one, CommandOutcome.Reverted, "the edge was restarted before the cores had confirmed it", effects);
+        foreach (var one in _progress.Values.Where(one => one is { End: null, IsForOthers: false, Command.Kind: CommandKind.Collect }))
+            End(one, CommandOutcome.Refused, "the edge was restarted before the collection finished; it is not run again", effects); // K11
         foreach (var one in _progress.Values.Where(one => one.End is null).ToList())
             if (effects.Refusal(one.Command) is { } stricter) End(one, CommandOutcome.Refused, stricter, effects); // Limits can change.
         foreach (var one in _progress.Values) Limit(one, now, own);
@@ -106,6 +115,7 @@ public sealed partial class CommandFollower
         {
             IsStopped = IsStopped,
             Longest = Longest,
+            IsOwn = IsOwn,
             _clock = new(quorums, _clock),
         };
         next._lifting.AddRange(_lifting);
@@ -236,7 +246,19 @@ public sealed partial class CommandFollower
         ArgumentNullException.ThrowIfNull(failures);
         ArgumentNullException.ThrowIfNull(effects);
         foreach (var one in _progress.Values.Where(one => one is { IsDue: true, NeedsEnforcers: false }))
+        {
+            if (one.Command.Kind == CommandKind.Collect && !IsStopped) continue; // It is reported when it has run.
             Tell(one, IsStopped ? Stopped : failures.GetValueOrDefault(one.Command.Id) ?? "", effects);
+        }
+    }
+
+    /// <summary>A collection has run. Its command ends whether it succeeded or not (K11).</summary>
+    public void OnCollected(ulong command, bool hasSucceeded, string detail, ICommandEffects effects)
+    {
+        ArgumentNullException.ThrowIfNull(effects);
+        if (_progress.GetValueOrDefault(command) is not { End: null } one) return;
+        End(one, hasSucceeded ? CommandOutcome.Completed : CommandOutcome.Refused, detail, effects);
+        Plan();
     }
 
     /// <summary>The enforcers have tried a list.</summary>

@@ -17,6 +17,12 @@ public enum CommandKind : byte
 
     /// <summary>Answers a question about the edge, and ends with that.</summary>
     Query,
+
+    /// <summary>Switches on the detail that the local configuration has under a name. The value is the agent; empty for the edge.</summary>
+    Detail,
+
+    /// <summary>Runs, once, a collection that the local configuration names. The value is as for <see cref="Detail"/>.</summary>
+    Collect,
 }
 
 /// <summary>One command as an edge gets it: everything that replicas sign of it (K1).</summary>
@@ -61,7 +67,7 @@ public sealed record EdgeCommand(ulong Id, CommandKind Kind, string Target, stri
         if (bytes.Length < FixedLength) return null;
         var (kind, flag) = ((CommandKind)bytes[8], bytes[9]);
         int target = bytes[18], value = BinaryPrimitives.ReadUInt16LittleEndian(bytes[19..]);
-        if (kind is < CommandKind.Deny or > CommandKind.Query || flag > 1 || target is 0 or > TargetBytesMax || value > ValueBytesMax
+        if (kind is < CommandKind.Deny or > CommandKind.Collect || flag > 1 || target is 0 or > TargetBytesMax || value > ValueBytesMax
             || bytes.Length < FixedLength + target + value)
             return null;
         var command = new EdgeCommand(

@@ -20,6 +20,9 @@ public enum CommandOutcome : byte
 
     /// <summary>The replicas do not want it any more.</summary>
     Withdrawn,
+
+    /// <summary>It was a collection, and its output is stored.</summary>
+    Completed,
 }
 
 /// <summary>What became of the lists that the enforcers got.</summary>

@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Protocol;
 
 namespace Massif.Replicated.Commands;
 
@@ -12,7 +11,7 @@ public sealed partial class CommandBook
     private readonly Dictionary<(string By, string Target, bool IsSimulated), SortedSet<string>> _ordered = [];
 
     private static (string By, string Target, bool IsSimulated) KeyOf(CommandRecord command) =>
-        (command.By, command.Target, command.State == CommandStage.Simulated);
+        (command.By, TargetOf(command.Action, command.Target, command.Agent), command.State == CommandStage.Simulated);
 
     /// <summary>Returns the commands at whose edges the attack only goes on: what is there, or what people ended, stays as it is.</summary>
     private List<CommandRecord> SettledBy(ReactionOrder order, string by, string target) =>
@@ -26,23 +25,28 @@ public sealed partial class CommandBook
     private bool WasUndoneByPeople(CommandRecord command) => command.State == CommandStage.Undone
         && command.Steps.Any(step => step.Did == YamlMap.Word(CommandStage.Undone) && step.By is { } by && domain.Find(by) is null);
 
-    /// <summary>Returns whether the address is denied already, for as long or longer: a rule never makes a block shorter.</summary>
-    private bool IsDenied(ReactionOrder order, string target, List<DomainNode> edges)
+    private static CommandRequest? RequestOf(ReactionOrder order)
     {
-        var until = NanosecondsOf(_now + order.Length);
-        return edges.Count > 0 && edges.TrueForAll(edge =>
-            _edges.Find(edge.Index.Value, target) is { Kind: CommandKind.Deny } known && known.Until >= until);
+        var request = new CommandRequest(order.Deed)
+        {
+            Length = order.Length,
+            Reason = order.Reason.Length <= CommandRequest.TextMax ? order.Reason : order.Reason[..CommandRequest.TextMax],
+        };
+        if (request.IsOnDemand) return request with { Setting = order.Target, Agent = order.Agent };
+        return AddressRange.Parse(order.Target, out _) is { } range ? request with { Addresses = [range] } : null;
     }
 
-    private Change? RefusalOf(AddressRange range, List<DomainNode> edges)
+    private Change? RefusalOf(AddressRange? blocked, List<DomainNode> edges)
     {
         if (edges.Count == 0) return Change.Of("cause.no_edge");
+        var isFull = _ends.Count >= OpenMax || _automatic >= AutomaticMax
+            || edges.Exists(edge => !_edges.HasRoom(edge.Index.Value, isOfRule: true));
+        var limit = isFull ? Change.Of("cause.rule_limit") : null;
+        if (blocked is not { } range) return limit;
         if (CommandLimits.CauseOf(range, domain) is { } refusal) return refusal;
         if (EdgeAddress.CauseOf(range, _addresses.Of(domain)) is { } own) return own;
         if (IsExempt(range)) return Change.Of("cause.exempt");
-        if (_ends.Count >= OpenMax || _automatic >= AutomaticMax || edges.Exists(edge => !_edges.HasRoom(edge.Index.Value, isOfRule: true)))
-            return Change.Of("cause.rule_limit");
-        return edges.TrueForAll(edge => IsAllowed(range, edge)) ? Change.Of("cause.allowed") : null;
+        return limit ?? (edges.TrueForAll(edge => IsAllowed(range, edge)) ? Change.Of("cause.allowed") : null);
     }
 
     private bool IsAllowed(AddressRange range, DomainNode edge) => _ends.Any(one =>

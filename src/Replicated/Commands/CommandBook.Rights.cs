@@ -61,6 +61,9 @@ public sealed partial class CommandBook
 
     private string? PlaceRefusal(CommandRequest request)
     {
+        if (request.IsOnDemand && domain.FeatureLevel < FeatureLevels.Level2)
+            return $"{YamlMap.Word(request.Deed)} requires feature level 2; run: massif domain upgrade";
+        if (request.IsOnDemand && request.Length > OnDemand.LengthMax) return "a detail or collection can be requested for at most a day";
         if (request.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
             return $"the domain has no edge {unknown}";
         if (domain.Edges.Count == 0) return "the domain has no edge";

@@ -14,7 +14,7 @@ public sealed partial class CommandBook
     private const int DetailMax = 200; // Of an edge, which may be Byzantine, in characters. Answers may be longer.
 
     private static IEnumerable<(string Target, string? Value)> TargetsOf(CommandRequest request) =>
-        request.Deed is CommandDeed.Set or CommandDeed.Query
+        request.Deed is CommandDeed.Set or CommandDeed.Query || request.IsOnDemand
             ? [(request.Setting!, request.Value)]
             : request.Addresses.Distinct().Select(range => (range.ToString(), (string?)null));
 
@@ -34,6 +34,7 @@ public sealed partial class CommandBook
             Edges = [.. EdgesOf(request.Edges).Select(edge => Explanation.Of(refusal).Place(edge.Id, state, _now))],
             IsForAll = request.Edges.Count == 0,
             Value = value,
+            Agent = request.Agent,
             Reason = request.Reason,
             Cause = trigger?.Cause,
             Alarm = trigger?.Alarm,
@@ -56,9 +57,10 @@ public sealed partial class CommandBook
     private void SendTo(DomainNode edge, CommandRecord command)
     {
         var next = ForEdge(command);
-        if (command.Alarm is not null && IsDeniedUntil(edge, command.Target, command.Until) is { } longer)
+        if (command.Alarm is not null && HoldsUntil(edge, next.Target, command.Until) is { } longer)
         {
-            EndAt(Find(command.Id)!, edge.Id, CommandStage.Undone, Explanation.Of("cause.longer_block", ("command", longer)));
+            var cause = command.Action == CommandDeed.Deny ? "cause.longer_block" : "cause.longer_detail";
+            EndAt(Find(command.Id)!, edge.Id, CommandStage.Undone, Explanation.Of(cause, ("command", longer)));
             return;
         }
 
@@ -86,15 +88,19 @@ public sealed partial class CommandBook
         Put(command with { Edges = [.. command.Edges.Select(place => place.Id == edge ? place with { Replaces = earlier.Id } : place)] });
     }
 
-    /// <summary>Returns the id of the command that denies a target at an edge at least until a time; null if none does.</summary>
-    private string? IsDeniedUntil(DomainNode edge, string target, DateTimeOffset until) =>
-        _edges.Find(edge.Index.Value, target) is { Kind: CommandKind.Deny } known && known.Until >= NanosecondsOf(until)
+    /// <summary>Returns the id of the block or detail that holds for a target at an edge at least until a time; null if none.</summary>
+    private string? HoldsUntil(DomainNode edge, string target, DateTimeOffset until) =>
+        _edges.Find(edge.Index.Value, target) is { Kind: CommandKind.Deny or CommandKind.Detail } known
+        && known.Until >= NanosecondsOf(until)
             ? IdOf(known.Id)
             : null;
 
     private static string IdOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
 
     private static ulong NumberOf(string id) => ulong.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+
+    private static string TargetOf(CommandDeed deed, string target, string? agent) =>
+        deed is CommandDeed.Detail or CommandDeed.Collect ? OnDemand.TargetOf(deed, target, agent) : target;
 
     private static EdgeCommand ForEdge(CommandRecord command)
     {
@@ -103,13 +109,15 @@ public sealed partial class CommandBook
             CommandDeed.Deny => CommandKind.Deny,
             CommandDeed.Allow => CommandKind.Allow,
             CommandDeed.Set => CommandKind.Set,
+            CommandDeed.Detail => CommandKind.Detail,
+            CommandDeed.Collect => CommandKind.Collect,
             _ => CommandKind.Query,
         };
         return new(
             NumberOf(command.Id),
             kind,
-            command.Target,
-            command.Value ?? command.Reason ?? "",
+            TargetOf(command.Action, command.Target, command.Agent),
+            kind is CommandKind.Detail or CommandKind.Collect ? command.Agent ?? "" : command.Value ?? command.Reason ?? "",
             NanosecondsOf(command.Until),
             IsConfirmed: kind != CommandKind.Deny);
     }
@@ -199,6 +207,7 @@ public sealed partial class CommandBook
         switch (outcome)
         {
             case CommandOutcome.Active when command.Action == CommandDeed.Query:
+            case CommandOutcome.Completed when command.Action == CommandDeed.Collect:
                 EndAt(command, edge.Id, CommandStage.Answered, detail);
                 break;
             case CommandOutcome.Active or CommandOutcome.Failed:

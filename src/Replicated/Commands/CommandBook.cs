@@ -165,19 +165,16 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     public void React(ReactionOrder order)
     {
         ArgumentNullException.ThrowIfNull(order);
-        if (AddressRange.Parse(order.Address, out _) is not { } range) return;
-        var (by, target, named) = ($"rule {order.Rule}", range.ToString(), EdgesOf(order.Edges).ToList());
-        var settled = SettledBy(order, by, target);
+        if (RequestOf(order) is not { } request) return;
+        var (by, named) = ($"rule {order.Rule}", EdgesOf(order.Edges).ToList());
+        var target = TargetsOf(request).Single().Target;
+        var key = TargetOf(order.Deed, target, order.Agent);
+        var settled = SettledBy(order, by, key);
         var edges = named.FindAll(edge => !settled.Exists(one => one.IsForAll || one.Edges.Any(place => place.Id == edge.Id)));
-        if ((settled.Count > 0 && edges.Count == 0) || IsDenied(order, target, edges)) return;
-        var request = new CommandRequest(CommandDeed.Deny)
-        {
-            Addresses = [range],
-            Edges = edges.Count == named.Count ? order.Edges : edges.ConvertAll(edge => edge.Id),
-            Length = order.Length,
-            Reason = order.Reason.Length <= CommandRequest.TextMax ? order.Reason : order.Reason[..CommandRequest.TextMax],
-        };
-        var refusal = RefusalOf(range, edges);
+        if (settled.Count > 0 && edges.Count == 0) return;
+        if (edges.Count > 0 && edges.TrueForAll(edge => HoldsUntil(edge, key, _now + order.Length) is not null)) return;
+        request = request with { Edges = edges.Count == named.Count ? order.Edges : edges.ConvertAll(edge => edge.Id) };
+        var refusal = RefusalOf(request.IsOnDemand ? null : request.Addresses[0], edges);
         var waits = order.NeedsApproval || _policy.NeedsSecondPerson(request);
         var state = refusal is not null ? CommandStage.Refused
             : order.IsSimulated ? CommandStage.Simulated
@@ -185,9 +182,12 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
             : CommandStage.Sent;
         Add(request, target, null, by, state, new(order.Alarm, order.Cause), refusal);
         var mode = order.IsSimulated ? "simulated" : waits ? "proposed" : null;
+        var rejected = request.IsOnDemand
+            ? Change.Of("demand.rejected", ("name", target), ("agent", order.Agent))
+            : Change.Of("address.not_denied", ("address", target));
         var change = refusal is null
             ? (order.Cause is null ? request : request with { Reason = null }).Describe()[0].WithArgsOf(order.Cause).With(("mode", mode))
-            : Change.Of("address.not_denied", ("address", range), ("cause", refusal.Code)).WithArgsOf(refusal);
+            : rejected.With(("cause", refusal.Code)).WithArgsOf(refusal);
         history.RecordAutomatic(by, _time, [change.With(("alarm", order.Alarm))]);
     }
 
@@ -205,7 +205,7 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
 /// <summary>What a rule orders because of an alarm.</summary>
 /// <param name="Rule">Id of the rule.</param>
 /// <param name="Alarm">Id of the alarm.</param>
-/// <param name="Address">The address to block.</param>
+/// <param name="Target">The address to block, or the name of the detail or collection.</param>
 /// <param name="Length">For how long.</param>
 /// <param name="Edges">Ids of the edges; empty for all of them.</param>
 /// <param name="Reason">Why, for people.</param>
@@ -214,13 +214,19 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
 public sealed record ReactionOrder(
     string Rule,
     string Alarm,
-    string Address,
+    string Target,
     TimeSpan Length,
     IReadOnlyList<string> Edges,
     string Reason,
     bool IsSimulated,
     bool NeedsApproval)
 {
+    /// <summary>Gets what it does: deny, detail or collect.</summary>
+    public CommandDeed Deed { get; init; } = CommandDeed.Deny;
+
+    /// <summary>Gets the agent that a detail or collection is for; null for the edges.</summary>
+    public string? Agent { get; init; }
+
     /// <summary>Gets the reason as a code.</summary>
     public Change? Cause { get; init; }
 }

@@ -65,19 +65,25 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     public ReactionOrder? OrderOf(Alarm alarm)
     {
         ArgumentNullException.ThrowIfNull(alarm);
-        if (TargetOf(alarm.RuleId, alarm.Key, alarm.Count) is not { } range) return null;
-        var reaction = _byRule[alarm.RuleId].Reaction;
+        if (!_byRule.TryGetValue(alarm.RuleId, out var known) || alarm.Count < known.Reaction.AtLeast) return null;
+        var reaction = known.Reaction;
+        var target = reaction.Detail ?? reaction.Collect ?? TargetOf(alarm.RuleId, alarm.Key, alarm.Count)?.ToString();
+        // The value comes from a log. It can name one agent, but never all of them (K10).
+        var agent = OnDemand.AgentOf(alarm.Key.FirstOrDefault(field => field.Field == reaction.Agent).Value);
+        if (target is null || (reaction.Agent is not null && agent is null)) return null;
         var cause = CauseOf(alarm);
         return new(
             alarm.RuleId,
             alarm.Id.ToString(),
-            range.ToString(),
+            target,
             TimeSpan.FromSeconds(reaction.Seconds),
             reaction.IsAtOrigin ? alarm.Edges : reaction.Edges,
             ReleasedWording.Of(cause),
             IsSimulated: reaction.Mode == ReactionMode.Simulated || (alarm.Replayed && !takesReplayed),
             reaction.NeedsApproval)
         {
+            Deed = reaction.Deny is not null ? CommandDeed.Deny : reaction.Detail is not null ? CommandDeed.Detail : CommandDeed.Collect,
+            Agent = agent,
             Cause = cause,
         };
     }

@@ -97,7 +97,8 @@ public sealed record RuleChanges(
             : reaction.Edges.Count == 0 ? "all edges"
             : string.Join(", ", reaction.Edges);
         var time = CommandRequest.Shown(TimeSpan.FromSeconds(reaction.Seconds));
-        var text = $"{YamlMap.Word(reaction.Mode)}: deny {reaction.Deny} for {time} at {edges}";
+        var agent = reaction.Agent is null ? "" : $" on the agent in {reaction.Agent}";
+        var text = $"{YamlMap.Word(reaction.Mode)}: {reaction.Action.Key} {reaction.Action.Value}{agent} for {time} at {edges}";
         if (reaction.AtLeast > 1) text += $", from a count of {reaction.AtLeast} on";
         if (reaction.Except.Count > 0) text += $", except {string.Join(", ", reaction.Except)}";
         return reaction.NeedsApproval ? $"{text}, if a person approves it" : text;

@@ -38,9 +38,11 @@ public static class RuleFile
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(errors);
-        if (!rules.HaveChains || domain.FeatureLevel >= FeatureLevels.Level2) return true;
-        var id = rules.Rules.First(rule => rule.CountsAlarms).Definition.Id;
-        errors.Add(file, 0, $"{id}.alarms_of", "requires feature level 2; run: massif domain upgrade");
+        if (domain.FeatureLevel >= FeatureLevels.Level2) return true;
+        var newer = rules.Rules.FirstOrDefault(rule => rule.CountsAlarms || rule.Definition.Reaction is { Deny: null });
+        if (newer is null) return true;
+        var key = newer.CountsAlarms ? "alarms_of" : $"reaction.{newer.Definition.Reaction!.Action.Key}";
+        errors.Add(file, 0, $"{newer.Definition.Id}.{key}", "requires feature level 2; run: massif domain upgrade");
         return false;
     }
 

@@ -16,6 +16,8 @@ internal static class CommandWords
         CommandDeed.Deny => $"Deny {one.Target}",
         CommandDeed.Allow => $"Allow {one.Target}",
         CommandDeed.Set => $"Set {one.Target} to {one.Value}",
+        CommandDeed.Detail => $"Detail {OnDemand.Describe(one.Target, one.Agent)}",
+        CommandDeed.Collect => $"Collect {OnDemand.Describe(one.Target, one.Agent)}",
         _ => $"Query {one.Target}",
     };
 

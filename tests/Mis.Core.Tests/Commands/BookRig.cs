@@ -16,6 +16,7 @@ internal sealed class BookRig
     private const ushort FirstEdge = 4;
 
     private readonly Random _random;
+    private readonly int _level;
     private readonly PeopleList _people;
     private readonly byte[] _tls;
     private readonly NodePublicKeys _keys;
@@ -24,8 +25,9 @@ internal sealed class BookRig
     private DomainDescription _domain;
     private ulong _batches;
 
-    public BookRig(int seed = 0, int edges = 2, bool hasUrgent = true)
+    public BookRig(int seed = 0, int edges = 2, bool hasUrgent = true, int level = FeatureLevels.Level1)
     {
+        _level = level;
         using var keys = NodeKeys.Create();
         (_random, _tls, _keys) = (new(seed), keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public);
         _people = PeopleList.Parse(
@@ -178,7 +180,7 @@ internal sealed class BookRig
             .. edges.Select((role, i) => Node(FirstEdge + i, $"edge{i + 1}", role)),
         ];
         DomainChannel[] channels = [new("events", StreamClass.Bulk, ChannelPaths.One), new("urgent", StreamClass.Urgent, ChannelPaths.One)];
-        return new("test", 1, 0, 0, epoch, demo: false, nodes, hasUrgent ? channels : channels[..1], new ProtocolConstants())
+        return new("test", 1, 0, 0, epoch, demo: false, nodes, hasUrgent ? channels : channels[..1], new(), _level)
         {
             Operators =
             [

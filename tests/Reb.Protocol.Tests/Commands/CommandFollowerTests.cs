@@ -2,7 +2,7 @@ using static Massif.Reb.Protocol.Tests.Commands.FollowerRig;
 
 namespace Massif.Reb.Protocol.Tests.Commands;
 
-/// <summary>The rules K3 to K7 of docs/internals/protocols/commands.md at the edge, each by itself.</summary>
+/// <summary>The rules K3 to K7, K10 and K11 of docs/internals/protocols/commands.md at the edge, each by itself.</summary>
 public sealed class CommandFollowerTests
 {
     private const string Bad = "192.0.2.7";
@@ -403,6 +403,42 @@ public sealed class CommandFollowerTests
             later.OnOffer(new(replica), new(2, 1, next.Digest, 0, CommandChange.WholeOf(next), 9), _rig.Now, _rig.Time, _rig);
         later.OnDurable(2, 1, _rig.Now, _rig);
         Assert.Equal([Worse], later.InForce.Select(command => command.Target));
+    }
+
+    [Fact]
+    public void K10_a_command_for_another_node_is_reported_and_never_in_force()
+    {
+        _rig.Offer(State(1, new EdgeCommand(1, CommandKind.Collect, "ports", "another node", Start + (600 * Second), true)), 0, 1);
+        _rig.Sync();
+        _rig.Restart();
+        Assert.Empty(_rig.Follower.InForce);
+        Assert.Equal(["ports active", "ports active"], _rig.Reports);
+    }
+
+    [Fact]
+    public void K10_a_detail_ends_after_a_day_whatever_the_replicas_say()
+    {
+        _rig.Offer(State(1, new EdgeCommand(1, CommandKind.Detail, "debug", "", Start + (200_000 * Second), true)), 0, 1);
+        _rig.Sync();
+        _rig.Pass(86_399);
+        Assert.Single(_rig.Follower.InForce);
+        _rig.Pass(1);
+        Assert.Equal(["debug active", "debug expired"], _rig.Reports);
+    }
+
+    [Theory]
+    [InlineData(true, "completed")]
+    [InlineData(false, "refused")]
+    public void K11_a_collection_is_not_run_again_after_a_restart(bool hasFinished, string report)
+    {
+        _rig.Offer(State(1, new EdgeCommand(1, CommandKind.Collect, "ports", "", Start + (600 * Second), true)), 0, 1);
+        _rig.Sync();
+        Assert.Single(_rig.Follower.InForce);
+        Assert.Empty(_rig.Reports);
+        if (hasFinished) _rig.Follower.OnCollected(1, hasSucceeded: true, "", _rig);
+        _rig.Restart();
+        Assert.Empty(_rig.Follower.InForce);
+        Assert.Equal([$"ports {report}"], _rig.Reports.Distinct());
     }
 
     private void Confirmed(int seconds)

@@ -60,7 +60,11 @@ internal sealed class FollowerRig : ICommandEffects
     /// <summary>The edge starts with what its disk has.</summary>
     public CommandFollower Restart()
     {
-        Follower = new(Four, 1, _stored, _ended, question: (ulong)(1_000 * (Questions.Count + 1))) { Longest = Longest };
+        Follower = new(Four, 1, _stored, _ended, question: (ulong)(1_000 * (Questions.Count + 1)))
+        {
+            Longest = Longest,
+            IsOwn = command => command.Value != "another node",
+        };
         Follower.Start(Now, Own, this);
         return Follower;
     }

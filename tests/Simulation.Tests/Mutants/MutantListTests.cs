@@ -19,7 +19,7 @@ public sealed class MutantListTests
         [
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
-            .. TimingMutants.Mutants,
+            .. TimingMutants.Mutants, .. OnDemandMutants.Mutants,
         ];
         Assert.All(all, mutant =>
         {

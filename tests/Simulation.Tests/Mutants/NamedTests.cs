@@ -25,10 +25,14 @@ internal sealed class NamedTests(string testClass, string folder, string project
     }
 
     /// <summary>Returns the project and its tests as one assembly.</summary>
-    private static CSharpCompilation Sources(string project, string folder) =>
-        project == "Replicated"
-            ? MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs")
-            : MutantCompiler.Of($"src/{project}", folder, "tests/Support");
+    private static CSharpCompilation Sources(string project, string folder) => project switch
+    {
+        "Replicated" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
+        "Mis.Edge" => MutantCompiler.Of(
+            $"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
+            "tests/Storage.Tests/MemoryDisk.cs"),
+        _ => MutantCompiler.Of($"src/{project}", folder, "tests/Support"),
+    };
 
     private static Assembly Load(CSharpCompilation sources, string name) =>
         new AssemblyLoadContext(name).LoadFromStream(new MemoryStream(MutantCompiler.Emit(sources, name)));
@@ -41,6 +45,8 @@ internal sealed class NamedTests(string testClass, string folder, string project
         var method = tests.GetMethod(words[0])!;
         var arguments = method.GetParameters()
             .Select((parameter, index) => Convert.ChangeType(words[index + 1], parameter.ParameterType, CultureInfo.InvariantCulture));
-        return Record.Exception(() => method.Invoke(Activator.CreateInstance(tests), [.. arguments]));
+        var instance = Activator.CreateInstance(tests);
+        using var owned = instance as IDisposable;
+        return Record.Exception(() => method.Invoke(instance, [.. arguments]));
     }
 }

@@ -20,6 +20,9 @@ public enum RelpAnswerKind : byte
 
     /// <summary>The session ends because of a mistake of the sender.</summary>
     Failed,
+
+    /// <summary>An agent polls for commands. The receiver writes the response itself.</summary>
+    Poll,
 }
 
 /// <summary>One answer, or the same answer to consecutive transactions.</summary>
@@ -31,6 +34,9 @@ public readonly record struct RelpAnswer(RelpAnswerKind Kind, int First, int Las
 {
     /// <summary>Most bytes of one answer.</summary>
     public const int BytesMax = 256;
+
+    /// <summary>Gets the request of a <see cref="RelpAnswerKind.Poll"/>.</summary>
+    public ReadOnlyMemory<byte> Request { get; init; }
 
     /// <summary>The hint that the receiver closes the session.</summary>
     public static ReadOnlySpan<byte> ServerClose => "0 serverclose 0\n"u8;
@@ -119,6 +125,7 @@ public sealed class RelpAnswers(int frameMax)
         {
             RelpStep.Message => new(RelpAnswerKind.Accepted, to, to),
             RelpStep.Opened => new(RelpAnswerKind.Opened, to, to, (byte)_reader.Version),
+            RelpStep.Poll => new(RelpAnswerKind.Poll, to, to) { Request = _reader.Poll },
             RelpStep.Closed => new(RelpAnswerKind.Closed, to, to),
             RelpStep.Failed when Fault == RelpFault.Framing => new(RelpAnswerKind.Failed, 0, 0), // Its number cannot be trusted.
             RelpStep.Failed => new(RelpAnswerKind.Failed, to, to, (byte)Fault),

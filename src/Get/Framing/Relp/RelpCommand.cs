@@ -19,6 +19,9 @@ public static class RelpCommand
     /// <summary>The command of a heartbeat.</summary>
     internal static ReadOnlySpan<byte> Heartbeat => "heartbeat"u8;
 
+    /// <summary>The command with which an agent polls for signed commands.</summary>
+    internal static ReadOnlySpan<byte> Poll => "commands"u8;
+
     /// <summary>Opens a session as an agent.</summary>
     public static void WriteOpen(IBufferWriter<byte> to) =>
         Write(to, OpenTransaction, "open"u8, "relp_version=0\nrelp_software=massif-agent\ncommands=syslog"u8);
@@ -32,6 +35,10 @@ public static class RelpCommand
     /// hints, but other receivers may end the session.
     /// </summary>
     public static void WriteHeartbeat(IBufferWriter<byte> to, ReadOnlySpan<byte> agent) => Write(to, 0, Heartbeat, agent);
+
+    /// <summary>Polls for signed commands. An edge of release 0.1.0 responds that it does not know this command.</summary>
+    public static void WritePoll(IBufferWriter<byte> to, int transaction, ReadOnlySpan<byte> request) =>
+        Write(to, transaction, Poll, request);
 
     /// <summary>Closes the session.</summary>
     public static void WriteClose(IBufferWriter<byte> to, int transaction) => Write(to, transaction, "close"u8, []);

@@ -48,6 +48,9 @@ internal enum RelpStep : byte
     /// <summary>The sender has closed the session; later bytes are ignored.</summary>
     Closed,
 
+    /// <summary>An agent polls for commands; see <see cref="RelpReader.Poll"/>.</summary>
+    Poll,
+
     /// <summary>A command that is not supported. The session goes on.</summary>
     Unknown,
 
@@ -68,6 +71,7 @@ internal sealed class RelpReader(int limit)
     private const int DigitsMax = 9;
     private const int CommandMax = 32;
     private const int OffersMax = 4096;
+    private const int PollMax = 64;
     private const int AgentNameMax = 255; // As for host names in RFC 5424.
 
     private readonly byte[] _command = new byte[CommandMax];
@@ -108,6 +112,11 @@ internal sealed class RelpReader(int limit)
     /// <summary>Gets the number of heartbeats so far.</summary>
     public long Heartbeats { get; private set; }
 
+    /// <summary>Gets the data of the poll that was just read; null if it had none, or too much.</summary>
+    public byte[]? Poll { get; private set; }
+
+    private bool IsPoll => IsAgent && Command.SequenceEqual(RelpCommand.Poll);
+
     private bool IsHeartbeat => IsAgent && _transaction == 0 && Command.SequenceEqual(RelpCommand.Heartbeat);
 
     private ReadOnlySpan<byte> Command => _command.AsSpan(0, _commandLength);
@@ -146,6 +155,7 @@ internal sealed class RelpReader(int limit)
     {
         if (_offers is not null && Command.SequenceEqual("open"u8)) data.CopyTo(_offers.AsSpan(_count));
         if (_agentName is not null) data.CopyTo(_agentName.AsSpan(_count));
+        if (Poll is not null) data.CopyTo(Poll.AsSpan(_count));
         _count += data.Length;
         if (_count == _length) _part = Part.Trailer;
     }
@@ -160,7 +170,7 @@ internal sealed class RelpReader(int limit)
                 _count++;
                 return RelpStep.NeedMore;
             case Part.Transaction when next == ' ' && _count > 0:
-                (_part, _commandLength) = (Part.Command, 0);
+                (_part, _commandLength, Poll) = (Part.Command, 0, null);
                 return RelpStep.NeedMore;
             case Part.Command when char.IsAsciiLetter((char)next) && _commandLength < CommandMax:
                 _command[_commandLength++] = next;
@@ -187,6 +197,7 @@ internal sealed class RelpReader(int limit)
         if (_length > (isOpen ? OffersMax : limit)) return Fail(RelpFault.Oversize);
         if (isOpen) _offers = new byte[_length];
         if (IsHeartbeat && AgentName is null && _length <= AgentNameMax) _agentName = new byte[_length];
+        if (IsPoll && _length <= PollMax) Poll = new byte[_length];
         (_part, _count) = (Part.Data, 0);
         return RelpStep.NeedMore;
     }
@@ -210,6 +221,7 @@ internal sealed class RelpReader(int limit)
         if (isHint) return RelpStep.NeedMore;
         if (IsSyslog) return RelpStep.Message;
         if (Command.SequenceEqual("open"u8)) return Open();
+        if (IsPoll) return RelpStep.Poll;
         if (!Command.SequenceEqual("close"u8)) return RelpStep.Unknown;
         _isOver = true;
         return RelpStep.Closed;

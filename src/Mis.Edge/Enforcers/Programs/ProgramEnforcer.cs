@@ -18,7 +18,7 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     /// <summary>Most runs at a time.</summary>
     public const int RunsMax = 8;
 
-    private const string SearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    internal const string SearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     // How long a call waits for runs. A newer list waits for no more than that.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(200);

@@ -27,9 +27,8 @@ public sealed partial record ProgramOptions(string Name, string Run, string Sha2
     public static ProgramOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        var run = map.Text("run", pattern: FullPath(), allowed: "the full path of a program at the edge");
-        var hash = map.Text("sha256", pattern: Hash(), allowed: "64 hex digits, as sha256sum prints them");
-        return new(map.Name("name"), run, hash.ToLowerInvariant())
+        var (run, hash) = ReadProgram(map);
+        return new(map.Name("name"), run, hash)
         {
             Block = Arguments(map, "block"),
             Unblock = Arguments(map, "unblock"),
@@ -40,6 +39,11 @@ public sealed partial record ProgramOptions(string Name, string Run, string Sha2
     /// <inheritdoc />
     public override Task<IEnforcer> OpenAsync(EnforcerContext context) =>
         Task.FromResult<IEnforcer>(new ProgramEnforcer(this, context, TimeProvider.System));
+
+    /// <summary>Reads the keys that pin a program.</summary>
+    internal static (string Run, string Sha256) ReadProgram(YamlMap map) => (
+        map.Text("run", pattern: FullPath(), allowed: "the full path of a program at the edge"),
+        map.Text("sha256", pattern: Hash(), allowed: "64 hex digits, as sha256sum prints them").ToLowerInvariant());
 
     /// <summary>Returns the arguments with the values in their places. A value is never split, and not searched again.</summary>
     internal static IEnumerable<string> Fill(IReadOnlyList<string> arguments, ProgramRun run, long seconds) =>

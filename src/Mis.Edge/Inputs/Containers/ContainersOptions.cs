@@ -46,7 +46,7 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
             Excluded = Patterns(entry, "exclude"),
             Logs = entry.Flag("logs", true),
             Events = entry.Flag("events", true),
-            From = entry.Enum<FirstRead>("from", FirstRead.Beginning),
+            From = FirstReads.Read(entry),
             Messages = MessageOptions.Read(entry),
         };
         if (Encoding.UTF8.GetByteCount(options.Socket) > 107) entry.Error("socket", "is too long for a socket path", "at most 107 bytes");

@@ -47,7 +47,7 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
             App = entry.Text("app", ""),
             Host = entry.Text("host", Environment.MachineName),
             Lines = entry.Map("multiline", required: false) is { } lines ? ReadLines(lines) : null,
-            From = entry.Enum<FirstRead>("from", FirstRead.Beginning),
+            From = FirstReads.Read(entry),
             Messages = MessageOptions.Read(entry).WithYear(entry),
         };
     }

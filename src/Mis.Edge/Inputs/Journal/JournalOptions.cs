@@ -35,7 +35,7 @@ public sealed record JournalOptions(string Name) : InputOptions(Name)
             Units = Names(entry, "units", "a unit name, such as ssh.service"),
             Identifiers = Names(entry, "identifiers", "a program name, such as sshd"),
             JournalDirectory = entry.Has("directory") ? Path.GetFullPath(entry.Text("directory"), file) : null,
-            From = entry.Enum<FirstRead>("from", FirstRead.Beginning),
+            From = FirstReads.Read(entry),
             Messages = MessageOptions.Read(entry),
         };
     }

@@ -71,7 +71,7 @@ public sealed partial record KafkaOptions(string Name, IReadOnlyList<HostPort> S
         {
             Messages = MessageOptions.Read(entry),
             Group = entry.Value("group", NameOf, NameForm, required: false) ?? GroupDefault,
-            From = entry.Enum<FirstRead>("from", FirstRead.Beginning),
+            From = FirstReads.Read(entry),
             Tls = entry.Flag("tls", true),
             CaFile = FileOf(entry, "ca_file"),
             CertificateFile = FileOf(entry, "certificate_file"),

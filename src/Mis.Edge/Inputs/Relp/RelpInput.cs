@@ -6,6 +6,7 @@ namespace Massif.Mis.Edge.Inputs.Relp;
 internal sealed class RelpInput(RelpOptions options, InputContext context) : StreamInput(options, context)
 {
     private readonly IInputSink _sink = context.Sink;
+    private readonly Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? _relay = options.RelaysCommands ? context.Commands.Relay : null;
     private long _acknowledged;
 
     public override IReadOnlyList<InputCounter> Counters =>
@@ -15,5 +16,5 @@ internal sealed class RelpInput(RelpOptions options, InputContext context) : Str
     ];
 
     protected override Func<long, Stream, CancellationToken, IReplies> Replies => (connection, stream, closed) =>
-        new RelpReplies(_sink, connection, stream, count => Interlocked.Add(ref _acknowledged, count), closed);
+        new RelpReplies(_sink, connection, stream, count => Interlocked.Add(ref _acknowledged, count), closed) { Relay = _relay };
 }

@@ -18,6 +18,9 @@ public sealed record RelpOptions(string Name, IPEndPoint Address) : StreamOption
     /// </summary>
     internal const int FrameBytesMax = SyslogFraming.CountMax;
 
+    /// <summary>Gets whether agents can fetch the signed commands of the edge from it.</summary>
+    public bool RelaysCommands { get; init; }
+
     /// <inheritdoc />
     public override ListenAddress Listens => new($"edge.relp {Name}", IsUdp: false, Address);
 
@@ -29,7 +32,7 @@ public sealed record RelpOptions(string Name, IPEndPoint Address) : StreamOption
     {
         ArgumentNullException.ThrowIfNull(entry);
         var options = (RelpOptions)new RelpOptions(name, entry.Listen("address")).ReadCommon(entry);
-        return options with { Tls = TlsFiles.Read(entry, required: false) };
+        return options with { Tls = TlsFiles.Read(entry, required: false), RelaysCommands = entry.Flag("commands", false) };
     }
 
     /// <inheritdoc />

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Net.Security;
+using System.Text;
 using System.Threading.Channels;
 using Massif.Get.Framing.Relp;
 using Massif.Mis.Edge.Inputs.Sockets;
@@ -10,10 +11,12 @@ namespace Massif.Mis.Edge.Inputs.Relp;
 internal sealed class RelpReplies : IReplies
 {
     /// <summary>Most memory of one session in bytes: the answers that wait, and the last bytes while they wait to be answered.</summary>
-    public const int MemoryBytes = TcpConnection.ChunkBytes + (WaitingMax * 64) + SendBytes;
+    public const int MemoryBytes = TcpConnection.ChunkBytes + (WaitingMax * 160) + SendBytes;
 
     private const int WaitingMax = 256;
     private const int SendBytes = 4096;
+
+    private static readonly byte[] NoRelay = [.. "500 this listener does not relay commands; set commands: true on it"u8];
 
     private readonly RelpAnswers _session = new(RelpOptions.FrameBytesMax);
     private readonly List<RelpAnswer> _answers = new(RelpAnswers.AnswersMax);
@@ -37,6 +40,9 @@ internal sealed class RelpReplies : IReplies
         (_sink, _connection, _stream, _acknowledged) = (sink, connection, stream, acknowledged);
         _sending = SendAsync(closed);
     }
+
+    /// <summary>Gets what returns the response to an agent's poll; null if the listener does not relay commands.</summary>
+    public Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? Relay { get; init; }
 
     public string Detail => RelpAnswer.Describe(_session.Fault);
 
@@ -75,7 +81,7 @@ internal sealed class RelpReplies : IReplies
             await foreach (var (answer, durable) in _waiting.Reader.ReadAllAsync(closed))
             {
                 await durable.WaitAsync(closed);
-                await SendAsync(answer, closed);
+                await (answer.Kind == RelpAnswerKind.Poll ? RelayAsync(answer, closed) : SendAsync(answer, closed));
             }
 
             if (!_session.IsOver) await _stream.WriteAsync(RelpAnswer.ServerClose.ToArray(), closed);
@@ -85,6 +91,14 @@ internal sealed class RelpReplies : IReplies
         {
             _waiting.Writer.TryComplete(); // The sender is gone. It sends again what was not acknowledged.
         }
+    }
+
+    private async Task RelayAsync(RelpAnswer poll, CancellationToken closed)
+    {
+        var response = Relay is null ? NoRelay : Relay(poll.Request); // All sessions share the bytes of a state.
+        await _stream.WriteAsync(Encoding.ASCII.GetBytes(FormattableString.Invariant($"{poll.First} rsp {response.Length} ")), closed);
+        await _stream.WriteAsync(response, closed);
+        await _stream.WriteAsync("\n"u8.ToArray(), closed);
     }
 
     private async Task SendAsync(RelpAnswer answer, CancellationToken closed)

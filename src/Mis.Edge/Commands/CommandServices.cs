@@ -1,39 +1,49 @@
+using Massif.Domain;
 using Massif.Hosting;
-using Massif.Mis.Edge.Commands;
-using Massif.Reb.Kernel;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
-namespace Massif.Mis.Edge;
+namespace Massif.Mis.Edge.Commands;
 
-/// <summary>What an edge node does for commands beside its host: it runs the enforcers, and looks at its surroundings.</summary>
-internal sealed partial class EdgeCommandServices : IAsyncDisposable
+/// <summary>What an edge or agent does for commands beside its host: it runs the enforcers, and looks at its surroundings.</summary>
+internal sealed partial class CommandServices : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PauseOfNames = TimeSpan.FromMinutes(1);
 
-    private readonly NodeRuntime<EdgeInput> _runtime;
-    private readonly CommandOptions _options;
+    private readonly Func<DomainDescription> _domain;
+    private readonly Func<object, CancellationToken, Task> _post;
+    private readonly string _stopFile;
     private readonly EnforcerRunner _runner;
     private readonly ILogger _logger;
     private readonly Counters.Counter _stopped;
-    private readonly SurroundingsReader _reader = new();
+    private readonly SurroundingsReader _reader;
 
     /// <summary>Makes the services without opening anything.</summary>
-    public EdgeCommandServices(NodeRuntime<EdgeInput> runtime, CommandOptions options, ILogger logger)
+    /// <param name="options">The limits and enforcers.</param>
+    /// <param name="directory">The data directory of the node.</param>
+    /// <param name="counters">The counters of the node.</param>
+    /// <param name="domain">Returns the domain in its present epoch.</param>
+    /// <param name="post">Passes a message to <see cref="CommandHost.Post"/>, in a turn of the host.</param>
+    /// <param name="logger">The log of the node.</param>
+    /// <param name="edgeHost">The host to which an agent sends, which it never blocks; null on an edge.</param>
+    public CommandServices(
+        CommandOptions options, string directory, Counters counters, Func<DomainDescription> domain,
+        Func<object, CancellationToken, Task> post, ILogger logger, string? edgeHost = null)
     {
-        (_runtime, _options, _logger) = (runtime, options, logger);
-        _stopped = runtime.Counters.Of("massif_commands_stopped");
+        (_domain, _post, _logger, _reader) = (domain, post, logger, new() { EdgeHost = edgeHost });
+        _stopFile = options.StopFile ?? Path.Combine(directory, "commands.stop");
+        _stopped = counters.Of("massif_commands_stopped");
         _runner = new(
             options.Enforcers,
-            Path.Combine(runtime.Config.Options.DataDirectory, "enforcers"),
-            runtime.Counters,
-            result => _ = PostAsync(result, default),
+            Path.Combine(directory, "enforcers"),
+            counters,
+            Post,
             logger,
             TimeProvider.System)
         {
-            Fetched = blocks => _ = PostAsync(blocks, default),
-            Delivered = blocks => _ = PostAsync(blocks, default),
+            Fetched = Post,
+            Delivered = Post,
         };
     }
 
@@ -43,12 +53,13 @@ internal sealed partial class EdgeCommandServices : IAsyncDisposable
     /// <summary>Gets the services.</summary>
     public IEnumerable<Service> Services => [new("surroundings", WatchAsync), new("names", AskAsync), .. _runner.Services];
 
-    private string StopFile => _options.StopFile ?? Path.Combine(_runtime.Config.Options.DataDirectory, "commands.stop");
+    /// <summary>Passes a result to the host.</summary>
+    public void Post(object result) => _ = _post(result, default);
 
     /// <summary>Opens the enforcers, and tells the host its surroundings before the first command can arrive.</summary>
     public async Task OpenAsync(CancellationToken cancel)
     {
-        await PostAsync(Read(), cancel);
+        await _post(Read(), cancel);
         await _runner.OpenAsync();
     }
 
@@ -66,17 +77,17 @@ internal sealed partial class EdgeCommandServices : IAsyncDisposable
                 && next.Never.Keys.All(before.Never.ContainsKey) && next.Own.SequenceEqual(before.Own))
                 continue; // The host is not woken for nothing.
             before = next;
-            await PostAsync(next, cancel);
+            await _post(next, cancel);
         }
     }
 
     private EdgeSurroundings Read()
     {
-        var isStopped = File.Exists(StopFile);
-        if (isStopped && _stopped.Value == 0) LogStopped(_logger, StopFile);
-        if (!isStopped && _stopped.Value == 1) LogGoesOn(_logger, StopFile);
+        var isStopped = File.Exists(_stopFile);
+        if (isStopped && _stopped.Value == 0) LogStopped(_logger, _stopFile);
+        if (!isStopped && _stopped.Value == 1) LogGoesOn(_logger, _stopFile);
         _stopped.Value = isStopped ? 1 : 0;
-        return _reader.Read(_runtime.Config.Domain, isStopped) with { StopFile = StopFile };
+        return _reader.Read(_domain(), isStopped) with { StopFile = _stopFile };
     }
 
     // Apart, because a name server can take long to answer, and nothing else may wait for it.
@@ -84,13 +95,10 @@ internal sealed partial class EdgeCommandServices : IAsyncDisposable
     {
         while (true)
         {
-            await _reader.AskAsync(_runtime.Config.Domain, cancel);
+            await _reader.AskAsync(_domain(), cancel);
             await Task.Delay(PauseOfNames, cancel);
         }
     }
-
-    private async Task PostAsync(object message, CancellationToken cancel) =>
-        await _runtime.AskAsync(HostInput.OfRequest(new Message(message)), cancel);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
@@ -103,9 +111,4 @@ internal sealed partial class EdgeCommandServices : IAsyncDisposable
         EventName = "commands_go_on",
         Message = "commands have resumed: the file {File} was removed")]
     private static partial void LogGoesOn(ILogger logger, string file);
-
-    private sealed class Message(object content) : IHostRequest
-    {
-        public void Answer(object host) => ((EdgeHost)host).Post(content);
-    }
 }
