@@ -23,10 +23,15 @@ public sealed class DetailTests : IDisposable
         _edge.Stop(true);
         Assert.Empty(Kept());
         _edge.Stop(false);
-        _edge.Restart();
         Assert.Equal(["of cron"], Kept());
+
+        _edge.Restart();
+        var dropped = _edge.Counters.Of("massif_pipeline_dropped_events_total{step=\"1\",reason=\"noise\"}");
+        Kept();
+        Assert.Equal(0, dropped.Value);
         _edge.Pass(60_000);
-        Assert.Empty(Kept());
+        Kept();
+        Assert.Equal(1, dropped.Value);
     }
 
     [Theory]
