@@ -140,6 +140,8 @@ internal sealed partial class EdgeInputs : IDisposable
         var (position, turns) = (new StateFile(Path.Combine(_directory, options.Name)), options.IsOnce ? 1 : 0);
         while (!cancel.IsCancellationRequested)
         {
+            // The input begins at the end, so any delay would skip lines that are written after the command is reported as active.
+            using var wake = CancellationTokenSource.CreateLinkedTokenSource(cancel, _commands.NextChange);
             // What is written while the detail is off is not wanted later either. A restart while it is on keeps the position.
             if (!IsDemanded(options) && File.Exists(position.Path)) File.Delete(position.Path);
             if (MayRun(options))
@@ -162,7 +164,7 @@ internal sealed partial class EdgeInputs : IDisposable
                 }
             }
 
-            await NextAsync(cancel);
+            await NextAsync(wake.Token);
         }
     }
 

@@ -119,7 +119,7 @@ public sealed class RuleFileTests
         "deny: source.ip, for: 1h, allow: x",
         "8: rules[0].reaction.allow: unknown key (allowed: approval, at_least, deny, edges, except, for, mode)")]
     [InlineData("detail: debug, for: 2d", "8: rules[0].reaction.for: is 2d (allowed: 10s to 1d)")]
-    [InlineData("detail: debug, collect: ports", "8: rules[0].reaction: requires exactly one of deny, detail and collect")]
+    [InlineData("detail: debug, collect: ports", "7: rules[0].reaction: requires exactly one of deny, detail and collect")]
     [InlineData(
         "collect: ports, agent: host.name",
         "8: rules[0].reaction.agent: 'host.name' is not a field in the rule's key; add it to the key")]

@@ -29,13 +29,15 @@ public static class ChangeWording
         "edge.queried" => $"{c["query"]} queried at {ReleasedWording.Edges(c)}{ReleasedWording.Reason(c)}",
         "detail.requested" => $"{Demand("detail", c)} for {ReleasedWording.Length(c)}{ReleasedWording.Reason(c)}{Alarm(c)}",
         "collection.requested" => $"{Demand("collection", c)}{ReleasedWording.Reason(c)}{Alarm(c)}",
-        "demand.rejected" => $"{OnDemand.Describe(c["name"] ?? "", c["agent"])} not requested: {Of(ReleasedWording.CauseOf(c))}{Alarm(c)}",
+        "demand.rejected" => $"{NameOf(c)} not requested: {Of(ReleasedWording.CauseOf(c))}{Alarm(c)}",
         "address.not_denied" => $"{c["address"]} not denied: {Of(ReleasedWording.CauseOf(c))} (alarm {c["alarm"]})",
         _ => null,
     };
 
     private static string Demand(string kind, Change c) => (c["mode"] is { } mode ? $"{mode}: " : "")
-        + $"{kind} {OnDemand.Describe(c["name"] ?? "", c["agent"])} requested at {ReleasedWording.Edges(c)}";
+        + $"{kind} {NameOf(c)} requested at {ReleasedWording.Edges(c)}";
+
+    private static string NameOf(Change c) => c["name"] + (c["agent"] is { } agent ? $" on {(agent == "*" ? "all agents" : agent)}" : "");
 
     private static string Alarm(Change c) => c["alarm"] is { } alarm ? $" (alarm {alarm})" : "";
 

@@ -30,6 +30,7 @@ internal sealed class AgentCommands
     private uint _epoch;
     private ulong _question;
     private ulong _answered;
+    private bool _hasRejected;
 
     /// <summary>Opens the stored commands.</summary>
     /// <exception cref="StorageFormatException">They have another format version.</exception>
@@ -50,8 +51,13 @@ internal sealed class AgentCommands
     /// <summary>Gets when <see cref="EndTurn"/> is due without an input.</summary>
     public Instant? NextDeadline => _host.NextDeadline;
 
-    /// <summary>Returns the next poll, and the number to pass to <see cref="OnResponse"/>.</summary>
-    public (CommandPoll Poll, ulong Question) NextPoll() => (new(_epoch, _host.State.Epoch, _host.State.Index), _question);
+    /// <summary>Returns the next poll, the number for <see cref="OnResponse"/>, and whether a state was rejected since the last.</summary>
+    public (CommandPoll Poll, ulong Question, bool HasRejected) NextPoll()
+    {
+        var hasRejected = _hasRejected;
+        _hasRejected = false;
+        return (new(_epoch, _host.State.Epoch, _host.State.Index), _question, hasRejected);
+    }
 
     /// <summary>The edge has responded to a poll.</summary>
     /// <param name="question">The number of the poll.</param>
@@ -77,7 +83,9 @@ internal sealed class AgentCommands
             if (response.Question != _answered) _host.OnEdgeResponse(_answered = response.Question, now);
             if (response.Domain.Epoch != _epoch) _host.ChangeDomain(response.Domain, now.Now);
             _epoch = response.Domain.Epoch;
-            if (response.State is { } state) _host.Take(state, now);
+            if (response.State is not { } state) continue;
+            _host.Take(state, now);
+            _hasRejected |= CommandState.IsAfter(state.Offer.Epoch, state.Offer.Index, _host.State);
         }
 
         _host.EndTurn(now);

@@ -94,18 +94,22 @@ internal sealed partial class CommandConnection(
         var frame = new ArrayBufferWriter<byte>();
         RelpCommand.WriteOpen(frame);
         await RequestAsync(stream, frame, cancel);
+        var hasPolled = false;
         for (var transaction = RelpCommand.OpenTransaction + 1; ; transaction = (transaction % RelpCommand.LastTransaction) + 1)
         {
-            var next = new TaskCompletionSource<(CommandPoll, ulong)>(TaskCreationOptions.RunContinuationsAsynchronously);
+            var next = new TaskCompletionSource<(CommandPoll, ulong, bool)>(TaskCreationOptions.RunContinuationsAsynchronously);
             await ask(host => next.SetResult(host.Commands!.NextPoll()));
-            var (poll, question) = await next.Task.WaitAsync(cancel);
+            var (poll, question, hasRejected) = await next.Task.WaitAsync(cancel);
+            if (hasRejected)
+                throw new IOException("rejected a state that f + 1 cores have not signed for this edge; check the commands section");
             var before = domain.Current;
+            if (hasPolled && !_isOpen) LogOpen(logger, before.Epoch);
+            _isOpen = hasPolled;
             RelpCommand.WritePoll(frame, transaction, (poll with { DomainEpoch = before.Epoch }).ToBytes());
             var state = Take(await RequestAsync(stream, frame, cancel));
             var current = domain.Current;
             await ask(host => host.Commands!.OnResponse(question, state, current));
-            if (!_isOpen) LogOpen(logger, current.Epoch);
-            _isOpen = true;
+            hasPolled = true;
             if (current == before) await Task.Delay(Interval, cancel);
             else LogEpoch(logger, current.Epoch);
         }

@@ -31,7 +31,7 @@ internal sealed partial class CommandServices : IAsyncDisposable
         CommandOptions options, string directory, Counters counters, Func<DomainDescription> domain,
         Func<object, CancellationToken, Task> post, ILogger logger, string? edgeHost = null)
     {
-        (_domain, _post, _logger, _reader) = (domain, post, logger, new() { EdgeHost = edgeHost });
+        (_domain, _post, _logger, _reader) = (domain, post, logger, new() { SendTo = edgeHost });
         _stopFile = options.StopFile ?? Path.Combine(directory, "commands.stop");
         _stopped = counters.Of("massif_commands_stopped");
         _runner = new(

@@ -15,7 +15,7 @@ internal sealed class SurroundingsReader
     private readonly ConcurrentDictionary<string, IPAddress[]> _byName = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Gets the host to which an agent sends; null on an edge.</summary>
-    public string? EdgeHost { get; init; }
+    public string? SendTo { get; init; }
 
     /// <summary>Reads the addresses of the machine, and those of the domain that are known without a question.</summary>
     /// <param name="domain">The domain.</param>
@@ -26,7 +26,7 @@ internal sealed class SurroundingsReader
         ReadMachine(Add, own);
         foreach (var (node, host) in HostsOf(domain))
             foreach (var address in AddressesOf(host)) Add(address, $"{node} of its domain");
-        foreach (var address in EdgeHost is null ? [] : AddressesOf(EdgeHost)) Add(address, "its edge");
+        foreach (var address in SendTo is null ? [] : AddressesOf(SendTo)) Add(address, "its edge");
         return new(never, isStopped)
         {
             // A machine can have many networks of its own, for containers for example. Others see it in the one with the gateway.
@@ -42,7 +42,7 @@ internal sealed class SurroundingsReader
     /// <summary>Asks for the addresses of nodes with names. What cannot be found out stays as it was.</summary>
     public async Task AskAsync(DomainDescription domain, CancellationToken cancel)
     {
-        var names = HostsOf(domain).Select(one => one.Host).Append(EdgeHost).OfType<string>()
+        var names = HostsOf(domain).Select(one => one.Host).Append(SendTo).OfType<string>()
             .Where(host => !IPAddress.TryParse(host, out _)).Distinct().ToList();
         var answers = await Task.WhenAll(names.Select(name => AskAsync(name, cancel)));
         foreach (var (name, addresses) in names.Zip(answers))

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
 
 namespace Massif.Mis.Edge.Inputs;
@@ -12,13 +13,27 @@ namespace Massif.Mis.Edge.Inputs;
 public sealed record CollectionResult(string Name, ulong Command, bool HasSucceeded, string Detail);
 
 /// <summary>Passes what commands require from the host to the inputs. Thread-safe.</summary>
+[SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "See the field.")]
 public sealed class InputCommands
 {
     private readonly ConcurrentDictionary<string, Channel<ulong>> _requests = new(StringComparer.Ordinal);
     private volatile ImmutableHashSet<string> _details = [];
+    private CancellationTokenSource _change = new(); // Not disposed, because it has no timer and no wait handle.
 
     /// <summary>Gets or sets the names of the details that are switched on.</summary>
-    public ImmutableHashSet<string> Details { get => _details; set => _details = value; }
+    public ImmutableHashSet<string> Details
+    {
+        get => _details;
+        set
+        {
+            if (_details.SetEquals(value)) return;
+            _details = value;
+            _ = Interlocked.Exchange(ref _change, new()).CancelAsync();
+        }
+    }
+
+    /// <summary>Gets a token that is cancelled at the next change of <see cref="Details"/>. Read it before them.</summary>
+    public CancellationToken NextChange => Volatile.Read(ref _change).Token;
 
     /// <summary>Gets or sets who receives the results of collections. Set before the inputs are opened.</summary>
     public Action<CollectionResult>? Collected { get; set; }

@@ -51,6 +51,8 @@ internal sealed class CommandedAgent : IEnforcement, IDisposable
 
     public DescriptionFiles Descriptions => new(_data.FullName);
 
+    public bool HasRejected => _commands.NextPoll().HasRejected;
+
     public List<string> Blocked { get; private set; } = [];
 
     public List<string> Reports { get; } = [];

@@ -79,9 +79,9 @@ public sealed class SignedCommandTests : IDisposable
             "other_commands" => empty with { Offer = empty.Offer with { Change = real.Offer.Change } },
             _ => _agent.Sign(state, edge: "relay1"),
         });
-        Assert.False(IsOn);
+        Assert.Equal((false, true), (IsOn, _agent.HasRejected));
         _agent.Respond(_agent.Sign(state with { Index = 2 }));
-        Assert.True(IsOn);
+        Assert.Equal((true, false), (IsOn, _agent.HasRejected));
     }
 
     [Fact]
