@@ -5,7 +5,7 @@ namespace Massif.Reb.Protocol;
 /// <param name="RoundTrip">Nanoseconds since the question was asked. <paramref name="Time"/> is behind by at most this much.</param>
 public readonly record struct ClockSample(long Time, long RoundTrip);
 
-/// <summary>Decides whether the clock of an edge is skewed: further from the replicas' time than it claims to be (K10).</summary>
+/// <summary>Decides whether the clock of an edge is skewed: further from the replicas' time than it claims to be (K14).</summary>
 public sealed class ClockCheck
 {
     /// <summary>A smaller difference never counts as skew, in nanoseconds.</summary>

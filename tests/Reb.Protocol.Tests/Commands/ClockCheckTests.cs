@@ -1,6 +1,6 @@
 namespace Massif.Reb.Protocol.Tests.Commands;
 
-/// <summary>An edge compares its clock with the time of four replicas (K10). Times are milliseconds.</summary>
+/// <summary>An edge compares its clock with the time of four replicas (K14). Times are milliseconds.</summary>
 public sealed class ClockCheckTests
 {
     private const long Millisecond = 1_000_000;
