@@ -1204,11 +1204,11 @@ components:
           type: integer
           description: Number of its last change, counted across all commands.
         action:
-          enum: [deny, allow, undo, approve, set, query, policy]
-          description: 'What it does: deny, allow, set or query.'
+          enum: [deny, allow, undo, approve, set, query, policy, detail, collect]
+          description: 'What it does: deny, allow, set, query, detail or collect.'
         target:
           type: string
-          description: An address range, a setting or a query.
+          description: An address range, or the name of a setting, query, detail or collection.
         state:
           enum: [proposed, simulated, sent, active, failed, refused, expired, undone, answered]
           description: Its state across all edges.
@@ -1237,6 +1237,9 @@ components:
         value:
           type: string
           description: The value of a setting.
+        agent:
+          type: string
+          description: The agent that a detail or collection is for, or `*` for all. Absent if it is for the edges.
         reason:
           type: string
           description: Why it was issued.
