@@ -25,7 +25,11 @@ internal sealed class AttackLoad : IAsyncDisposable
         _isOver = true;
         await _sending;
         var sent = Senders.Numbered(Marker, _attacks * LinesPerAttack).ToList();
-        Assert.All(await _domain.DeliveredAsync(Marker, sent.Count, "core1", "core2"), lines => Assert.Equal(sent, lines));
+        // Each attack has its own connection, and two connections can overtake each other. The sort is stable.
+        var attackOf = sent.Index().ToDictionary(line => line.Item, line => line.Index / LinesPerAttack);
+        Assert.All(
+            await _domain.DeliveredAsync(Marker, sent.Count, "core1", "core2"),
+            lines => Assert.Equal(sent, lines.OrderBy(line => attackOf[line])));
         List<AlarmInfo> helped = [], alone = [];
         await Wait.UntilAsync(
             async () =>
