@@ -24,4 +24,4 @@ public sealed record ArchiveReport
 /// <param name="Last">The last position.</param>
 /// <param name="Events">The number of events. Absent if unknown.</param>
 /// <param name="Time">When the archive skipped them.</param>
-public sealed record ArchiveGap(ulong First, ulong Last, long? Events, DateTimeOffset Time);
+public sealed record ArchiveGap(ulong First, ulong Last, long? Events = null, DateTimeOffset Time = default);
