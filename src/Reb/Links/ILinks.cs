@@ -17,6 +17,9 @@ public interface ILinks
     /// <summary>Returns which machine of a paired edge has no link although the other one has one: 1 or 2; 0 if there is none.</summary>
     byte MissingMachine(NodeIndex edge) => 0;
 
+    /// <summary>Returns the cost of the uplink that frames to a neighbour take at present; 1 unless it is metered.</summary>
+    int CostOf(NodeIndex to) => 1;
+
     /// <summary>Closes the link because the neighbour sent something that no correct neighbour sends. It may connect again.</summary>
     void Close(NodeIndex to, string reason);
 }
