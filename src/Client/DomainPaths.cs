@@ -68,7 +68,7 @@ public sealed class DomainPaths
     /// <summary>Gets whether the cores hold different reports of a stream, as they do while a new one arrives.</summary>
     internal bool IsSplit { get; }
 
-    private static (string, int, StreamClass) KeyOf(StreamPaths report) => (report.Edge, report.Machine, report.Class);
+    private static (string Edge, int Machine, string Class) KeyOf(StreamPaths report) => (report.Edge, report.Machine, report.Class);
 
     private static bool IsStale(StreamPaths report) => report.AgeMs > StaleSeconds * 1000;
 

@@ -17,7 +17,7 @@ internal static class PathListing
             .. (paths?.Reports ?? []).Select(received => new StreamPaths(
                 domain[received.Edge].Id,
                 received.Report.Machine,
-                received.Report.Class,
+                received.Report.Class == StreamClass.Bulk ? "bulk" : "urgent",
                 received.Report.Time,
                 (now.Nanoseconds - received.At.Nanoseconds) / 1_000_000,
                 [.. received.Report.Rows.Select(row => PathOf(domain, row))])),

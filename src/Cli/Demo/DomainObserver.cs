@@ -4,7 +4,6 @@ using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Hosting;
 using Massif.Telemetry;
@@ -101,7 +100,7 @@ internal sealed class DomainObserver : IDomainObserver
             ParanoidCores = reports.Count == 0
                 ? null
                 : reports.SelectMany(report => report.Paths).Where(path => path.Paranoid).DistinctBy(path => path.Core).Count(),
-            RelayInUse = reports.Where(report => report.Class == StreamClass.Bulk).SelectMany(report => report.Paths)
+            RelayInUse = reports.Where(report => report.Class == "bulk").SelectMany(report => report.Paths)
                 .Where(path => path is { InUse: true, Paranoid: false, Via: not null })
                 .GroupBy(path => path.Via).MaxBy(relay => relay.Count())?.Key,
             Alarms = known,

@@ -1,5 +1,3 @@
-using Massif.Domain;
-
 namespace Massif.Contracts;
 
 /// <summary>What the edges have told one core about their paths.</summary>
@@ -11,11 +9,11 @@ public sealed record PathsResponse(int FeatureLevel, IReadOnlyList<string> Edges
 /// <summary>The report of an edge about the paths of one stream.</summary>
 /// <param name="Edge">The ID of the edge.</param>
 /// <param name="Machine">The machine of a paired edge; 0 for other edges.</param>
-/// <param name="Class">The stream class.</param>
+/// <param name="Class">The stream class: <c>bulk</c> or <c>urgent</c>.</param>
 /// <param name="Time">When the edge made the report, by its own clock, in nanoseconds since 1970 UTC.</param>
 /// <param name="AgeMs">Milliseconds since this core received the report.</param>
 /// <param name="Paths">Each path to each core.</param>
-public sealed record StreamPaths(string Edge, int Machine, StreamClass Class, long Time, long AgeMs, IReadOnlyList<MeasuredPath> Paths);
+public sealed record StreamPaths(string Edge, int Machine, string Class, long Time, long AgeMs, IReadOnlyList<MeasuredPath> Paths);
 
 /// <summary>One path from an edge to a core, as the edge measures it.</summary>
 /// <param name="Core">The ID of the core.</param>

@@ -52,7 +52,7 @@ public sealed class PathListTests
     public void One_core_cannot_forge_or_refresh_a_report()
     {
         static StreamPaths Report(long time, long ageMs, bool paranoid) =>
-            new("edge1", 0, StreamClass.Bulk, time, ageMs, [new("core1", null, paranoid, true, true, false, 0, 0, 0, 1)]);
+            new("edge1", 0, "bulk", time, ageMs, [new("core1", null, paranoid, true, true, false, 0, 0, 0, 1)]);
         static DomainPaths Vote(params StreamPaths[][] cores) =>
             new([.. cores.Select(reports => new PathsResponse(2, ["edge1", "edge2"], reports))], oneCorrect: 2);
 

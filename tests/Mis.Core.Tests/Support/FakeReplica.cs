@@ -204,7 +204,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     }
 
     public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) => Task.FromResult(new PathsResponse(
-        2, ["edge1"], [new("edge1", 0, StreamClass.Bulk, 1, 5, [new("core1", "relay1", false, true, true, false, 900, 0, 0, 1)])]));
+        2, ["edge1"], [new("edge1", 0, "bulk", 1, 5, [new("core1", "relay1", false, true, true, false, 900, 0, 0, 1)])]));
 
     public async Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel)
     {
