@@ -1,6 +1,6 @@
 namespace Massif.Reb.Protocol;
 
-/// <summary>A systematic Reed-Solomon code: any <see cref="Needed"/> of <see cref="Total"/> shards rebuild a message (P8).</summary>
+/// <summary>A systematic Reed-Solomon code: any <see cref="Needed"/> of <see cref="Total"/> shards rebuild a message (O8).</summary>
 /// <remarks>
 /// The first shards are the pieces of the message, padded with zeros. A single parity shard is their XOR. Otherwise shard i has the
 /// coefficient 1 / (i XOR j) for piece j, which makes a Cauchy matrix.

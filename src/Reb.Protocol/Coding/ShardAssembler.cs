@@ -34,7 +34,7 @@ public enum ShardVerdict : byte
     Conflict,
 }
 
-/// <summary>Collects the shards of one source until they rebuild a message (P7).</summary>
+/// <summary>Collects the shards of one source until they rebuild a message (O7).</summary>
 /// <param name="coder">The code of the domain.</param>
 /// <param name="lengthMax">The longest message.</param>
 /// <param name="bytesMax">The memory for incomplete messages. Beyond it, the oldest are dropped, and the source repeats them.</param>

@@ -1,13 +1,13 @@
 namespace Massif.Reb.Protocol;
 
-/// <summary>The paths to one replica, and whether a source uses one or all of them (P3 to P5).</summary>
+/// <summary>The paths to one replica, and whether a source uses one or all of them (O3 to O5).</summary>
 /// <remarks>
 /// When a receipt is overdue, the source uses all paths at once, but changes its mode only when the suspicion is confirmed. A pause of the
 /// replica or of the source itself delays every path, and is no reason to stay paranoid.
 /// </remarks>
 internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathOptions options)
 {
-    /// <summary>The receipts without a loss that a path needs before the source becomes calm again (P5).</summary>
+    /// <summary>The receipts without a loss that a path needs before the source becomes calm again (O5).</summary>
     public const int CleanNeeded = 64;
 
     private const long Ms = 1_000_000;
@@ -80,7 +80,7 @@ internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathO
         }
     }
 
-    /// <summary>Returns true if a receipt has just become overdue, so that the other paths must be used (P4).</summary>
+    /// <summary>Returns true if a receipt has just become overdue, so that the other paths must be used (O4).</summary>
     public bool OnDeadline(Instant now)
     {
         if (_suspicion is { } suspicion && now >= ConfirmedAt(suspicion))
@@ -101,7 +101,7 @@ internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathO
         return isOverdue;
     }
 
-    /// <summary>Takes the best usable path, if the source is calm or may become so (P3, P5).</summary>
+    /// <summary>Takes the best usable path, if the source is calm or may become so (O3, O5).</summary>
     /// <param name="best">Returns the best of some paths.</param>
     /// <param name="now">The time.</param>
     public void Choose(Func<List<int>, int> best, Instant now)

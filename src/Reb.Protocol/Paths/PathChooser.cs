@@ -6,7 +6,7 @@ namespace Massif.Reb.Protocol;
 /// <param name="Rotation">Decides between equally good relays, so that the sources do not all use the same one.</param>
 public sealed record PathOptions(bool IsAdaptive, int DeadlineMs, int Rotation);
 
-/// <summary>Measures the paths of one stream with probes and receipts, and decides which ones carry a batch (P1, P3 to P6).</summary>
+/// <summary>Measures the paths of one stream with probes and receipts, and decides which ones carry a batch (O1, O3 to O6).</summary>
 /// <remarks>It believes only its own measurements. Delivery never depends on it: a batch that a replica still lacks is repeated (R9).</remarks>
 public sealed class PathChooser
 {
@@ -59,7 +59,7 @@ public sealed class PathChooser
         {
             var destination = _destinations[replica.Index];
 
-            // f replicas can withhold receipts as they like, and the others do not need them (P6).
+            // f replicas can withhold receipts as they like, and the others do not need them (O6).
             var isWorthIt = troubled > _quorums.Faults || !destination.IsMetered(path);
             if (_network.IsUp(path, replica) && (destination.Path == path || ((destination.UsesAllPaths || attempt > 1) && isWorthIt)))
                 chosen = chosen.With(replica);
@@ -124,7 +124,7 @@ public sealed class PathChooser
         _probes[path].Due = now.PlusMilliseconds(pause);
     }
 
-    /// <summary>Sends what is pending on the paths that were in use over all others, or a probe if nothing is (P4).</summary>
+    /// <summary>Sends what is pending on the paths that were in use over all others, or a probe if nothing is (O4).</summary>
     private void UseOtherPaths(ReplicaSet replicas, int?[] inUse)
     {
         var batches = new SortedDictionary<ulong, ReplicaSet> { [0] = replicas };

@@ -7,7 +7,7 @@ namespace Massif.Reb.Protocol;
 /// <param name="WasWorking">Whether the path worked at that time.</param>
 internal readonly record struct SentEnvelope(ulong Number, ulong Seq, Instant At, bool WasWorking);
 
-/// <summary>What a source has measured of one path to one replica (P1). Times are in nanoseconds.</summary>
+/// <summary>What a source has measured of one path to one replica (O1). Times are in nanoseconds.</summary>
 public sealed class PathStatistics
 {
     /// <summary>The most envelopes that wait for a receipt. Further ones are not measured.</summary>

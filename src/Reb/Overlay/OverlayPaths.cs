@@ -3,7 +3,7 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Reb.Overlay;
 
-/// <summary>The paths of one node: up to 2t + 1 node-disjoint routes to each destination, with common numbers (rule P2).</summary>
+/// <summary>The paths of one node: up to 2t + 1 node-disjoint routes to each destination, with common numbers (rule O2).</summary>
 public sealed class OverlayPaths
 {
     private readonly ReadOnlyMemory<NodeIndex>?[][] _routes;

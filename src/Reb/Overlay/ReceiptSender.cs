@@ -5,7 +5,7 @@ using Massif.Reb.Wire;
 
 namespace Massif.Reb.Overlay;
 
-/// <summary>Acknowledges envelopes over the route by which they came, so that their source can measure it (P1).</summary>
+/// <summary>Acknowledges envelopes over the route by which they came, so that their source can measure it (O1).</summary>
 /// <remarks>A receipt says nothing about the disk, and does not wait for it. Its body is the source's session and the numbers.</remarks>
 /// <param name="self">This replica.</param>
 /// <param name="session">A session that no other sender of this node has.</param>

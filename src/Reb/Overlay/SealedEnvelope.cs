@@ -6,7 +6,7 @@ using Massif.Reb.Wire;
 
 namespace Massif.Reb.Overlay;
 
-/// <summary>The encrypted form that an envelope has on a route with relays (P9). Requires feature level 2.</summary>
+/// <summary>The encrypted form that an envelope has on a route with relays (O9). Requires feature level 2.</summary>
 /// <remarks>
 /// The head stays readable, with <see cref="EnvelopeContent.Sealed"/> as its content. It is followed by the ciphertext of the real content,
 /// the hash and the body, then the tag, and with several destinations a wrapped key for each. The nonce is the first MAC and the number.

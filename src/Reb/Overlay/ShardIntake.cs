@@ -7,7 +7,7 @@ using Massif.Telemetry;
 
 namespace Massif.Reb.Overlay;
 
-/// <summary>Rebuilds the INITIALs that edges send as shards (P7). Each edge has its own share of the memory.</summary>
+/// <summary>Rebuilds the INITIALs that edges send as shards (O7). Each edge has its own share of the memory.</summary>
 internal sealed class ShardIntake(DomainDescription domain, Counters counters)
 {
     private const long TotalBytes = 64 * 1024 * 1024;

@@ -79,9 +79,14 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
         }
     }
 
-    /// <summary>Sends a body to all replicas over one path. Each call takes another path.</summary>
-    public void SendToAll(EnvelopeContent content, ReadOnlySpan<byte> body) =>
+    /// <summary>Sends a body to all replicas over one path. Each call takes another path, if possible one that works.</summary>
+    public void SendToAll(EnvelopeContent content, ReadOnlySpan<byte> body)
+    {
+        for (var skipped = 0; _chooser is not null && skipped < Count && !Works(_turn % Count); skipped++) _turn++;
         Send(content, Digest.Of(body), body, _turn++ % Count, _all, null);
+
+        bool Works(int path) => Enumerable.Range(0, _all.Count).Any(i => _chooser!.StatisticsOf(path, new((byte)i)).IsWorking);
+    }
 
     /// <summary>Sends a body to one replica over every path.</summary>
     public void SendOverAll(EnvelopeContent content, ReadOnlySpan<byte> body, ReplicaId to)
