@@ -221,7 +221,8 @@ internal sealed class DemoRun : IDisposable
                     cancel);
                 break;
             case FaultKind.Misbehave:
-                await UntilReadAsync(reading => reading.RelayInUse is not null, cancel);
+                var down = _domain.Domain.Quorums.Faults;
+                await UntilReadAsync(reading => reading.RelayInUse is not null && reading.ParanoidCores <= down, cancel);
                 fault.Node = _monitor.Reading!.RelayInUse ?? fault.Node;
                 await File.WriteAllTextAsync(MisbehaveFile(fault.Node), "", cancel);
                 if (!await UntilAsync(() => _observer.IsMisbehavingAsync(fault.Node, cancel), cancel))

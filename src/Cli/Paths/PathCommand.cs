@@ -13,17 +13,17 @@ internal static class PathCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var domain = OperatorAccess.DomainOption();
+        var (domain, timeout) = (OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption());
         var json = new Option<bool>("--json") { Description = "Print one JSON object per edge, core, and path." };
         var list = new Command(
             "ls",
             "List the paths from each edge to each core, with mode, latency, loss, and blame. Shows only reports that f + 1 cores hold " +
             $"identically. A report older than {DomainPaths.StaleSeconds} seconds is marked as stale. Requires feature level 2.")
         {
-            domain, json,
+            domain, json, timeout,
         };
         list.SetAction(async (parse, cancel) => OperatorAccess.TryOpen(parse.GetValue(domain)!, parse, out var options)
-            ? await ListAsync(parse, options, parse.GetValue(json), cancel)
+            ? await ListAsync(parse, options.Within(parse.GetValue(timeout)), parse.GetValue(json), cancel)
             : ExitCodes.Usage);
         return new Command("path", "Show the network paths from the edges to the cores.")
         {
