@@ -1707,9 +1707,6 @@ components:
         store_trouble:
           type: string
           description: Why it stores no new blocks, such as a full disk. Absent if healthy.
-        lost_files:
-          type: integer
-          description: How many of its archive files were missing at the last inventory; null if none were.
         stored_bytes:
           type: integer
           description: The bytes of the archive that depend on it. Absent if its node has no archive.

@@ -35,6 +35,7 @@ internal static class CommandLine
         root.Add(SimulateCommand.Create());
         root.Add(BenchCommand.Create());
         root.Add(StatusCommand.Create());
+        root.Add(PathCommand.Create());
         root.Add(CheckCommand.Create());
         root.Add(TailCommand.Create());
         root.Add(SearchCommand.Create());

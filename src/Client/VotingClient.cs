@@ -22,6 +22,7 @@ public sealed record AlarmDetail(AlarmInfo? Alarm, IReadOnlyList<string> Events,
 public sealed class VotingClient : IDisposable
 {
     private const int PageSize = 1_000;
+    private const int PathAttempts = 3, PathPauseMs = 100;
     private const int PagesMax = 1_000; // Of one replica, which may be faulty.
     private const string TooSlow = "timed out while listing alarms";
 
@@ -67,6 +68,24 @@ public sealed class VotingClient : IDisposable
         var responses = await Task.WhenAll(_replicas.Select(async replica =>
             FeatureResponse.Read(replica.Address.Id, await replica.GetAsync(StatusApi.Features.Path, timeout, cancel))));
         return new(responses, _options.OneCorrect);
+    }
+
+    /// <summary>Returns the paths from the edges to the cores. Retries briefly while a new report has reached only some cores.</summary>
+    public async Task<DomainPaths> GetPathsAsync(CancellationToken cancel)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var timeout = new QuorumTimeout(_options);
+            var responses = await Task.WhenAll(_replicas.Select(async replica =>
+            {
+                var answer = await replica.GetAsync(StatusApi.Paths.Path, timeout, cancel);
+                using var document = answer.Document;
+                return answer.Absent ? new(FeatureLevels.Level1, [], []) : ApiJson.TryRead<PathsResponse>(document?.RootElement);
+            }));
+            var paths = new DomainPaths([.. responses.OfType<PathsResponse>()], _options.OneCorrect);
+            if (!paths.IsSplit || attempt == PathAttempts) return paths;
+            await Task.Delay(PathPauseMs, cancel);
+        }
     }
 
     private async Task<DomainStatus> StatusAsync(Task<DomainFeatures>? features, CancellationToken cancel)

@@ -67,13 +67,28 @@ public enum ChannelPaths : byte
     /// <summary>A copy over each of 2t + 1 node-disjoint paths.</summary>
     [JsonStringEnumMemberName("copies")]
     Copies,
+
+    /// <summary>The cheapest path while all is well, and copies over 2t + 1 when it fails. Requires feature level 2.</summary>
+    [JsonStringEnumMemberName("adaptive")]
+    Adaptive,
+
+    /// <summary>A shard over each of 2t + 1 paths, any t + 1 of which rebuild the batch. Requires feature level 2.</summary>
+    [JsonStringEnumMemberName("coded")]
+    Coded,
 }
 
 /// <summary>A channel: a name, the class of its streams, and its use of overlay paths.</summary>
 /// <param name="Name">Unique name.</param>
 /// <param name="Class">Bulk or urgent; each class of a source is a separate stream.</param>
-/// <param name="Paths">One path, or copies over 2t + 1.</param>
-public sealed record DomainChannel(string Name, StreamClass Class, ChannelPaths Paths);
+/// <param name="Paths">Its use of paths. A stream follows the first channel of its class.</param>
+public sealed record DomainChannel(string Name, StreamClass Class, ChannelPaths Paths)
+{
+    /// <summary>Gets <c>deadline_ms</c>; null for the default of its class. Requires feature level 2.</summary>
+    public int? DeadlineMilliseconds { get; init; }
+
+    /// <summary>Gets the time in which its events should reach the cores, in milliseconds.</summary>
+    public int Deadline => DeadlineMilliseconds ?? (Class == StreamClass.Urgent ? 500 : 2_000);
+}
 
 /// <summary>One node in the domain description.</summary>
 /// <param name="Index">Position in the description.</param>
@@ -268,6 +283,9 @@ public sealed class DomainDescription
         return null;
     }
 
+    /// <summary>Returns the deadline of a stream in milliseconds. A batch mixes the channels of its class, so the shortest counts.</summary>
+    public int DeadlineOf(StreamClass stream) => Channels.Where(channel => channel.Class == stream).Min(channel => channel.Deadline);
+
     /// <summary>Returns the node of a replica.</summary>
     public NodeIndex NodeOf(ReplicaId replica) => Replicas[replica.Index].Index;
 
@@ -292,6 +310,8 @@ public sealed class DomainDescription
         Line(text, $"f {Quorums.Faults} k {Quorums.Recovering} t {PathFaults}");
         foreach (var node in Nodes) Line(text, $"node {node.Id} {node.Role}");
         foreach (var channel in Channels) Line(text, $"channel {channel.Name} {channel.Class} {channel.Paths}");
+        foreach (var channel in Channels.Where(channel => channel.DeadlineMilliseconds is not null))
+            Line(text, $"deadline {channel.Name} {channel.Deadline}");
         foreach (var constant in ProtocolConstants.All) Line(text, $"{constant.Key} {constant.Get(Protocol)}");
         return text.ToString();
     }

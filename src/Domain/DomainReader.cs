@@ -50,7 +50,7 @@ internal static partial class DomainReader
         var notes = RestartNotes(map);
         var demo = map.Flag("demo", false);
         var operators = Operators(map, level);
-        var channels = Channels(map);
+        var channels = Channels(map, level);
         var beforeNodes = errors.Count;
         var nodes = Nodes(map);
         var nodesAreFine = errors.Count == beforeNodes;
@@ -121,14 +121,21 @@ internal static partial class DomainReader
         return [.. items.OfType<YamlScalar>().Select(name => name.Text)];
     }
 
-    private static List<DomainChannel> Channels(YamlMap map)
+    private static List<DomainChannel> Channels(YamlMap map, int level)
     {
         var channels = new List<DomainChannel>();
         foreach (var item in map.Maps("channels", 1, 16))
         {
             var name = item.Text("name", pattern: Name(), allowed: NameForm);
             if (channels.Any(channel => channel.Name == name)) item.Error("name", $"\"{name}\" is a duplicate channel name");
-            channels.Add(new(name, item.Enum<StreamClass>("class"), item.Enum<ChannelPaths>("paths")));
+            var channel = new DomainChannel(name, item.Enum<StreamClass>("class"), item.Enum<ChannelPaths>("paths"))
+            {
+                DeadlineMilliseconds = item.Integer("deadline_ms", 100, 3_600_000, 0) is > 0 and var deadline ? (int)deadline : null,
+            };
+            const string NeedsLevel2 = "requires feature level 2. Run: massif domain upgrade";
+            if (level < FeatureLevels.Level2 && channel.Paths > ChannelPaths.Copies) item.Error("paths", NeedsLevel2);
+            if (level < FeatureLevels.Level2 && channel.DeadlineMilliseconds is not null) item.Error("deadline_ms", NeedsLevel2);
+            channels.Add(channel);
             item.End();
         }
 

@@ -32,11 +32,14 @@ public static class DomainText
         if (domain.Demo) text.Add($"demo: true      # relays may misbehave on request; never use this in a real domain");
         text.Add($"");
         text.Add($"# paths: one = the best path; copies = a copy over each of 2t + 1 node-disjoint paths.");
+        if (domain.FeatureLevel >= FeatureLevels.Level2)
+            text.Add($"# adaptive = one path, and copies when it fails; coded = a shard over each path, any t + 1 of which suffice.");
         text.Add($"channels:");
         foreach (var channel in domain.Channels)
         {
             var (streamClass, paths) = (YamlMap.Word(channel.Class), YamlMap.Word(channel.Paths));
-            text.Add($"  - {{name: {channel.Name}, class: {streamClass}, paths: {paths}}}");
+            var deadline = channel.DeadlineMilliseconds is { } ms ? FormattableString.Invariant($", deadline_ms: {ms}") : "";
+            text.Add($"  - {{name: {channel.Name}, class: {streamClass}, paths: {paths}{deadline}}}");
         }
 
         AddNodes(text, domain);

@@ -138,6 +138,12 @@ public static class EventActions
     /// <summary>Gets the word for a change in how the two machines of an edge work together.</summary>
     public static EventWord PairChanged { get; } = EventWord.Of("pair_changed");
 
+    /// <summary>Gets the word for an edge that becomes calm or paranoid towards a core.</summary>
+    public static EventWord PathModeChanged { get; } = EventWord.Of("path_mode_changed");
+
+    /// <summary>Gets the word for a fault that an edge blames on a path.</summary>
+    public static EventWord PathBlamed { get; } = EventWord.Of("path_blamed");
+
     /// <summary>Gets the word for an edge that does not block what it should, or does so again (<see cref="BlockingReport"/>).</summary>
     public static EventWord BlockingChanged { get; } = EventWord.Of("blocking_changed");
 

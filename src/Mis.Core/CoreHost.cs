@@ -118,9 +118,13 @@ public sealed class CoreHost
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => _replica.Kernel.NextDeadline;
 
+    /// <summary>Gets the time of the latest input.</summary>
+    internal Instant Now { get; private set; }
+
     /// <summary>Processes one input.</summary>
     public void Step(in HostInput input, in ClockReading now)
     {
+        Now = now.Now;
         if (input.Kind == HostInputKind.Request) input.Request!.Answer(this);
         else _replica.Kernel.Step(input, now);
     }

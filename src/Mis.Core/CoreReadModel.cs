@@ -49,6 +49,10 @@ public sealed class CoreReadModel(
     public Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel) => AskAnyTimeAsync(_ => Features(), cancel);
 
     /// <inheritdoc />
+    public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) =>
+        AskAnyTimeAsync(host => PathListing.Of(domain, host.Replica.Paths, host.Now), cancel);
+
+    /// <inheritdoc />
     public IFeedReader OpenFeed(OutputContent content) =>
         new Reader(this, new(feed, content, source => StreamNames.Of(domain, source), LocateAsync), feed.Growth);
 

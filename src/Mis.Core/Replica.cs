@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
@@ -5,6 +6,7 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Protocols.Epochs;
 using Massif.Reb.Protocols.Order;
+using Massif.Reb.Protocols.Paths;
 using Massif.Reb.Protocols.Presence;
 using Massif.Reb.Protocols.Start;
 using Massif.Reb.Protocols.Transfer;
@@ -32,6 +34,7 @@ public sealed class Replica
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
+        if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) Paths = Kernel.Add(new PathProtocol(Kernel));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
         Kernel.Start(now);
@@ -62,6 +65,9 @@ public sealed class Replica
 
     /// <summary>Gets which replicas can vote.</summary>
     public VoterProtocol Voters { get; }
+
+    /// <summary>Gets what the edges report about their paths; null at feature level 1.</summary>
+    public PathProtocol? Paths { get; }
 
     /// <summary>Gets what goes to gateways, and the feed behind it.</summary>
     public OutputProtocol Outputs { get; }

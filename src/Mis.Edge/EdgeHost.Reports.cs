@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
@@ -41,6 +42,17 @@ public sealed partial class EdgeHost
     {
         _internal.Fill(_draft, action, message, Read(now));
         if (lost is { } count) _draft.AddAttribute("lost"u8, count);
+        _internalEvents.Add();
+        Add(now);
+    }
+
+    private void Report(PathEvent news, in ClockReading now)
+    {
+        _internal.Fill(_draft, news.Mode is null ? EventActions.PathBlamed : EventActions.PathModeChanged, news.Message, Read(now));
+        if (news.Mode is not null) _draft.AddAttribute("mode"u8, Encoding.UTF8.GetBytes(news.Mode));
+        _draft.AddAttribute("reason"u8, Encoding.UTF8.GetBytes(news.Reason));
+        _draft.AddAttribute("path"u8, Encoding.UTF8.GetBytes(news.Path));
+        if (news.Cores.Length > 0) _draft.AddAttribute("cores"u8, Encoding.UTF8.GetBytes(news.Cores));
         _internalEvents.Add();
         Add(now);
     }

@@ -245,6 +245,7 @@ public sealed partial class EdgeHost : IInputHost
             Accepts &= !stream.Source.IsFull;
             if (stream.Source.Lost is { } lost) ReportLost(stream.Source, lost, now);
             if (stream.Source.Repeated > 0) ReportRepeated(stream.Source, now);
+            while (stream.Source.TakePathEvent() is { } news) Report(news, now);
         }
 
         AcceptsUrgent = Accepts || (_streams.HasUrgentEvents && UrgentSource is { IsFull: false } && Source.HasReserve);

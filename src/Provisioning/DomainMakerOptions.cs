@@ -64,9 +64,9 @@ public sealed record DomainMakerOptions
     public Durability Durability { get; init; }
 
     /// <summary>
-    /// Gets the use of paths for bulk events. The default is copies, which tolerate t faulty paths from the first batch on.
+    /// Gets the use of paths; null for the default, which is adaptive, and copies at feature level 1. Urgent events never take only one.
     /// </summary>
-    public ChannelPaths Paths { get; init; } = ChannelPaths.Copies;
+    public ChannelPaths? Paths { get; init; }
 
     /// <summary>Gets the size limit of an edge's spool and of a core's journal, in MiB.</summary>
     public int DiskLimitMebibytes { get; init; } = 10 * 1024;

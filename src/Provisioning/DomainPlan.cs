@@ -96,7 +96,7 @@ internal sealed class DomainPlan
             epoch: 1,
             _options.Demo,
             nodes,
-            [new("events", StreamClass.Bulk, _options.Paths), new("urgent", StreamClass.Urgent, ChannelPaths.Copies)],
+            Channels(),
             new(),
             _options.FeatureLevel)
         {
@@ -201,5 +201,12 @@ internal sealed class DomainPlan
         text.Add($"      default_timezone: \"+00:00\"   # for timestamps without a time zone");
         text.Add($"      allowed_senders: {senders}");
         if (protocol == "tcp") text.Add($"      max_connections: 1000");
+    }
+
+    private DomainChannel[] Channels()
+    {
+        var paths = _options.Paths ?? (_options.FeatureLevel >= FeatureLevels.Level2 ? ChannelPaths.Adaptive : ChannelPaths.Copies);
+        var urgent = paths == ChannelPaths.Adaptive ? paths : ChannelPaths.Copies;
+        return [new("events", StreamClass.Bulk, paths), new("urgent", StreamClass.Urgent, urgent)];
     }
 }

@@ -49,7 +49,7 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         if ((_avoided >> to.Value & 1) != 0 && _prng.Chance(80)) return true;
         if (_node.Domain[to].Role == NodeRole.Gateway) return _toGateways.TrySend(to, frame);
         SpeakOutOfTurn(to);
-        if (type == FrameType.Envelope && _toEdges is not null && SendLie(_toEdges, frame.Span)) return true;
+        if (type == FrameType.Envelope && _toEdges is not null && SendLie(_toEdges, Opened(frame))) return true;
         return type switch
         {
             FrameType.Votes when Uses(Tactics.Split) => SendUnplanned(to, frame),
@@ -82,6 +82,8 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
     }
 
     private bool Uses(Tactics tactic) => _world.Plan.Uses(tactic);
+
+    private ReadOnlySpan<byte> Opened(ReadOnlyMemory<byte> frame) => Wiretap.Open(frame, _node.Epoch.Keys).Span;
 
     private void Learn(ReadOnlyMemory<byte> frame)
     {
@@ -157,7 +159,8 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
 
     private bool SendForgedCredit(NodeIndex to, ReadOnlyMemory<byte> frame, long credit)
     {
-        if (!Envelope.TryOpen(frame.Span, out var envelope) || envelope.Content != EnvelopeContent.Status) return _inner.TrySend(to, frame);
+        if (!Envelope.TryOpen(Opened(frame), out var envelope) || envelope.Content != EnvelopeContent.Status)
+            return _inner.TrySend(to, frame);
         var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree, out _);
         var body = StatusFrame.BuildForSource(_statuses.AsSpan(0, count), canAgree, credit);
         return _sender.Send(EnvelopeContent.Status, Digest.Of(body), body, [envelope.Destination(0)], path: 0, this);
@@ -165,7 +168,8 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
 
     private bool SendForgedSourceStatus(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
-        if (!Envelope.TryOpen(frame.Span, out var envelope)) return _inner.TrySend(to, frame);
+        if (!Envelope.TryOpen(Opened(frame), out var envelope)) return _inner.TrySend(to, frame);
+        if (envelope.Content == EnvelopeContent.Receipt) return _prng.Chance(30) || _inner.TrySend(to, frame);
         var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree, out _);
         if (count < 1 || _prng.Chance(50)) return _inner.TrySend(to, frame);
         if (_prng.Chance(50)) SpeakForAnother(envelope.Destination(0), _statuses[0]);

@@ -5,7 +5,6 @@ using Massif.Events;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Commands;
 using Massif.Reb.Kernel;
-using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 using Massif.Reb.Wire;
@@ -16,6 +15,7 @@ namespace Massif.Simulation;
 /// <summary>A correct edge, and what has to be known of it to hold it to its promise.</summary>
 internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNode(world, index)
 {
+    private readonly Wiretap _wiretap = new();
     private readonly SortedDictionary<ulong, int[]> _unsynced = [];
     private readonly List<(long Ticket, ulong Newest)> _asked = [];
     private readonly List<long> _askedThisTurn = [];
@@ -153,8 +153,8 @@ internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNod
 
     private void OnSent(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
-        if (!Envelope.TryOpen(frame.Span, out var envelope) || !InitialMessage.TryRead(envelope.Body, out var message)) return;
-        World.Checker.Published(this, message, _durable);
+        if (InitialMessage.TryRead(_wiretap.InitialOf(frame, Epoch.Keys), out var message))
+            World.Checker.Published(this, message, _durable);
     }
 }
 

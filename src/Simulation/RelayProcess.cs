@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Mis.Edge;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
@@ -31,7 +32,14 @@ internal sealed class RelayProcess(DomainWorld world, int index, Misbehaviours t
 
     protected override void Drop() => (_host, _links) = (null, null);
 
-    protected override void Step(in EdgeInput input, in ClockReading now) => _host!.Step(input.Bus);
+    protected override void Step(in EdgeInput input, in ClockReading now)
+    {
+        var isReadable = input.Bus.Kind == HostInputKind.Frame && Domain.FeatureLevel >= FeatureLevels.Level2
+            && World.Plan.ByzantineEdges == 0 && World.Plan.Byzantine.IsEmpty && !World.Plan.HasTheft
+            && Envelope.TryOpen(input.Bus.Frame.Span, out var envelope) && envelope.Content != EnvelopeContent.Sealed;
+        Demand.That(!isReadable, "Confidentiality", $"{Name} can read an envelope");
+        _host!.Step(input.Bus);
+    }
 
     protected override void OnDeadline(in ClockReading now) => PassTime(now);
 

@@ -105,14 +105,16 @@ internal sealed record RunPlan
     public static RunPlan Draw(RunSettings settings, Prng prng)
     {
         if (settings.Scenario == Scenario.Timely)
-            return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines, Byzantine = 0 }, prng).WithoutFaults(prng);
+            return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines, Byzantine = 0 }, prng).WithoutFaults(prng)
+                .WithPathsOf(settings.Seed);
         if (settings.Scenario == Scenario.Upgrade)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
         var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
-        return DrawAtNewestLevel(settings, prng) with { FeatureLevel = isLevel1 ? FeatureLevels.Level1 : FeatureLevels.Newest };
+        var plan = DrawAtNewestLevel(settings, prng);
+        return isLevel1 ? plan with { FeatureLevel = FeatureLevels.Level1 } : plan.WithPathsOf(settings.Seed);
     }
 
     /// <summary>In most runs all edges send, so that they have watermarks.</summary>
@@ -167,6 +169,9 @@ internal sealed record RunPlan
         Trouble = 12 * VirtualTime.Second,
         MeanPause = VirtualTime.Second / 2,
     };
+
+    private RunPlan WithPathsOf(ulong seed) =>
+        this with { Paths = (seed % 5) switch { 0 or 1 => ChannelPaths.Adaptive, 2 => ChannelPaths.Coded, _ => Paths } };
 
     private RunPlan WithUpgrade() => this with
     {

@@ -15,6 +15,7 @@ namespace Massif.Simulation;
 /// </summary>
 internal sealed class StolenMachine : SimulatedNode
 {
+    private readonly Wiretap _wiretap = new();
     private const int ActsMost = 200;
 
     private readonly EdgeProcess _edge;
@@ -91,8 +92,7 @@ internal sealed class StolenMachine : SimulatedNode
 
     private void OnSent(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
-        if (Envelope.TryOpen(frame.Span, out var envelope) && InitialMessage.TryRead(envelope.Body, out var message))
-            World.Checker.PublishedByThief(message);
+        if (InitialMessage.TryRead(_wiretap.InitialOf(frame, Epoch.Keys), out var message)) World.Checker.PublishedByThief(message);
     }
 
     private void PlanNext() =>

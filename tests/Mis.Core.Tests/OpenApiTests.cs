@@ -86,6 +86,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/search", "?first=1&last=99", 409)]
     [InlineData("/v1/status")]
     [InlineData("/v1/features")]
+    [InlineData("/v1/paths")]
     [InlineData("/v1/streams")]
     [InlineData("/v1/alarms")]
     [InlineData("/v1/alarms", "?after=x", 400)]

@@ -32,6 +32,9 @@ internal sealed class DemoMonitor(
     /// <summary>Gets the last reading; null before the first.</summary>
     public DomainReading? Reading { get; private set; }
 
+    /// <summary>Gets whether the edge has been paranoid since a relay began to misbehave.</summary>
+    public bool WasParanoid { get; private set; }
+
     /// <summary>Records that a node has started and is healthy.</summary>
     public void Ready(string node) => _ready[node] = true;
 
@@ -44,6 +47,10 @@ internal sealed class DemoMonitor(
             var reading = await observer.ReadAsync(cancel);
             Reading = reading;
             Detect(reading);
+
+            // A core that is down makes the edge paranoid towards that core alone.
+            var isParanoid = reading.ParanoidCores > domain.Domain.Quorums.Faults;
+            WasParanoid |= isParanoid && script.Faults.Any(fault => fault is { Begun: true, Kind: FaultKind.Misbehave });
             var now = _watch.Elapsed;
             return new()
             {
@@ -56,6 +63,7 @@ internal sealed class DemoMonitor(
                 CorrelatedPerSecond = _correlated.Take(OneCorrect(reading, replica => replica.Correlated), now),
                 Nodes = [.. domain.Domain.Nodes.Select(node => Line(node, reading))],
                 Paths = reading.Paths.Count > 0 ? reading.Paths : Expected,
+                Mode = Phase == Starting || reading.ParanoidCores is null ? null : isParanoid ? "paranoid" : "calm",
                 Alarms = reading.Alarms,
                 Blocks = reading.Blocks,
                 Faults = script.Faults,
@@ -95,7 +103,7 @@ internal sealed class DemoMonitor(
         if (replica is not null && isBack) return "catching up";
         if (!_ready.ContainsKey(id)) return "starting";
         if (replica is not null) return "silent";
-        var misbehaves = script.Faults.Any(fault => fault is { Begun: true, Kind: FaultKind.Misbehave } && fault.Node == id);
+        var misbehaves = script.Faults.Any(fault => fault is { Begun: true, Ended: false, Kind: FaultKind.Misbehave } && fault.Node == id);
         return misbehaves ? "misbehaves" : "up";
     }
 

@@ -120,6 +120,7 @@ internal sealed class DemoRun : IDisposable
             using var watching = CancellationTokenSource.CreateLinkedTokenSource(cancel);
             var watch = WatchAsync(watching.Token);
             await FeedAsync(cancel);
+            await CalmDownAsync(cancel);
             await DrainAsync(cancel);
             var result = await JudgeAsync(cancel);
             if (_request.EndsByItself is false) await StayAsync(result, cancel);
@@ -220,6 +221,9 @@ internal sealed class DemoRun : IDisposable
                     cancel);
                 break;
             case FaultKind.Misbehave:
+                var down = _domain.Domain.Quorums.Faults;
+                await UntilReadAsync(reading => reading.RelayInUse is not null && reading.ParanoidCores <= down, cancel);
+                fault.Node = _monitor.Reading!.RelayInUse ?? fault.Node;
                 await File.WriteAllTextAsync(MisbehaveFile(fault.Node), "", cancel);
                 if (!await UntilAsync(() => _observer.IsMisbehavingAsync(fault.Node, cancel), cancel))
                     _troubles.Add($"{fault.Node} did not begin to misbehave");
@@ -230,6 +234,25 @@ internal sealed class DemoRun : IDisposable
                 fault.Begin(_feeder.Sent);
                 break;
         }
+    }
+
+    /// <summary>Ends the fault of the relay and waits until the edge is calm, because its events about paths must be audited too.</summary>
+    private async Task CalmDownAsync(CancellationToken cancel)
+    {
+        if (_script.Faults.FirstOrDefault(one => one is { Begun: true, Kind: FaultKind.Misbehave }) is not { } fault) return;
+        _monitor.Phase = "waiting until the edge is calm";
+        await UntilReadAsync(_ => _monitor.WasParanoid && fault.Detected is not null, cancel);
+        File.Delete(MisbehaveFile(fault.Node));
+        fault.Ended = true;
+        await UntilReadAsync(reading => reading.ParanoidCores == 0, cancel);
+    }
+
+    /// <summary>Waits for a state of the paths. Gives up when a node has ended by itself, which the audit reports.</summary>
+    private async Task UntilReadAsync(Func<DomainReading, bool> holds, CancellationToken cancel)
+    {
+        var began = Stopwatch.StartNew();
+        await _monitor.LookAsync(cancel);
+        while (!holds(_monitor.Reading!) && _processes.Lost().Count == 0 && began.Elapsed < FaultTime) await Task.Delay(Poll, cancel);
     }
 
     /// <summary>Stops sending until a fault is detected. At full speed all lines would otherwise be sent before that.</summary>

@@ -74,6 +74,9 @@ internal sealed record DemoSnapshot
     /// <summary>Gets the paths from the edge.</summary>
     public required IReadOnlyList<PathLine> Paths { get; init; }
 
+    /// <summary>Gets the mode of the edge, <c>calm</c> or <c>paranoid</c>; null until it is known.</summary>
+    public string? Mode { get; init; }
+
     /// <summary>Gets the alarms in the order in which they were agreed.</summary>
     public required IReadOnlyList<AgreedAlarm> Alarms { get; init; }
 

@@ -82,6 +82,7 @@ internal sealed class DomainObserver : IDomainObserver
     {
         var edges = _domain.Edges.Select(edge => MetricsAsync(edge.Id, cancel)).ToList();
         var cores = _domain.Domain.Replicas.ToDictionary(node => node.Id, node => MetricsAsync(node.Id, cancel));
+        var reports = (await _client.GetPathsAsync(cancel)).Reports.Where(report => report.Edge == _domain.Edges[0].Id).ToList();
         var status = await _client.GetStatusAsync(cancel);
         if (status.Replicas.Sum(replica => replica.Report?.Alarms ?? 0) > 0) await ReadAlarmsAsync(cancel);
         _commands = await _client.GetCommandsAsync(_commands, cancel); // First, so that the firewall has what is active by then.
@@ -96,6 +97,12 @@ internal sealed class DomainObserver : IDomainObserver
             Unreleased = (long)edges.Sum(edge => edge.Result.Sum(MetricNames.Published) - edge.Result.Sum(MetricNames.Released)),
             Replicas = status.Replicas.ToDictionary(replica => replica.Id, replica => Replica(replica, cores[replica.Id].Result)),
             Paths = Paths(edges[0].Result, cores.ToDictionary(core => core.Key, core => core.Value.Result)),
+            ParanoidCores = reports.Count == 0
+                ? null
+                : reports.SelectMany(report => report.Paths).Where(path => path.Paranoid).DistinctBy(path => path.Core).Count(),
+            RelayInUse = reports.Where(report => report.Class == "bulk").SelectMany(report => report.Paths)
+                .Where(path => path is { InUse: true, Paranoid: false, Via: not null })
+                .GroupBy(path => path.Via).MaxBy(relay => relay.Count())?.Key,
             Alarms = known,
             Outputs = status.Outputs,
             Blocks = blocks,

@@ -19,7 +19,7 @@ internal sealed class Fault(FaultKind kind, string node, long at)
     /// <summary>Gets the kind of the fault.</summary>
     public FaultKind Kind => kind;
 
-    /// <summary>Gets or sets the affected node. Which replica forwards, and is killed, turns out only then.</summary>
+    /// <summary>Gets or sets the affected node. The forwarding core and the relay in use are known only when the fault is due.</summary>
     public string Node { get; set; } = node;
 
     /// <summary>Gets the number of input lines sent before it: the planned number at first, the real one after it has happened.</summary>
@@ -27,6 +27,9 @@ internal sealed class Fault(FaultKind kind, string node, long at)
 
     /// <summary>Gets whether it has happened.</summary>
     public bool Begun { get; private set; }
+
+    /// <summary>Gets or sets whether the relay has stopped misbehaving.</summary>
+    public bool Ended { get; set; }
 
     /// <summary>Gets what was detected; null until then.</summary>
     public string? Detected { get; private set; }
@@ -64,7 +67,7 @@ internal sealed class FaultScript
     /// <summary>Creates the faults for a number of lines.</summary>
     /// <param name="lines">Number of lines that will be sent.</param>
     /// <param name="replica">The replica that is killed and restarted, unless <see cref="Choose"/> names another one.</param>
-    /// <param name="relay">The relay that misbehaves.</param>
+    /// <param name="relay">The relay that misbehaves if the edge has none in use.</param>
     public static FaultScript For(long lines, string replica, string relay) => new(
     [
         new(FaultKind.Kill, replica, lines / 4),

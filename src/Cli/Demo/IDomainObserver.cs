@@ -34,6 +34,12 @@ internal sealed record DomainReading
     /// <summary>Gets the paths from the edge.</summary>
     public required IReadOnlyList<PathLine> Paths { get; init; }
 
+    /// <summary>Gets the number of cores towards which the first edge is paranoid; null until it has reported its paths.</summary>
+    public int? ParanoidCores { get; init; }
+
+    /// <summary>Gets the relay that carries the first edge's bulk events to most cores; null if it is calm on none.</summary>
+    public string? RelayInUse { get; init; }
+
     /// <summary>Gets the alarms that f + 1 replicas agree on, in the order in which they were agreed.</summary>
     public required IReadOnlyList<AgreedAlarm> Alarms { get; init; }
 

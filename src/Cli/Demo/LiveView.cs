@@ -145,7 +145,8 @@ internal sealed class LiveView : IDemoView
 
     private Table Paths(DemoSnapshot snapshot)
     {
-        var table = Frame(IsSmall ? "path" : "path from the edge", "state", "corrupt", "replayed");
+        var title = IsSmall ? snapshot.Mode ?? "path" : snapshot.Mode is { } mode ? $"paths: {mode}" : "path from the edge";
+        var table = Frame(title, "state", "corrupt", "replayed");
         table.Columns[2].RightAligned();
         table.Columns[3].RightAligned();
         foreach (var path in snapshot.Paths)

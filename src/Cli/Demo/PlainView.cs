@@ -29,6 +29,7 @@ internal sealed class PlainView(TextWriter output) : IDemoView
         foreach (var path in snapshot.Paths.Where(path => path.State != DemoMonitor.Starting))
             Changed($"path {path.Name}", path.State);
         foreach (var fault in snapshot.Faults.Where(fault => fault.Begun)) Tell(fault);
+        if (snapshot.Mode is { } mode) Changed("mode of the edge", mode == "calm" ? "calm, one path" : "paranoid, all paths");
         foreach (var alarm in snapshot.Alarms)
         {
             if (!_alarms.Add(alarm.Id)) continue;

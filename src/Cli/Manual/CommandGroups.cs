@@ -8,7 +8,7 @@ internal static class CommandGroups
         ("Get started", ["demo", "init", "up", "console"]),
         ("Investigate and respond", ["search", "tail", "alarm", "incident", "command"]),
         ("Configure parsing, detection, and outputs", ["get", "rules", "output", "check-config"]),
-        ("Operate a domain", ["status", "check", "domain", "user", "history", "renew", "backup", "restore"]),
+        ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore"]),
         ("Run a node", ["edge", "core", "relay", "gateway", "member", "agent"]),
         ("Test and benchmark Massif", ["simulate", "bench", "conformance"]),
     ];

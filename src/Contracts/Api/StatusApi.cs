@@ -20,6 +20,14 @@ public static class StatusApi
             AllowsRestrictedReaders = true,
         };
 
+    /// <summary>Gets <c>GET /v1/paths</c>.</summary>
+    public static ApiEndpoint<Empty, PathsResponse> Paths { get; } =
+        new("getPaths", "/v1/paths", "Get what the edges have reported to this core about their paths")
+        {
+            Description = "There are no reports at feature level 1. Release 0.1.0 returns 404.",
+            AllowsRestrictedReaders = true,
+        };
+
     /// <summary>Gets <c>GET /v1/streams</c>.</summary>
     public static ApiEndpoint<Empty, StreamsResponse> Streams { get; } =
         new("getStreams", "/v1/streams", "Get the core's progress in each edge's stream")

@@ -11,6 +11,12 @@ public enum MacPurpose : byte
 
     /// <summary>An overlay envelope, end to end (docs/internals/architecture.md).</summary>
     Envelope,
+
+    /// <summary>No MAC: the key that encrypts envelopes (<see cref="EnvelopeKeys"/>).</summary>
+    Encryption,
+
+    /// <summary>No MAC: the group key of an edge, which is derived from its secret with the first replica.</summary>
+    Group,
 }
 
 /// <summary>
@@ -46,6 +52,7 @@ public sealed class PairwiseKeys : IDisposable
     public PairwiseKeys(DomainDescription domain, NodeIndex self, Key privateKey)
     {
         (_domain, _self) = (domain, self);
+        Envelopes = new((peer, outgoing) => KeyFor(peer, MacPurpose.Encryption, outgoing), DeriveGroupSecret);
         _secrets = new SharedSecret?[domain.Nodes.Count];
         _keys = new Key?[domain.Nodes.Count * Purposes * 2];
         foreach (var node in domain.Nodes)
@@ -55,6 +62,9 @@ public sealed class PairwiseKeys : IDisposable
                 ?? throw new CryptographicException($"Key agreement with the X25519 key of {node.Id} failed.");
         }
     }
+
+    /// <summary>Gets the keys that encrypt envelopes.</summary>
+    public EnvelopeKeys Envelopes { get; }
 
     /// <summary>Writes the MAC of this node for data sent to a peer.</summary>
     /// <param name="peer">The receiver; not this node.</param>
@@ -71,6 +81,7 @@ public sealed class PairwiseKeys : IDisposable
     /// <summary>Wipes the secrets and the keys.</summary>
     public void Dispose()
     {
+        Envelopes.Dispose();
         foreach (var secret in _secrets) secret?.Dispose();
         foreach (var key in _keys) key?.Dispose();
     }
@@ -81,11 +92,22 @@ public sealed class PairwiseKeys : IDisposable
         return key ??= outgoing ? Derive(_self, peer, purpose) : Derive(peer, _self, purpose);
     }
 
-    private Key Derive(NodeIndex from, NodeIndex to, MacPurpose purpose)
+    private Key Derive(NodeIndex from, NodeIndex to, MacPurpose purpose) => KeyDerivationAlgorithm.HkdfSha256.DeriveKey(
+        SecretWith(from == _self ? to : from),
+        [],
+        ContextOf(from, to, purpose),
+        purpose == MacPurpose.Encryption ? EnvelopeKeys.Algorithm : Algorithm);
+
+    private byte[] DeriveGroupSecret()
     {
-        var secret = _secrets[(from == _self ? to : from).Value]
-            ?? throw new ArgumentException("A node has no MAC key with itself.", nameof(to));
-        var context = CryptoContext.Of("massif mac 2", _domain, [from, to], [(byte)purpose]);
-        return KeyDerivationAlgorithm.HkdfSha256.DeriveKey(secret, [], context, Algorithm);
+        var first = _domain.Replicas[0].Index;
+        var context = ContextOf(_self, first, MacPurpose.Group);
+        return KeyDerivationAlgorithm.HkdfSha256.DeriveBytes(SecretWith(first), [], context, EnvelopeKeys.KeyLength);
     }
+
+    private SharedSecret SecretWith(NodeIndex peer) =>
+        _secrets[peer.Value] ?? throw new ArgumentException("A node has no MAC key with itself.", nameof(peer));
+
+    private byte[] ContextOf(NodeIndex from, NodeIndex to, MacPurpose purpose) =>
+        CryptoContext.Of("massif mac 2", _domain, [from, to], [(byte)purpose]);
 }

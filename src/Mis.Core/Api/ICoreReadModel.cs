@@ -40,6 +40,9 @@ public interface ICoreReadModel
     /// <summary>Returns the feature levels of this core and its peers, and recent digests of its state.</summary>
     Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel);
 
+    /// <summary>Returns what the edges have reported about their paths.</summary>
+    Task<PathsResponse> GetPathsAsync(CancellationToken cancel);
+
     /// <summary>Returns a page of alarms (<see cref="AlarmStore.After"/>).</summary>
     Task<AlarmPage> GetAlarmsAsync(long after, int limit, long? known, CancellationToken cancel);
 

@@ -9,6 +9,7 @@ internal static class StatusRoutes
     {
         api.MapJson(StatusApi.Status, async call => await api.Model.GetStatusAsync(call.Cancel));
         api.MapJson(StatusApi.Features, async call => await api.Model.GetFeaturesAsync(call.Cancel));
+        api.MapJson(StatusApi.Paths, async call => await api.Model.GetPathsAsync(call.Cancel));
         api.MapJson(StatusApi.Streams, async call => new((await api.Model.GetStatusAsync(call.Cancel)).Streams));
     }
 }

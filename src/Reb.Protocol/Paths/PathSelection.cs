@@ -16,7 +16,7 @@ public sealed record OverlayRoute(IReadOnlyList<ushort> Nodes, long Cost);
 /// <param name="Disjoint">How many of them share no node with a cheaper one, except source and destination.</param>
 public sealed record RouteSet(IReadOnlyList<OverlayRoute> Routes, int Disjoint);
 
-/// <summary>Node-disjoint routes by min-cost max-flow on split nodes (P2).</summary>
+/// <summary>Node-disjoint routes by min-cost max-flow on split nodes (O2).</summary>
 /// <remarks>
 /// Every node between source and destination is an edge of capacity 1 from its entry to its exit. A second unit through it, or over
 /// one link, costs more than any route. The algorithm uses successive shortest augmenting paths (Bellman-Ford); for unit capacities

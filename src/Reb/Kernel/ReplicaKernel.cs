@@ -26,6 +26,8 @@ public sealed class ReplicaKernel : IKernel
     private readonly DomainDescription _domain;
     private readonly Outbox _outbox;
     private readonly EnvelopeReceiver _receiver;
+    private readonly ReceiptSender? _receipts; // Null at feature level 1, as are the shards.
+    private readonly ShardIntake? _shards;
     private readonly Counters.Counter _refusedFrames;
 
     /// <summary>Creates the kernel of a replica and opens its journal.</summary>
@@ -36,7 +38,10 @@ public sealed class ReplicaKernel : IKernel
         (Parts, _domain) = (parts, parts.Domain);
         Self = _domain.ReplicaOf(parts.Self) ?? throw new ArgumentException("The node is not a replica.", nameof(parts));
         var paths = new OverlayPaths(_domain, parts.Self, [.. _domain.Edges.Select(edge => edge.Index)]);
-        var toEdges = new EnvelopeSender(parts.Self, parts.NextNonce(), paths, parts.Keys, _domain.Nodes.Count, parts.Counters);
+        var session = parts.NextNonce();
+        var toEdges = new EnvelopeSender(parts.Self, session, paths, parts.Keys, _domain.Nodes.Count, parts.Counters);
+        if (_domain.FeatureLevel >= FeatureLevels.Level2)
+            (_receipts, _shards) = (new(parts.Self, ~session, parts.Keys, parts.Links), new(_domain, parts.Counters));
         _outbox = new(parts.Links, toEdges, parts.Counters);
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters);
         _refusedFrames = parts.Counters.Of("massif_frames_refused_total{reason=\"malformed_or_not_entitled\"}");
@@ -121,6 +126,7 @@ public sealed class ReplicaKernel : IKernel
     /// <summary>Ends a turn: its records are synced once, and its messages are sent after that.</summary>
     public void EndTurn(in ClockReading now)
     {
+        _receipts?.Flush();
         foreach (var protocol in _protocols) protocol.EndTurn(now);
         Journal.RollIfDue(_protocols, Applications);
         Journal.KeepToLimit(_protocols);
@@ -134,6 +140,7 @@ public sealed class ReplicaKernel : IKernel
         foreach (var protocol in _protocols) protocol.AddTo(bound);
         bound.Add("journal records that are not durable yet", Journal.UnsyncedBytesMax + Frames.MaxLength);
         bound.Add("frames waiting for a journal sync", Outbox.MaxBytes);
+        if (_shards is not null) bound.Add("shards of incomplete batches", _domain.Edges.Count, _shards.BytesPerEdge);
     }
 
     /// <inheritdoc />
@@ -161,14 +168,26 @@ public sealed class ReplicaKernel : IKernel
         var type = Frames.TypeOf(frame.Span);
         if (type == (byte)FrameType.Envelope)
         {
-            if (!_receiver.TryOpen(from, frame.Span, out var envelope)) return;
-            if (_byContent[(byte)envelope.Content]?.OnEnvelope(envelope, frame, now) != true) _receiver.Blame(from, PathFault.BadBody);
+            if (!_receiver.TryOpen(from, frame.Span, out var envelope, out var decrypted)) return;
+            if (!IsTaken(envelope, decrypted ?? frame, now)) _receiver.Blame(from, PathFault.BadBody);
+            else if (envelope.Content is EnvelopeContent.Initial or EnvelopeContent.Shard or EnvelopeContent.PathProbe)
+                _receipts?.Add(envelope);
             return;
         }
 
         if (_byFrameType[type] is { } owner && IsTaken(owner, type, from, frame, now)) return;
         _refusedFrames.Add();
         Parts.Links.Close(from, $"frame of type {type} is malformed, or this node may not send it");
+    }
+
+    private bool IsTaken(in Envelope envelope, ReadOnlyMemory<byte> frame, in ClockReading now)
+    {
+        if (envelope.Content != EnvelopeContent.Shard || _shards is null)
+            return _byContent[(byte)envelope.Content]?.OnEnvelope(envelope, frame, now) == true;
+        if (Digest.Of(envelope.Body) != envelope.BodyHash) return false;
+        if (_shards.Take(envelope, frame) is { } rebuilt && !(Envelope.TryOpen(rebuilt, out var initial) && IsTaken(initial, rebuilt, now)))
+            _shards.Reject(envelope.Source, "inconsistent");
+        return true;
     }
 
     private bool IsTaken(IProtocol owner, byte type, NodeIndex from, ReadOnlyMemory<byte> frame, in ClockReading now)

@@ -34,6 +34,21 @@ public enum EnvelopeContent : byte
 
     /// <summary>The same nonce, from the edge to that replica.</summary>
     ProbeResponse = 13,
+
+    /// <summary>An empty body that asks for a receipt, from an edge to replicas. This and the following require feature level 2.</summary>
+    PathProbe = 14,
+
+    /// <summary>The envelopes that arrived over a path (<see cref="ReceiptSender"/>).</summary>
+    Receipt = 15,
+
+    /// <summary>A <see cref="Wire.PathReport"/>, from an edge to replicas.</summary>
+    PathReport = 16,
+
+    /// <summary>A <see cref="ShardBody"/>, from a source to replicas.</summary>
+    Shard = 17,
+
+    /// <summary>Any other content, encrypted (<see cref="SealedEnvelope"/>).</summary>
+    Sealed = 18,
 }
 
 /// <summary>A source-routed overlay envelope (docs/internals/architecture.md), read from bytes that a neighbour sent.</summary>
@@ -49,6 +64,9 @@ public readonly ref struct Envelope
 
     /// <summary>Most destinations, which is the largest number of replicas. A relay makes one copy for each.</summary>
     public const int MaxDestinations = ReplicaSet.Capacity;
+
+    /// <summary>The longest possible part of a frame before its body.</summary>
+    internal const int HeadLengthMax = HopOffset + 1 + FixedLength + (2 * MaxRoute) + 1 + (MaxDestinations * EntryLength) + Digest.Length;
 
     private const int HopOffset = Frames.HeaderLength;
     private const int EntryLength = 2 + PairwiseKeys.MacLength;
@@ -99,11 +117,22 @@ public readonly ref struct Envelope
     /// <summary>Gets the hash that the body must have.</summary>
     public Digest BodyHash => Digest.Read(_frame[(BodyOffset - Digest.Length)..]);
 
+    /// <summary>Gets the whole frame.</summary>
+    internal ReadOnlySpan<byte> Frame => _frame;
+
     /// <summary>Returns the relay at one position of the route.</summary>
     public NodeIndex Relay(int position) => new(new WireReader(_frame[(HopOffset + 1 + FixedLength + (2 * position))..]).UInt16());
 
     /// <summary>Returns one listed destination.</summary>
     public NodeIndex Destination(int index) => new(new WireReader(_frame[EntryOffset(index)..]).UInt16());
+
+    /// <summary>Returns the position of a node among the destinations; -1 if it is none.</summary>
+    public int EntryOf(NodeIndex node)
+    {
+        for (var i = 0; i < _destinations; i++)
+            if (Destination(i) == node) return i;
+        return -1;
+    }
 
     /// <summary>Opens a frame of type <see cref="FrameType.Envelope"/>; false if its lengths are inconsistent.</summary>
     public static bool TryOpen(ReadOnlySpan<byte> frame, out Envelope envelope)
@@ -127,15 +156,10 @@ public readonly ref struct Envelope
     public bool IsAuthentic(PairwiseKeys keys, NodeIndex destination)
     {
         ArgumentNullException.ThrowIfNull(keys);
-        for (var i = 0; i < _destinations; i++)
-        {
-            if (Destination(i) != destination) continue;
-            Span<byte> input = stackalloc byte[MaxMacInput];
-            var length = MacInput(_frame, _routeLength, BodyHash, destination, input);
-            return keys.Verify(Source, MacPurpose.Envelope, input[..length], _frame.Slice(EntryOffset(i) + 2, PairwiseKeys.MacLength));
-        }
-
-        return false;
+        if (EntryOf(destination) is not (>= 0 and var entry)) return false;
+        Span<byte> input = stackalloc byte[MaxMacInput];
+        var length = MacInput(_frame, _routeLength, BodyHash, destination, input);
+        return keys.Verify(Source, MacPurpose.Envelope, input[..length], MacOf(entry));
     }
 
     /// <summary>Increments the hop count in a frame that is about to be forwarded.</summary>
@@ -180,6 +204,23 @@ public readonly ref struct Envelope
 
         writer.Digest(bodyHash);
         writer.Bytes(body);
+        return frame;
+    }
+
+    /// <summary>Replaces the kind of the body in a frame.</summary>
+    internal static void SetContent(Span<byte> frame, EnvelopeContent content) => frame[HopOffset + 19] = (byte)content;
+
+    /// <summary>Returns the MAC of one listed destination.</summary>
+    internal ReadOnlySpan<byte> MacOf(int index) => _frame.Slice(EntryOffset(index) + 2, PairwiseKeys.MacLength);
+
+    /// <summary>Returns a frame with the same head, and room for another body that the caller writes. Its MACs are not valid.</summary>
+    internal byte[] WithBody(EnvelopeContent content, in Digest bodyHash, int length)
+    {
+        var frame = GC.AllocateUninitializedArray<byte>(BodyOffset + length);
+        _frame[..BodyOffset].CopyTo(frame);
+        Frames.WriteHeader(frame, frame.Length, (byte)FrameType.Envelope);
+        SetContent(frame, content);
+        bodyHash.Write(frame.AsSpan(BodyOffset - Digest.Length, Digest.Length));
         return frame;
     }
 

@@ -30,14 +30,25 @@ public sealed class EnvelopeReceiver
     /// neighbour that delivered it, because it is the end of the path. The receiver cannot know whether this relay or an earlier one
     /// changed the envelope.
     /// </summary>
-    public bool TryOpen(NodeIndex from, ReadOnlySpan<byte> frame, out Envelope envelope)
+    /// <param name="from">The neighbour.</param>
+    /// <param name="frame">The frame.</param>
+    /// <param name="envelope">The envelope, decrypted if it was sealed.</param>
+    /// <param name="decrypted">The frame that the envelope then refers to; otherwise null.</param>
+    public bool TryOpen(NodeIndex from, ReadOnlySpan<byte> frame, out Envelope envelope, out byte[]? decrypted)
     {
+        decrypted = null;
         if (!Envelope.TryOpen(frame, out envelope)) return Blame(from, PathFault.Malformed);
-        var hops = envelope.RouteLength;
-        var last = hops == 0 ? envelope.Source : envelope.Relay(hops - 1);
-        if (envelope.Hop != hops || last != from || envelope.Source.Value >= _domain.Nodes.Count || envelope.Source == _self)
+        var (hops, source, entry) = (envelope.RouteLength, envelope.Source, envelope.EntryOf(_self));
+        var last = hops == 0 ? source : envelope.Relay(hops - 1);
+        if (envelope.Hop != hops || last != from || source.Value >= _domain.Nodes.Count || source == _self)
             return Blame(from, PathFault.Misrouted);
-        if (!IsForMe(envelope)) return Blame(from, PathFault.Misrouted);
+        if (entry < 0 || _domain[source].Role == NodeRole.Retired) return Blame(from, PathFault.Misrouted);
+        if (envelope.Content == EnvelopeContent.Sealed && _domain.FeatureLevel >= FeatureLevels.Level2)
+        {
+            decrypted = SealedEnvelope.Open(envelope, entry, _keys);
+            if (decrypted is null || !Envelope.TryOpen(decrypted, out envelope)) return Blame(from, PathFault.BadBody);
+        }
+
         if (!envelope.IsAuthentic(_keys, _self)) return Blame(from, PathFault.BadMac);
         if (_guards[envelope.Source.Value].Record(envelope.Session, envelope.Path, envelope.Number) == Freshness.Replayed)
             return Blame(from, PathFault.Replayed);
@@ -49,15 +60,7 @@ public sealed class EnvelopeReceiver
     {
         if (!_blame.TryGetValue((neighbour, fault), out var counter))
         {
-            var reason = fault switch
-            {
-                PathFault.Malformed => "malformed",
-                PathFault.Misrouted => "misrouted",
-                PathFault.BadMac => "bad_mac",
-                PathFault.Replayed => "replayed",
-                PathFault.BadBody => "bad_body",
-                _ => throw new InvariantViolationException($"No name for {fault}."),
-            };
+            var reason = NameOf(fault);
             counter = _counters.Of($"massif_path_faults_total{{neighbour=\"{_domain[neighbour].Id}\",reason=\"{reason}\"}}");
             _blame.Add((neighbour, fault), counter);
         }
@@ -67,15 +70,16 @@ public sealed class EnvelopeReceiver
         return false;
     }
 
-    private bool IsForMe(in Envelope envelope)
+    /// <summary>Returns the name of a fault in metrics and events.</summary>
+    internal static string NameOf(PathFault fault) => fault switch
     {
-        for (var i = 0; i < envelope.DestinationCount; i++)
-        {
-            if (envelope.Destination(i) == _self) return true;
-        }
-
-        return false;
-    }
+        PathFault.Malformed => "malformed",
+        PathFault.Misrouted => "misrouted",
+        PathFault.BadMac => "bad_mac",
+        PathFault.Replayed => "replayed",
+        PathFault.BadBody => "bad_body",
+        _ => throw new InvariantViolationException($"No name for {fault}."),
+    };
 }
 
 /// <summary>The errors of a frame that came over a path.</summary>

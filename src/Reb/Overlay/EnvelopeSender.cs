@@ -16,6 +16,7 @@ public sealed class EnvelopeSender
     private readonly Counters.Counter[] _unsent;
     private readonly NodeIndex[] _group;
     private readonly bool[] _done;
+    private readonly ulong[] _lastNumbers;
 
     /// <summary>Creates a sender. No earlier start of this node may have used the same session number.</summary>
     public EnvelopeSender(NodeIndex self, ulong session, OverlayPaths paths, PairwiseKeys keys, int nodes, Counters counters)
@@ -28,10 +29,14 @@ public sealed class EnvelopeSender
         _unsent = [.. paths.Names.Select(name => counters.Of($"massif_path_unsent_envelopes_total{{path=\"{name}\"}}"))];
         _group = new NodeIndex[nodes];
         _done = new bool[nodes];
+        _lastNumbers = new ulong[nodes];
     }
 
     /// <summary>Gets the paths.</summary>
     public OverlayPaths Paths => _paths;
+
+    /// <summary>Returns the number of the last envelope for a destination.</summary>
+    public ulong LastNumberFor(NodeIndex destination) => _lastNumbers[destination.Value];
 
     /// <summary>Sends a body over one path. Returns whether the first link of every destination accepted it.</summary>
     /// <param name="content">The kind of the body.</param>
@@ -62,7 +67,10 @@ public sealed class EnvelopeSender
 
             var group = GroupOf(route, path, destinations);
             var address = new EnvelopeAddress(_self, _session, ++_numbers[path], content, (byte)path, route);
-            var frame = Envelope.Build(address, group, bodyHash, body, _keys);
+            var frame = _paths.AreEncrypted && !route.IsEmpty // A direct link has TLS from end to end.
+                ? SealedEnvelope.Build(address, group, bodyHash, body, _keys)
+                : Envelope.Build(address, group, bodyHash, body, _keys);
+            foreach (var destination in group) _lastNumbers[destination.Value] = address.Number;
             all &= Post(route, group, frame, path, output);
         }
 

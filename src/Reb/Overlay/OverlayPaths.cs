@@ -3,19 +3,26 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Reb.Overlay;
 
-/// <summary>The paths of one node: up to 2t + 1 node-disjoint routes to each destination, with common numbers (rule P2).</summary>
+/// <summary>The paths of one node: up to 2t + 1 node-disjoint routes to each destination, with common numbers (rule O2).</summary>
 public sealed class OverlayPaths
 {
     private readonly ReadOnlyMemory<NodeIndex>?[][] _routes;
 
     /// <summary>Calculates the routes of a node: those of an edge to the replicas, or those of a replica to the edges.</summary>
-    public OverlayPaths(DomainDescription domain, NodeIndex self, IReadOnlyList<NodeIndex> destinations)
+    /// <param name="domain">The domain.</param>
+    /// <param name="self">This node.</param>
+    /// <param name="destinations">The other ends.</param>
+    /// <param name="prefersRelays">Whether to leave out the direct path if there are enough relays. It costs a frame per replica.</param>
+    public OverlayPaths(DomainDescription domain, NodeIndex self, IReadOnlyList<NodeIndex> destinations, bool prefersRelays = false)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(destinations);
         var needed = (2 * domain.PathFaults) + 1;
         var wanted = Math.Min(needed, ReplayGuard.MaxPaths);
         var links = LinksOf(domain);
+        if (prefersRelays && domain.Relays.Count >= wanted)
+            links.RemoveAll(link => domain.Nodes[link.From].Role != NodeRole.Relay && domain.Nodes[link.To].Role != NodeRole.Relay);
+        AreEncrypted = domain.FeatureLevel >= FeatureLevels.Level2;
         var chosen = destinations.ToDictionary(
             to => to,
             to => PathSelection.Choose(links, self.Value, to.Value, wanted, node => domain.Nodes[node].Role == NodeRole.Relay));
@@ -46,6 +53,9 @@ public sealed class OverlayPaths
     /// Gets whether every destination has 2t + 1 node-disjoint paths. Otherwise fewer than t faulty paths are tolerated.
     /// </summary>
     public bool AllDisjoint { get; }
+
+    /// <summary>Gets whether envelopes that pass a relay are encrypted.</summary>
+    public bool AreEncrypted { get; }
 
     /// <summary>Gets a name for each path: <c>direct</c> or, for example, <c>via relay-0</c>.</summary>
     public IReadOnlyList<string> Names { get; }

@@ -19,9 +19,7 @@ public sealed partial class SourceHost
     /// <summary>Sends a body to all replicas over one path, if any of them can be reached. Each call takes another path.</summary>
     public void SendToReplicas(EnvelopeContent content, ReadOnlySpan<byte> body)
     {
-        if (!_reachable.Contains(true)) return;
-        var replicas = All(ReplicaSet.FirstOf(_domain.Replicas.Count));
-        _sender.Send(content, Digest.Of(body), body, replicas, _backlogPath++ % Paths.Count, _output);
+        if (_reachable.Contains(true)) _sender.SendToAll(content, body);
     }
 
     /// <summary>Asks for a sync of everything that is appended to the disk, and returns its ticket.</summary>

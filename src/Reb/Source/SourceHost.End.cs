@@ -95,6 +95,7 @@ public sealed partial class SourceHost
         (_waitsForPartner, _isOldCopy, _isTwin, _isLeaving, _endOfHold) = (false, false, false, false, null);
         _core = NewCore(_spool.Oldest, _spool.Newest);
         _asked.Clear();
+        _sender.ForgetBatches();
         Array.Clear(_reachable);
         foreach (var batch in batches)
         {

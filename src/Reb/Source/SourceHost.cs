@@ -13,7 +13,7 @@ namespace Massif.Reb.Source;
 /// <summary>
 /// The host around the source core of one stream. It writes batches to the spool, sends them over the paths and releases them.
 /// </summary>
-/// <remarks>The rules of the protocol are in the core. This class only chooses the paths of each attempt.</remarks>
+/// <remarks>The rules of the protocol are in the core, and <see cref="PathSender"/> chooses the paths of each attempt.</remarks>
 public sealed partial class SourceHost
 {
     /// <summary>How far a spool may exceed its limit while the edge keeps reading from urgent senders, in bytes: 32 MiB.</summary>
@@ -27,11 +27,8 @@ public sealed partial class SourceHost
     // Of the present epoch.
     private SourceParts _parts;
     private DomainDescription _domain;
-    private EnvelopeSender _sender;
+    private PathSender _sender;
     private EnvelopeReceiver _receiver;
-    private LinkOutput _output;
-    private bool _copies;
-    private NodeIndex[] _destinations;
     private bool[] _reachable;
     private AgreementWatch _agreement;
     private long[] _credits; // The latest of each replica, capped at the initial credit.
@@ -50,7 +47,7 @@ public sealed partial class SourceHost
     private readonly HoldWatch _hold = new();
     private volatile bool _isHoldingBack;
     private Instant? _backlogDue; // Null while nothing waits.
-    private int _backlogPath;
+    private Instant _now; // Of the current input.
     private volatile string? _trouble;
     private readonly SyncTickets _syncs;
     private readonly ulong _incarnationBeside;
@@ -153,14 +150,18 @@ public sealed partial class SourceHost
     public bool IsHoldingBack => _isHoldingBack;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
-    public Instant? NextDeadline =>
-        Instant.Earlier(Instant.Earlier(_check?.Due, _backlogDue), Instant.Earlier(_core.NextDeadline, _agreement.NextDeadline));
+    public Instant? NextDeadline => Instant.Earlier(
+        Instant.Earlier(Instant.Earlier(_check?.Due, _backlogDue), Instant.Earlier(_core.NextDeadline, _agreement.NextDeadline)),
+        _sender.NextDeadline);
 
     /// <summary>Gets the syncs of the disk, which all spools on it share.</summary>
     internal SyncTickets Syncs => _syncs;
 
     /// <summary>Returns the highest seq that a replica has reported as delivered and durable.</summary>
     public ulong DurableAt(ReplicaId replica) => _core.DurableAt(replica);
+
+    /// <summary>Returns the next change of mode or fault of a path; null if there is none.</summary>
+    public PathEvent? TakePathEvent() => _sender.Events.Take();
 
     /// <summary>Adds the memory limits of the source.</summary>
     public void AddTo(MemoryBound bound)
@@ -245,19 +246,24 @@ public sealed partial class SourceHost
             return;
         }
 
-        if (!_receiver.TryOpen(from, frame, out var envelope)) return;
-        var isProbe = IsProbe(envelope);
-        if (!(isProbe || envelope.Content is EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer)
-            || Digest.Of(envelope.Body) != envelope.BodyHash
-            || _domain.ReplicaOf(envelope.Source) is not { } replica)
+        _now = now.Now;
+        if (!_receiver.TryOpen(from, frame, out var envelope, out _)) return;
+        if (!IsExpected(envelope) || Digest.Of(envelope.Body) != envelope.BodyHash || _domain.ReplicaOf(envelope.Source) is not { } replica)
         {
             _receiver.Blame(from, PathFault.BadBody);
             return;
         }
 
-        if (isProbe)
+        if (envelope.Content == EnvelopeContent.Receipt)
         {
-            RespondToProbe(envelope);
+            _sender.OnReceipt(replica, envelope, now.Now);
+            return;
+        }
+
+        if (envelope.Content == EnvelopeContent.Probe)
+        {
+            // It shows a replica without a direct link that this edge is running (T16). All streams see it, and the first one responds.
+            if (IsFirstStream) _sender.SendOverAll(EnvelopeContent.ProbeResponse, envelope.Body, replica);
             return;
         }
 
@@ -296,9 +302,10 @@ public sealed partial class SourceHost
     /// <summary>The link to a neighbour came up or went down.</summary>
     public void OnLinkChange(in ClockReading now)
     {
+        _sender.OnLinkChange(_now = now.Now);
         for (byte i = 0; i < _reachable.Length; i++)
         {
-            var reachable = HasPathTo(_domain.NodeOf(new(i)));
+            var reachable = _sender.HasPathTo(new(i));
             if (reachable == _reachable[i]) continue;
             _reachable[i] = reachable;
             _core.OnReplicaReachable(new(i), reachable, now.Now, _effects);
@@ -310,6 +317,7 @@ public sealed partial class SourceHost
     /// <summary>The disk finished a sync. The batches that it covers may be sent (R0).</summary>
     public void OnSynced(long ticket, in ClockReading now)
     {
+        _now = now.Now;
         var newest = _spool.OnSynced(ticket);
         for (var seq = _core.Newest + 1; seq <= newest; seq++)
         {
@@ -324,9 +332,20 @@ public sealed partial class SourceHost
     /// <summary>Processes expired deadlines.</summary>
     public void OnDeadline(in ClockReading now)
     {
-        _core.OnDeadline(now.Now, _effects);
+        _sender.OnDeadline(now);
+        _core.OnDeadline(_now = now.Now, _effects);
         CarryOut();
     }
+
+    private bool IsFirstStream => !_isCopy && _parts.Beside is null;
+
+    private bool IsExpected(in Envelope envelope) => envelope.Content switch
+    {
+        EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer => true,
+        EnvelopeContent.Probe => FeatureLevel >= FeatureLevels.Level2 && envelope.Body.Length == sizeof(ulong),
+        EnvelopeContent.Receipt => FeatureLevel >= FeatureLevels.Level2,
+        _ => false,
+    };
 
     private Spool OpenSpool(ulong above, ulong moved, in ClockReading now) => new(
         _parts.Disk,
@@ -335,19 +354,18 @@ public sealed partial class SourceHost
         new(above, Math.Max((ulong)now.WallNanoseconds, _incarnationBeside + 1), _syncs, moved, _parts.Machine),
         _parts.Counters);
 
-    [MemberNotNull(nameof(_parts), nameof(_domain), nameof(_sender), nameof(_receiver), nameof(_output))]
-    [MemberNotNull(nameof(_destinations), nameof(_reachable), nameof(_agreement), nameof(_credits))]
+    [MemberNotNull(nameof(_parts), nameof(_domain), nameof(_sender), nameof(_receiver))]
+    [MemberNotNull(nameof(_reachable), nameof(_agreement), nameof(_credits))]
     private void Join(SourceParts parts, in ClockReading now)
     {
         (_parts, _domain) = (parts, parts.Domain);
-        var replicas = _domain.Replicas.Select(replica => replica.Index).ToArray();
-        _copies = _domain.Channels[parts.Channel].Paths == ChannelPaths.Copies;
-        var paths = new OverlayPaths(_domain, parts.Self, replicas);
-        _sender = new(parts.Self, parts.NextNonce(), paths, parts.Keys, _domain.Nodes.Count, parts.Counters);
-        _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters);
-        _output = new(parts.Links);
-        _destinations = new NodeIndex[replicas.Length];
-        _reachable = new bool[replicas.Length];
+        var (replicas, isFirst) = (_domain.Replicas, _sender is null ? IsFirstStream : _receiver!.Blamed is not null);
+        var sender = _sender = new(parts, MessageToResend) { Reports = !_isCopy };
+        _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters)
+        {
+            Blamed = isFirst ? (neighbour, fault) => sender.Events.AddInvalid(neighbour, fault, _now) : null,
+        };
+        _reachable = new bool[replicas.Count];
         _agreement = new(_domain.Quorums, _domain.Protocol.StatusIntervalMilliseconds, now.Now);
         // A paired edge recreates the source of a stalled copy every few seconds, which must not renew the initial credit.
         _credits = _isCopy && parts.Beside is { } own ? [.. own._credits] : [.. replicas.Select(_ => ArchiveCredit.Initial)];
@@ -381,16 +399,6 @@ public sealed partial class SourceHost
         _parts.Keys.Mac(_domain.NodeOf(replica), MacPurpose.Initial, bytes, mac);
     }
 
-    private bool HasPathTo(NodeIndex replica)
-    {
-        for (var path = 0; path < Paths.Count; path++)
-        {
-            if (Paths.FirstHop(path, replica) is { } hop && _parts.Links.IsUp(hop)) return true;
-        }
-
-        return false;
-    }
-
     private void CarryOut()
     {
         foreach (ref readonly var effect in _effects.Items)
@@ -414,16 +422,13 @@ public sealed partial class SourceHost
     private void SendInitial(in SourceEffect effect)
     {
         if (effect.Attempt > 0) _repeats.Add(effect.To.Count);
-        var message = Message(effect.Seq);
-        var prefix = InitialMessage.PrefixLength(_domain.Replicas.Count);
-        var bodyHash = Digest.Of(message.Span[..prefix]);
-        for (var i = 0; i < Paths.Count; i++)
-        {
-            var path = (effect.Attempt + i) % Paths.Count;
-            var destinations = _copies ? All(effect.To) : ThoseWhosePathIs(path, i, effect);
-            if (!destinations.IsEmpty)
-                _sender.Send(EnvelopeContent.Initial, bodyHash, message.Span, destinations, path, _output);
-        }
+        _sender.SendInitial(effect, Message(effect.Seq).Span, _now);
+    }
+
+    private ReadOnlyMemory<byte>? MessageToResend(ulong seq)
+    {
+        if (_core.SpoolLost || seq < _spool.Oldest || seq <= Released) return null;
+        return Message(seq);
     }
 
     /// <summary>Returns the INITIAL of a batch. One from an earlier epoch gets a new header and new MACs; its payload stays.</summary>
@@ -436,45 +441,5 @@ public sealed partial class SourceHost
         if (message.Header.Instance.Epoch == _domain.Epoch) return stored;
         var header = message.Header with { Channel = _parts.Channel, Instance = message.Header.Instance with { Epoch = _domain.Epoch } };
         return InitialMessage.Build(header, _domain.Replicas.Count, message.Payload, MacFor);
-    }
-
-    private ReadOnlySpan<NodeIndex> All(ReplicaSet replicas)
-    {
-        var count = 0;
-        foreach (var replica in replicas) _destinations[count++] = _domain.NodeOf(replica);
-        return _destinations.AsSpan(0, count);
-    }
-
-    /// <summary>
-    /// Returns the destinations for a path. Each replica gets the first path whose first link is up, beginning with that of the
-    /// attempt.
-    /// </summary>
-    private ReadOnlySpan<NodeIndex> ThoseWhosePathIs(int path, int turn, in SourceEffect effect)
-    {
-        var count = 0;
-        foreach (var replica in effect.To)
-        {
-            var node = _domain.NodeOf(replica);
-            if (IsUp(path, node) && !AnyUpBefore(turn, effect.Attempt, node)) _destinations[count++] = node;
-        }
-
-        return _destinations.AsSpan(0, count);
-    }
-
-    private bool AnyUpBefore(int turn, int attempt, NodeIndex node)
-    {
-        for (var i = 0; i < turn; i++)
-        {
-            if (IsUp((attempt + i) % Paths.Count, node)) return true;
-        }
-
-        return false;
-    }
-
-    private bool IsUp(int path, NodeIndex node) => Paths.FirstHop(path, node) is { } hop && _parts.Links.IsUp(hop);
-
-    private sealed class LinkOutput(ILinks links) : IFrameOutput
-    {
-        public bool TrySend(NodeIndex to, ReadOnlyMemory<byte> frame) => links.TrySend(to, frame);
     }
 }

@@ -45,6 +45,9 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
         where TRequest : class
         where TResponse : class => visitor.Channels is [] ? null : await Cores.QueryAsync(endpoint, request, cancel);
 
+    /// <inheritdoc cref="VotingClient.GetPathsAsync"/>
+    public Task<DomainPaths> GetPathsAsync(CancellationToken cancel) => Task.Run(() => Cores.GetPathsAsync(cancel), cancel);
+
     /// <summary>Searches in the events that the replicas keep.</summary>
     public Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
     {

@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Reb.Overlay;
 
 namespace Massif.Integration.Tests.BadDays;
@@ -12,7 +13,7 @@ public sealed class BadRelayTests
     [Fact]
     public async Task A_relay_that_misroutes_corrupts_replays_delays_or_drops_loses_nothing_and_is_blamed()
     {
-        await using var domain = new LiveDomain(options => options with { Demo = true });
+        await using var domain = new LiveDomain(options => options with { Demo = true, Paths = ChannelPaths.Copies });
         await domain.StartHereAsync([.. domain.Cores, "relay2", "edge1"]);
         foreach (var (kind, reason) in new[]
         {

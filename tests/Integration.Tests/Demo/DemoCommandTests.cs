@@ -44,6 +44,7 @@ public sealed partial class DemoCommandTests : IDisposable
         Assert.Equal(["kill", "misbehave", "restart"], faults.Select(fault => fault.GetProperty("kind").GetString()));
         Assert.Equal(faults[0].GetProperty("node").GetString(), faults[2].GetProperty("node").GetString());
         Assert.Equal(ExpectedAlarms(samples), AlarmsOf(json));
+        Assert.Matches(@"(?s)FAULT relay\d begins.*mode of the edge: paranoid.*mode of the edge: calm", result.Error);
         Assert.Equal(
             ["192.0.2.66", "198.51.100.66", "198.51.100.67", "198.51.100.68", "198.51.100.69"], // The attackers, and nobody else.
             json.GetProperty("blocked").EnumerateArray().Select(block => block.GetProperty("address").GetString()).Order());

@@ -203,6 +203,9 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
         lock (_store) return Lie(Status());
     }
 
+    public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) => Task.FromResult(new PathsResponse(
+        2, ["edge1"], [new("edge1", 0, "bulk", 1, 5, [new("core1", "relay1", false, true, true, false, 900, 0, 0, 1)])]));
+
     public async Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel)
     {
         await Silence.WaitAsync(cancel);

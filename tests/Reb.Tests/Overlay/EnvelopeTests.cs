@@ -170,24 +170,24 @@ public sealed class EnvelopeTests : IDisposable
     {
         var receiver = Receiver(0, out var faults);
         var direct = Make([HostWorld.Core(0)]);
-        Assert.False(receiver.TryOpen(HostWorld.Relay1, direct, out _)); // Claims to come directly from the edge.
-        Assert.False(receiver.TryOpen(HostWorld.Edge, Make([HostWorld.Core(1)]), out _)); // For another node.
+        Assert.False(receiver.TryOpen(HostWorld.Relay1, direct, out _, out _)); // Claims to come directly from the edge.
+        Assert.False(receiver.TryOpen(HostWorld.Edge, Make([HostWorld.Core(1)]), out _, out _)); // For another node.
         var viaRelay = Make([HostWorld.Core(0)], HostWorld.Relay1);
-        Assert.False(receiver.TryOpen(HostWorld.Relay1, viaRelay, out _)); // The hop count was not incremented.
+        Assert.False(receiver.TryOpen(HostWorld.Relay1, viaRelay, out _, out _)); // The hop count was not incremented.
         viaRelay[Frames.HeaderLength] = 1;
-        Assert.False(receiver.TryOpen(Relay2, viaRelay, out _));
+        Assert.False(receiver.TryOpen(Relay2, viaRelay, out _, out _));
         var unknown = (byte[])direct.Clone();
         (unknown[Frames.HeaderLength + 1], unknown[Frames.HeaderLength + 2]) = (200, 0);
-        Assert.False(receiver.TryOpen(Relay2, unknown, out _));
+        Assert.False(receiver.TryOpen(Relay2, unknown, out _, out _));
         Assert.All(faults, fault => Assert.Equal(PathFault.Misrouted, fault.Fault));
         Assert.Equal([HostWorld.Relay1, HostWorld.Edge, HostWorld.Relay1, Relay2, Relay2], faults.Select(f => f.From));
 
         faults.Clear();
-        Assert.True(receiver.TryOpen(HostWorld.Relay1, viaRelay, out _));
-        Assert.False(receiver.TryOpen(HostWorld.Relay1, viaRelay, out _));
-        Assert.False(receiver.TryOpen(HostWorld.Relay1, viaRelay.AsSpan(0, 40), out _));
+        Assert.True(receiver.TryOpen(HostWorld.Relay1, viaRelay, out _, out _));
+        Assert.False(receiver.TryOpen(HostWorld.Relay1, viaRelay, out _, out _));
+        Assert.False(receiver.TryOpen(HostWorld.Relay1, viaRelay.AsSpan(0, 40), out _, out _));
         direct[Frames.HeaderLength + 3] ^= 1;
-        Assert.False(receiver.TryOpen(HostWorld.Edge, direct, out _));
+        Assert.False(receiver.TryOpen(HostWorld.Edge, direct, out _, out _));
         Assert.Equal([PathFault.Replayed, PathFault.Malformed, PathFault.BadMac], faults.Select(f => f.Fault));
     }
 

@@ -1,0 +1,172 @@
+namespace Massif.Reb.Protocol;
+
+/// <summary>The paths to one replica, and whether a source uses one or all of them (O3 to O5).</summary>
+/// <remarks>
+/// When a receipt is overdue, the source uses all paths at once, but changes its mode only when the suspicion is confirmed. A pause of the
+/// replica or of the source itself delays every path, and is no reason to stay paranoid.
+/// </remarks>
+internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathOptions options)
+{
+    /// <summary>The receipts without a loss that a path needs before the source becomes calm again (O5).</summary>
+    public const int CleanNeeded = 64;
+
+    private const long Ms = 1_000_000;
+    private const long Silence = 250 * Ms, Margin = 50 * Ms, Lead = 150 * Ms, SilentAfter = 2_000 * Ms, LostAfter = 5_000 * Ms;
+    private const long HoldMin = 10_000 * Ms, HoldMax = 600_000 * Ms, Reconnecting = 3_000 * Ms;
+
+    private readonly long _deadline = options.DeadlineMs * Ms;
+    private (Instant Since, Instant? OvertakenAt)? _suspicion;
+    private Instant? _paranoidUntil; // Null while calm, and before the first choice.
+    private Instant? _calmSince;
+    private Instant? _excusedUntil;
+    private long _hold = HoldMin;
+    private bool _isDirectUp;
+
+    public PathStatistics[] Paths { get; } = [.. Enumerable.Range(0, network.Count).Select(_ => new PathStatistics())];
+
+    /// <summary>Gets the one path in use; null while paranoid.</summary>
+    public int? Path { get; private set; }
+
+    public bool UsesAllPaths => Path is null || _suspicion is not null;
+
+    /// <summary>Gets whether only further receipts can make it calm, so that probes should be frequent.</summary>
+    public bool WantsReceipts => _paranoidUntil is not null
+        && Paths.Any(path => path.IsWorking) && !Paths.Any(path => path.Clean >= CleanNeeded);
+
+    public Instant? NextDeadline
+    {
+        get
+        {
+            var next = _suspicion is { } suspicion ? ConfirmedAt(suspicion) : OverdueAt();
+            foreach (var path in Paths)
+                if (path.Pending.Count > 0) next = Instant.Earlier(next, Plus(path.Pending[0].At, LostAfter));
+            return next;
+        }
+    }
+
+    /// <summary>Returns whether a path costs more than another one that is up.</summary>
+    public bool IsMetered(int path)
+    {
+        for (var other = 0; other < Paths.Length; other++)
+            if (network.IsUp(other, replica) && network.CostOf(other, replica) < network.CostOf(path, replica)) return true;
+        return false;
+    }
+
+    /// <summary>Returns whether it was the receipt of a probe, after which <see cref="Choose"/> is due.</summary>
+    public bool OnReceipt(int path, ulong number, Instant now)
+    {
+        if (Paths[path].OnReceipt(number, now) is not { } sent) return false;
+        if (_suspicion is var (since, overtakenAt))
+        {
+            if (Paths[Path!.Value].Pending is not [var oldest, ..] || oldest.At >= since) _suspicion = null;
+            else if (path != Path && sent.At >= oldest.At) _suspicion = (since, overtakenAt ?? now);
+        }
+
+        return sent.Seq == 0;
+    }
+
+    public void OnLinkChange(Instant now)
+    {
+        // After a replica has restarted, the relays may reconnect later than the source.
+        var isDirectUp = Enumerable.Range(0, Paths.Length).Any(path => !network.IsRelayed(path) && network.IsUp(path, replica));
+        if (isDirectUp != _isDirectUp && Paths.Any(path => path.RoundTrip is not null)) _excusedUntil = Plus(now, Reconnecting);
+        _isDirectUp = isDirectUp;
+        for (var path = 0; path < Paths.Length; path++)
+        {
+            if (network.IsUp(path, replica)) continue;
+            if (path == Path) BecomeParanoid(PathNews.LinkDown, now);
+            else Paths[path].GiveUp(now);
+            Paths[path].IsWorking = false;
+        }
+    }
+
+    /// <summary>Returns true if a receipt has just become overdue, so that the other paths must be used (O4).</summary>
+    public bool OnDeadline(Instant now)
+    {
+        if (_suspicion is { } suspicion && now >= ConfirmedAt(suspicion))
+        {
+            var (path, isOvertaken) = (Path!.Value, suspicion.OvertakenAt is not null);
+            BecomeParanoid(isOvertaken ? PathNews.Overtaken : PathNews.Silent, now);
+            if (isOvertaken) Blame(path, Paths[path].GiveUp(suspicion.Since), now);
+        }
+
+        var isOverdue = _suspicion is null && now >= OverdueAt();
+        if (isOverdue) _suspicion = (now, null);
+        for (var path = 0; path < Paths.Length; path++)
+        {
+            if (Paths[path].Pending is [var oldest, ..] && now >= Plus(oldest.At, LostAfter) && !(isOverdue && path == Path))
+                Blame(path, Paths[path].GiveUp(Plus(now, -LostAfter)), now);
+        }
+
+        return isOverdue;
+    }
+
+    /// <summary>Takes the best usable path, if the source is calm or may become so (O3, O5).</summary>
+    /// <param name="best">Returns the best of some paths.</param>
+    /// <param name="now">The time.</param>
+    public void Choose(Func<List<int>, int> best, Instant now)
+    {
+        if (!options.IsAdaptive || _suspicion is not null || now < _paranoidUntil) return;
+        var usable = Enumerable.Range(0, Paths.Length).Where(path => IsUsable(path, now)).ToList();
+        if (usable.Count == 0)
+        {
+            if (Path is not null) BecomeParanoid(PathNews.TooSlow, now);
+            return;
+        }
+
+        if (_paranoidUntil is not null && !usable.Exists(path => Paths[path].Clean >= CleanNeeded)) return;
+        var chosen = best(usable);
+        Path = chosen;
+        if (_paranoidUntil is null) return;
+        (_paranoidUntil, _calmSince) = (null, now);
+        network.Report(replica, chosen, PathNews.Calm);
+    }
+
+    private static Instant Plus(Instant time, long nanoseconds) => new(time.Nanoseconds + nanoseconds);
+
+    private static Instant ConfirmedAt((Instant Since, Instant? OvertakenAt) suspicion) =>
+        suspicion.OvertakenAt is { } at ? Plus(at, Lead) : Plus(suspicion.Since, SilentAfter);
+
+    private bool IsUsable(int path, Instant now) => Paths[path].IsWorking && network.IsUp(path, replica)
+        && !(now < Paths[path].BlamedUntil) && Paths[path].Floor < TimeFor(path);
+
+    /// <summary>Returns how long a receipt on a path may take, so that the others can still meet the deadline.</summary>
+    private long TimeFor(int path)
+    {
+        long others = 0;
+        for (var other = 0; other < Paths.Length; other++)
+        {
+            // A path that cannot meet the deadline at all is no fallback. One slow receipt must not use up all the time.
+            if (other != path && Paths[other] is { IsWorking: true } fallback && fallback.Floor < _deadline)
+                others = Math.Max(others, Math.Max(fallback.Floor, Math.Min(fallback.Peak, _deadline / 2)));
+        }
+
+        return _deadline - others - Margin;
+    }
+
+    /// <summary>While receipts arrive in order, a delay is a queue and no loss, and only the deadline limits the wait.</summary>
+    private Instant? OverdueAt()
+    {
+        if (Path is not { } path || Paths[path] is not { Pending: [var oldest, ..] } used) return null;
+        var quietSince = oldest.At > used.ProgressAt ? oldest.At : used.ProgressAt;
+        return Instant.Earlier(Plus(quietSince, used.Floor + Silence), Plus(oldest.At, TimeFor(path)));
+    }
+
+    private void BecomeParanoid(PathNews reason, Instant now)
+    {
+        network.Report(replica, Path!.Value, reason);
+        _hold = _calmSince is { } since && now < Plus(since, HoldMax) ? Math.Min(2 * _hold, HoldMax) : HoldMin;
+        (Path, _suspicion, _paranoidUntil) = (null, null, Plus(now, _hold));
+        foreach (var path in Paths) path.Clean = 0;
+    }
+
+    private void Blame(int path, List<SentEnvelope> lost, Instant now)
+    {
+        var suspect = Paths[path];
+        bool IsFault(SentEnvelope sent) => sent.WasWorking && !(sent.At < _excusedUntil)
+            && Paths.Any(other => other != suspect && other.AnsweredUpTo >= sent.At);
+        if (now < suspect.BlamedUntil || !network.IsUp(path, replica) || !lost.Exists(IsFault)) return;
+        suspect.BlamedUntil = Plus(now, Math.Min(HoldMin << Math.Min(++suspect.Faults, 10), HoldMax));
+        network.Report(replica, path, PathNews.Blamed);
+    }
+}

@@ -1,0 +1,170 @@
+namespace Massif.Reb.Protocol;
+
+/// <summary>The settings of a <see cref="PathChooser"/>.</summary>
+/// <param name="IsAdaptive">Whether it chooses paths. Otherwise it only measures them.</param>
+/// <param name="DeadlineMs">The time in which a batch should reach a replica, in milliseconds.</param>
+/// <param name="Rotation">Decides between equally good relays, so that the sources do not all use the same one.</param>
+public sealed record PathOptions(bool IsAdaptive, int DeadlineMs, int Rotation);
+
+/// <summary>Measures the paths of one stream with probes and receipts, and decides which ones carry a batch (O1, O3 to O6).</summary>
+/// <remarks>It believes only its own measurements. Delivery never depends on it: a batch that a replica still lacks is repeated (R9).</remarks>
+public sealed class PathChooser
+{
+    private const int ProbeMs = 1_000, FrequentProbeMs = 150, MeteredProbeMs = 10_000;
+
+    private readonly IPathNetwork _network;
+    private readonly PathOptions _options;
+    private readonly Quorums _quorums;
+    private readonly Destination[] _destinations;
+    private readonly (Instant? Due, ReplicaSet Reachable)[] _probes;
+
+    /// <summary>Creates one that is paranoid until it has measured a usable path.</summary>
+    public PathChooser(IPathNetwork network, Quorums quorums, PathOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(network);
+        ArgumentNullException.ThrowIfNull(options);
+        (_network, _quorums, _options) = (network, quorums, options with { IsAdaptive = options.IsAdaptive && network.Count > 1 });
+        _destinations = [.. Enumerable.Range(0, quorums.Replicas).Select(i => new Destination(new((byte)i), network, _options))];
+        _probes = new (Instant?, ReplicaSet)[network.Count];
+    }
+
+    /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
+    public Instant? NextDeadline
+    {
+        get
+        {
+            Instant? next = null;
+            foreach (var (due, _) in _probes) next = Instant.Earlier(next, due);
+            foreach (var destination in _destinations) next = Instant.Earlier(next, destination.NextDeadline);
+            return next;
+        }
+    }
+
+    /// <summary>Returns the measurements of a path.</summary>
+    public PathStatistics StatisticsOf(int path, ReplicaId replica) => _destinations[replica.Index].Paths[path];
+
+    /// <summary>Returns whether the source is calm towards a replica.</summary>
+    public bool IsCalm(ReplicaId replica) => _destinations[replica.Index].Path is not null;
+
+    /// <summary>Returns the replicas that get a batch over a path.</summary>
+    /// <param name="path">The path.</param>
+    /// <param name="to">The replicas that need the batch.</param>
+    /// <param name="attempt">0 for the first transmission. From the second repetition on, a batch takes all paths.</param>
+    public ReplicaSet Over(int path, ReplicaSet to, int attempt)
+    {
+        var (chosen, troubled) = (default(ReplicaSet), 0);
+        for (byte i = 0; i < _destinations.Length; i++)
+            if (_destinations[i].UsesAllPaths || (attempt > 1 && to.Contains(new(i)))) troubled++;
+        foreach (var replica in to)
+        {
+            var destination = _destinations[replica.Index];
+
+            // f replicas can withhold receipts as they like, and the others do not need them (O6).
+            var isWorthIt = troubled > _quorums.Faults || !destination.IsMetered(path);
+            if (_network.IsUp(path, replica) && (destination.Path == path || ((destination.UsesAllPaths || attempt > 1) && isWorthIt)))
+                chosen = chosen.With(replica);
+        }
+
+        return chosen;
+    }
+
+    /// <summary>Records an envelope that the replica answers with a receipt.</summary>
+    /// <param name="path">The path.</param>
+    /// <param name="to">The replica.</param>
+    /// <param name="number">The number of the envelope.</param>
+    /// <param name="seq">Its batch; 0 for a probe.</param>
+    /// <param name="now">The time.</param>
+    public void OnSent(int path, ReplicaId to, ulong number, ulong seq, Instant now) => StatisticsOf(path, to).OnSent(number, seq, now);
+
+    /// <summary>Processes an authentic receipt.</summary>
+    public void OnReceipt(int path, ReplicaId from, ulong number, Instant now)
+    {
+        if (path < _probes.Length && _destinations[from.Index].OnReceipt(path, number, now)) Choose(from, now);
+    }
+
+    /// <summary>Stops waiting for batches, because their numbers are about to be used again.</summary>
+    public void ForgetBatches()
+    {
+        foreach (var path in _destinations.SelectMany(destination => destination.Paths)) path.ForgetBatches();
+    }
+
+    /// <summary>A link came up or went down.</summary>
+    public void OnLinkChange(Instant now)
+    {
+        var inUse = Array.ConvertAll(_destinations, destination => destination.Path);
+        foreach (var destination in _destinations) destination.OnLinkChange(now);
+        for (var path = 0; path < _probes.Length; path++)
+        {
+            var reachable = Where(replica => _network.IsUp(path, replica));
+            var isNew = (reachable.Bits & ~_probes[path].Reachable.Bits) != 0;
+            _probes[path] = (isNew ? now : reachable.IsEmpty ? null : _probes[path].Due, reachable);
+        }
+
+        UseOtherPaths(Where(replica => inUse[replica.Index] != _destinations[replica.Index].Path), inUse);
+    }
+
+    /// <summary>Sends probes, and handles overdue receipts. Late and early calls are harmless.</summary>
+    public void OnDeadline(Instant now)
+    {
+        var overdue = default(ReplicaSet);
+        for (byte i = 0; i < _destinations.Length; i++)
+            if (_destinations[i].OnDeadline(now)) overdue = overdue.With(new(i));
+        if (!overdue.IsEmpty) UseOtherPaths(overdue, Array.ConvertAll(_destinations, destination => destination.Path));
+        for (var path = 0; path < _probes.Length; path++)
+            if (now >= _probes[path].Due) Probe(path, now);
+    }
+
+    private void Probe(int path, Instant now)
+    {
+        var reachable = _probes[path].Reachable;
+        _network.SendProbe(path, reachable);
+        var pause = Where(replica => _destinations[replica.Index].IsMetered(path)) == reachable ? MeteredProbeMs
+            : _destinations.Any(destination => destination.WantsReceipts) ? FrequentProbeMs
+            : ProbeMs;
+        _probes[path].Due = now.PlusMilliseconds(pause);
+    }
+
+    /// <summary>Sends what is pending on the paths that were in use over all others, or a probe if nothing is (O4).</summary>
+    private void UseOtherPaths(ReplicaSet replicas, int?[] inUse)
+    {
+        var batches = new SortedDictionary<ulong, ReplicaSet> { [0] = replicas };
+        foreach (var replica in replicas)
+        {
+            foreach (var sent in StatisticsOf(inUse[replica.Index]!.Value, replica).Pending)
+                batches[sent.Seq] = batches.GetValueOrDefault(sent.Seq).With(replica);
+        }
+
+        foreach (var (seq, lacking) in batches)
+        {
+            for (var path = 0; path < _probes.Length; path++)
+            {
+                var to = Over(path, Where(replica => lacking.Contains(replica) && inUse[replica.Index] != path), attempt: 0);
+                if (to.IsEmpty) continue;
+                if (seq == 0) _network.SendProbe(path, to);
+                else _network.Resend(seq, path, to);
+            }
+        }
+    }
+
+    /// <summary>The best path has the fewest uplink bytes. Among equal relays, it is the one that serves most other replicas.</summary>
+    private void Choose(ReplicaId replica, Instant now)
+    {
+        var own = _destinations[replica.Index];
+        own.Choose(usable => usable.MinBy(Rank), now);
+
+        (long, bool, int, bool, int) Rank(int path) => (
+            (long)_network.CostOf(path, replica) * (_network.IsRelayed(path) ? 1 : _quorums.Replicas),
+            _network.IsRelayed(path),
+            -_destinations.Count(other => other != own && other.Path == path),
+            own.Path != path,
+            (path + _options.Rotation) % _probes.Length);
+    }
+
+    private ReplicaSet Where(Func<ReplicaId, bool> holds)
+    {
+        var replicas = default(ReplicaSet);
+        for (byte i = 0; i < _destinations.Length; i++)
+            if (holds(new(i))) replicas = replicas.With(new(i));
+        return replicas;
+    }
+}

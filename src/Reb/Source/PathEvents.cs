@@ -1,0 +1,84 @@
+using Massif.Domain;
+using Massif.Reb.Overlay;
+using Massif.Reb.Protocol;
+using Massif.Telemetry;
+
+namespace Massif.Reb.Source;
+
+/// <summary>A change of mode, or a fault of a path.</summary>
+/// <param name="Mode"><c>calm</c> or <c>paranoid</c>; null for a fault.</param>
+/// <param name="Reason">The reason as one word.</param>
+/// <param name="Path">The name of the path.</param>
+/// <param name="Cores">The IDs of the cores, separated by commas; empty if they are unknown.</param>
+/// <param name="Message">A sentence for people.</param>
+public sealed record PathEvent(string? Mode, string Reason, string Path, string Cores, string Message);
+
+/// <summary>Words the news about the paths of one stream. Equal news about several cores becomes one event.</summary>
+internal sealed class PathEvents(DomainDescription domain, OverlayPaths paths, StreamClass stream, Counters counters)
+{
+    private const int InvalidPauseMs = 60_000;
+
+    private readonly List<(int Path, PathNews News, ReplicaSet Replicas)> _news = []; // At most one for each path and kind.
+    private readonly Dictionary<NodeIndex, (Instant At, PathFault? Unreported)> _invalid = [];
+    private int _unreported;
+
+    /// <summary>Adds news.</summary>
+    public void Add(ReplicaId replica, int path, PathNews news)
+    {
+        var index = _news.FindIndex(known => known.Path == path && known.News == news);
+        if (index < 0) _news.Add((path, news, ReplicaSet.Of(replica)));
+        else _news[index] = (path, news, _news[index].Replicas.With(replica));
+        counters.Of($"massif_path_events_total{{path=\"{paths.Names[path]}\",reason=\"{ReasonOf(news)}\"}}").Add();
+    }
+
+    /// <summary>Adds an invalid envelope. A neighbour is named at most once a minute; the metrics count every one.</summary>
+    public void AddInvalid(NodeIndex neighbour, PathFault fault, Instant now)
+    {
+        if (_invalid.TryGetValue(neighbour, out var last) && (last.Unreported is not null || now < last.At.PlusMilliseconds(InvalidPauseMs)))
+            return;
+        _invalid[neighbour] = (now, fault);
+        _unreported++;
+    }
+
+    /// <summary>Returns the next event; null if there is none.</summary>
+    public PathEvent? Take()
+    {
+        if (_news is not [var (path, news, replicas), ..]) return _unreported > 0 ? TakeInvalid() : null;
+        _news.RemoveAt(0);
+        var ids = domain.Replicas.Where((_, i) => replicas.Contains(new((byte)i))).Select(core => core.Id).ToList();
+        var (name, cores, kind) = (paths.Names[path], string.Join(", ", ids), stream == StreamClass.Bulk ? "bulk" : "urgent");
+        var way = name == "direct" ? "the direct path" : $"the path {name}";
+        var paranoid = $"paranoid: {kind} events take all paths to {cores}, because ";
+        var message = news switch
+        {
+            PathNews.Calm => $"calm: {kind} events take only {way} to {cores}",
+            PathNews.Overtaken => $"{paranoid}{way} did not deliver in time",
+            PathNews.Silent => $"{paranoid}no path returns a receipt",
+            PathNews.LinkDown => $"{paranoid}{way} lost its link",
+            PathNews.TooSlow => $"{paranoid}no single path leaves enough of the {domain.DeadlineOf(stream)} ms deadline for a retry",
+            _ => $"{way} to {cores} lost or delayed envelopes while another path delivered",
+        };
+        var mode = news == PathNews.Blamed ? null : news == PathNews.Calm ? "calm" : "paranoid";
+        return new(mode, ReasonOf(news), name, string.Join(',', ids), message);
+    }
+
+    private static string ReasonOf(PathNews news) => news switch
+    {
+        PathNews.Calm => "recovered",
+        PathNews.Overtaken => "overtaken",
+        PathNews.Silent => "no_receipt",
+        PathNews.LinkDown => "link_down",
+        PathNews.TooSlow => "deadline",
+        _ => "lost",
+    };
+
+    private PathEvent TakeInvalid()
+    {
+        var (neighbour, (at, fault)) = _invalid.First(one => one.Value.Unreported is not null);
+        _invalid[neighbour] = (at, null);
+        _unreported--;
+        var (node, reason) = (domain[neighbour], EnvelopeReceiver.NameOf(fault!.Value));
+        var path = node.Role == NodeRole.Relay ? $"via {node.Id}" : "direct";
+        return new(null, reason, path, node.Role == NodeRole.Core ? node.Id : "", $"{node.Id} delivered an invalid envelope ({reason})");
+    }
+}
