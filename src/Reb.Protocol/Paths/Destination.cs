@@ -131,17 +131,20 @@ internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathO
         && !(now < Paths[path].BlamedUntil) && Paths[path].Floor < TimeFor(path);
 
     /// <summary>Returns how long a receipt on a path may take, so that the others can still meet the deadline.</summary>
+    /// <remarks>If it fails, at most t - 1 others are faulty too. So the t fastest count, and a slow relay cannot force paranoia.</remarks>
     private long TimeFor(int path)
     {
-        long others = 0;
+        Span<long> times = stackalloc long[Paths.Length];
+        var count = 0;
         for (var other = 0; other < Paths.Length; other++)
         {
             // A path that cannot meet the deadline at all is no fallback. One slow receipt must not use up all the time.
             if (other != path && Paths[other] is { IsWorking: true } fallback && fallback.Floor < _deadline)
-                others = Math.Max(others, Math.Max(fallback.Floor, Math.Min(fallback.Peak, _deadline / 2)));
+                times[count++] = Math.Max(fallback.Floor, Math.Min(fallback.Peak, _deadline / 2));
         }
 
-        return _deadline - others - Margin;
+        times[..count].Sort();
+        return _deadline - Margin - (count == 0 ? 0 : times[Math.Min(count, Paths.Length / 2) - 1]);
     }
 
     /// <summary>While receipts arrive in order, a delay is a queue and no loss, and only the deadline limits the wait.</summary>

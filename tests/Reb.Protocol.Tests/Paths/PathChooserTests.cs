@@ -76,6 +76,14 @@ public sealed class PathChooserTests
     }
 
     [Fact]
+    public void A_slow_relay_that_is_not_in_use_changes_no_mode()
+    {
+        var net = new Net { SlowPath = 2 };
+        net.Run(20_000);
+        Assert.Equal(1, net.Run(1_000, sends: true));
+    }
+
+    [Fact]
     public void A_relapse_doubles_the_time_until_calm()
     {
         var net = new Net();
@@ -88,6 +96,17 @@ public sealed class PathChooserTests
         Assert.False(net.Chooser.IsCalm(new(0)));
         net.Run(3_000);
         Assert.True(net.Chooser.IsCalm(new(0)));
+    }
+
+    [Fact]
+    public void An_edge_stays_paranoid_while_every_path_loses_envelopes()
+    {
+        var net = new Net();
+        net.Run(2_000);
+        net.Cut(1);
+        net.Loses = (_, _, seq) => seq % 20 == 1;
+        net.Run(30_000, sends: true);
+        Assert.DoesNotContain(net.News, news => news.News == PathNews.Calm);
     }
 
     private sealed class Net : IPathNetwork
@@ -111,6 +130,8 @@ public sealed class PathChooserTests
         public int[] Costs { get; init; } = [1, 1, 1];
 
         public int DelayMs { get; init; } = 5;
+
+        public int SlowPath { get; init; } = -1;
 
         public long PausedUntil { get; set; }
 
@@ -164,7 +185,7 @@ public sealed class PathChooserTests
             {
                 Chooser.OnSent(path, replica, ++_number, seq, Now);
                 if (Loses(path, replica.Index, seq)) continue;
-                _receipts.Enqueue((path, replica, _number), (_ms + (2 * DelayMs), _number));
+                _receipts.Enqueue((path, replica, _number), (_ms + (path == SlowPath ? 445 : 2 * DelayMs), _number));
                 if (_lacking.Remove((seq, replica.Index), out var sent)) _slowest = Math.Max(_slowest, _ms + DelayMs - sent);
             }
         }
