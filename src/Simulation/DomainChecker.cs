@@ -388,6 +388,7 @@ internal sealed class DomainChecker(DomainWorld world)
     private void Delivered(CoreProcess core, in InstanceId instance)
     {
         Deliveries++;
+        world.Paths?.Checker.Delivered(core, instance.Seq);
         world.Trace.Add(0x602, core.Index, instance.Seq, instance.IncarnationNumber + instance.Stream.Source);
         if (world.Trace.IsRead) world.Trace.Write($"{core.Name} delivers {instance}");
         if (!core.Host!.Replica.TryRead(instance.Incarnation, instance.Seq, out var batch))

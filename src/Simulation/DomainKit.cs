@@ -15,7 +15,7 @@ namespace Massif.Simulation;
 /// </summary>
 internal sealed class DomainKit
 {
-    /// <summary>Relays where lines are simulated; batches need none.</summary>
+    /// <summary>Relays where lines are simulated.</summary>
     public const int RelaysOfLines = 2;
 
     /// <summary>Edges where only batches are simulated.</summary>
@@ -40,7 +40,7 @@ internal sealed class DomainKit
     private const int KeysMost = 6_000;
 
     [ThreadStatic]
-    private static Dictionary<(int Replicas, bool HasLines, bool HasGateway), DomainKit>? _kits;
+    private static Dictionary<(int Replicas, int Relays, bool HasLines, bool HasGateway), DomainKit>? _kits;
 
     private readonly Dictionary<string, NodeKeys> _keys = new(StringComparer.Ordinal);
     private readonly Dictionary<string, EpochKeys> _epochKeys = new(StringComparer.Ordinal);
@@ -48,9 +48,9 @@ internal sealed class DomainKit
     private readonly NodeKeys _operator = SeededKeys.Of(Operator);
     private readonly NodeKeys _formerOperator = SeededKeys.Of(FormerOperator);
 
-    private DomainKit(int replicas, bool hasLines, bool hasGateway)
+    private DomainKit(int replicas, int relays, bool hasLines, bool hasGateway)
     {
-        (Replicas, Relays, Edges) = (replicas, hasLines ? RelaysOfLines : 0, hasLines ? EdgesOfLines : EdgesOfBatches);
+        (Replicas, Relays, Edges) = (replicas, relays, hasLines ? EdgesOfLines : EdgesOfBatches);
         var nodes = new List<DomainNode>();
         for (var index = 0; index < replicas + Relays + Edges; index++)
         {
@@ -97,14 +97,14 @@ internal sealed class DomainKit
         Rules.Rules[0].Definition);
 
     /// <summary>Returns the kit of a run that begins on this thread.</summary>
-    public static DomainKit For(int replicas, bool hasLines, bool hasGateway)
+    public static DomainKit For(int replicas, int relays, bool hasLines, bool hasGateway)
     {
         _kits ??= [];
         var keys = _kits.Values.SelectMany(one => one._epochKeys.Values);
         if (keys.Sum(one => one.Count) > KeysMost / Environment.ProcessorCount)
             foreach (var one in keys) one.Forget();
-        var which = (replicas, hasLines, hasGateway);
-        if (!_kits.TryGetValue(which, out var kit)) _kits.Add(which, kit = new(replicas, hasLines, hasGateway));
+        var which = (replicas, relays, hasLines, hasGateway);
+        if (!_kits.TryGetValue(which, out var kit)) _kits.Add(which, kit = new(replicas, relays, hasLines, hasGateway));
         return kit;
     }
 
@@ -129,7 +129,7 @@ internal sealed class DomainKit
 
     /// <summary>Returns the first epoch of one run; the keys do not depend on its constants.</summary>
     public RunEpoch FirstEpoch(RunPlan plan) => WithKeys(new(
-        Name, (Replicas - 1) / 3, 0, pathFaults: Math.Min(1, Relays), epoch: 1, demo: true, Nodes,
+        Name, (Replicas - 1) / 3, 0, pathFaults: Relays / 2, epoch: 1, demo: true, Nodes,
         ChannelsOf(plan), plan.Constants, plan.FeatureLevel)
     {
         Operators =
@@ -192,7 +192,7 @@ internal sealed class DomainKit
 
     private static DomainChannel[] ChannelsOf(RunPlan plan) => plan.HasOverload
         ? [new("events", StreamClass.Bulk, plan.Paths), new("urgent", StreamClass.Urgent, plan.Paths)]
-        : [new("events", StreamClass.Bulk, plan.Paths)];
+        : [new("events", StreamClass.Bulk, plan.Paths) { DeadlineMilliseconds = plan.HasPathAttacks ? PathChecker.DeadlineMs : null }];
 
     private RunEpoch WithKeys(DomainDescription domain)
     {

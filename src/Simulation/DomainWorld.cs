@@ -41,7 +41,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Prng = new((settings.Seed << 8) + (ulong)settings.Replicas);
         Trace = new(_scheduler, lines);
         Plan = RunPlan.Draw(settings, Prng.Fork());
-        Kit = DomainKit.For(settings.Replicas, Plan.HasLines, Plan.HasOutputs);
+        Kit = DomainKit.For(settings.Replicas, Plan.Relays, Plan.HasLines, Plan.HasOutputs);
         Places = Kit.Nodes.Count + (Plan.EpochChanges > 0 ? 1 : 0) + (Plan.HasTheft ? 1 : 0);
         Newest = Kit.FirstEpoch(Plan);
         (Checker, Outputs, Commands) = (new(this), new(this), Plan.HasCommands ? new(this) : null);
@@ -58,6 +58,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
+        if (Plan.HasPathAttacks) Paths = new(this, Prng.Fork());
     }
 
     internal RunPlan Plan { get; }
@@ -92,6 +93,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets the driver of the archives; null in other scenarios.</summary>
     internal OverloadDriver? Overload { get; }
+
+    /// <summary>Gets the attacker of paths; null in other scenarios.</summary>
+    internal PathDriver? Paths { get; }
 
     internal Prng Prng { get; }
 
@@ -268,7 +272,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal long SyncDelay(SimulatedNode node)
     {
-        if (Plan.IsTimely) return Prng.Between(100_000, TimelinessChecker.StepMax);
+        if (Plan.IsTimely || Plan.HasPathAttacks) return Prng.Between(100_000, TimelinessChecker.StepMax);
         var slow = HasHealed || node.Index % 2 == 0 ? 1 : _slowSync;
         return slow * Prng.Delay(100_000, VirtualTime.Millisecond, 20);
     }
@@ -294,8 +298,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     {
         if (Plan.Byzantine.Contains(new((byte)node))) return new ByzantineReplica(this, node);
         if (node < Kit.Replicas) return new CoreProcess(this, node);
+        var canLie = node == Plan.ByzantineRelay || Plan.HasPathAttacks;
         if (node < Kit.Replicas + Kit.Relays)
-            return new RelayProcess(this, node, node == Plan.ByzantineRelay ? Plan.RelayTactics : Reb.Overlay.Misbehaviours.None);
+            return new RelayProcess(this, node, canLie ? Plan.RelayTactics : Reb.Overlay.Misbehaviours.None);
         var edge = node - Kit.Replicas - Kit.Relays;
         if (edge == Kit.Edges) return new GatewayProcess(this, node);
         if (edge < Plan.CorrectEdges) return Plan.HasLines ? new LineEdge(this, node) : new BatchEdge(this, node);
@@ -333,7 +338,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
                 $"{edge.Name} is not drained: takes more {edge.CanTake}, released {source?.Released} of {source?.NextSeq - 1}");
         }
 
-        return Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing();
+        return Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
+            ?? Paths?.Checker.Missing();
     }
 
     private void Begin()
@@ -347,6 +353,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Orders?.PlanNext();
         Outages?.PlanNext();
         Overload?.PlanNext();
+        Paths?.PlanNext();
     }
 
     private void RunUntil(long limit)
@@ -374,6 +381,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.Order: Orders!.Next(); return;
             case WorldEventKind.Outage: Outages!.Next(); return;
             case WorldEventKind.Archive: Overload!.Next(); return;
+            case WorldEventKind.PathAttack: Paths!.Next(); return;
         }
 
         var node = _atNode[planned.Node]!;
@@ -417,6 +425,7 @@ internal enum WorldEventKind : byte
     Enforce,
     Outage,
     Archive,
+    PathAttack,
 }
 
 /// <summary>One planned event.</summary>

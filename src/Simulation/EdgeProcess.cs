@@ -153,6 +153,7 @@ internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNod
 
     private void OnSent(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
+        World.Paths?.Checker.Sent(to, frame.Length);
         if (InitialMessage.TryRead(_wiretap.InitialOf(frame, Epoch.Keys), out var message))
             World.Checker.Published(this, message, _durable);
     }
@@ -317,6 +318,7 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
             _fed++;
             var line = World.Checker.Lines.New(Index, listener: 0, out var serial);
             var payload = new byte[_prng.Between(sizeof(int) + 1, IsUrgent ? 64 : World.Plan.PaddingBytes)];
+            if (World.Paths is not null) PathChecker.Marker.TryCopyTo(payload.AsSpan(payload.Length / 3));
             BinaryPrimitives.WriteInt32LittleEndian(payload, serial);
             World.Checker.Lines.Expect(line, LineLedger.NameOf(payload));
             _waiting.Enqueue(line);
@@ -347,6 +349,7 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
     {
         if (input.Kind == EdgeInputKind.Chunk)
         {
+            World.Paths?.Checker.Published(_host!.NextSeq, input.Bytes.Length);
             Published(_host!.Publish(input.Bytes.Span, input.Bytes.Length, now), [_waiting.Dequeue()]);
             return;
         }
@@ -364,6 +367,7 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
     protected override void EndTurn(in ClockReading now)
     {
         _host!.EndTurn(now);
+        while (_host.TakePathEvent() is { } news) World.Paths?.Checker.Reported(news);
         TurnEnded();
     }
 }

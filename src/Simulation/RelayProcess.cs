@@ -38,7 +38,8 @@ internal sealed class RelayProcess(DomainWorld world, int index, Misbehaviours t
             && World.Plan.ByzantineEdges == 0 && World.Plan.Byzantine.IsEmpty && !World.Plan.HasTheft
             && Envelope.TryOpen(input.Bus.Frame.Span, out var envelope) && envelope.Content != EnvelopeContent.Sealed;
         Demand.That(!isReadable, "Confidentiality", $"{Name} can read an envelope");
-        _host!.Step(input.Bus);
+        PathChecker.Relayed(this, input.Bus.Frame.Span);
+        if (World.Paths?.Drops(this, input.Bus.Frame.Length) != true) _host!.Step(input.Bus);
     }
 
     protected override void OnDeadline(in ClockReading now) => PassTime(now);

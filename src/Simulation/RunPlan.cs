@@ -81,6 +81,9 @@ internal sealed record RunPlan
     /// <summary>Whether cores have archives, which <see cref="OverloadDriver"/> runs.</summary>
     public bool HasOverload => Scenario == Scenario.Overload;
 
+    /// <summary>Whether <see cref="PathDriver"/> causes the faults.</summary>
+    public bool HasPathAttacks => Scenario == Scenario.Paths;
+
     /// <summary>Whether an edge is stolen and replaced.</summary>
     public bool HasTheft { get; init; }
 
@@ -93,6 +96,9 @@ internal sealed record RunPlan
     public required long JournalLimit { get; init; }
 
     public required int BatchDelay { get; init; }
+
+    /// <summary>Half of them, rounded down, is t.</summary>
+    public int Relays { get; init; }
 
     public bool HasLines => Scenario == Scenario.Lines;
 
@@ -110,6 +116,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Upgrade)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
+        if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
         var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
@@ -156,6 +163,30 @@ internal sealed record RunPlan
             Constants = new() { Window = 16, DigestMemory = 4_096, CheckpointInterval = 16 },
             SpoolLimit = 32 * 1024 * 1024,
             JournalLimit = 4 * 1024 * 1024,
+        };
+    }
+
+    private static RunPlan DrawPaths(RunSettings settings, Prng prng)
+    {
+        settings = settings with { Byzantine = settings.Byzantine ?? (prng.OneIn(4) ? 1 : 0) };
+        var paths = prng.Below(6) switch { 0 => ChannelPaths.Copies, < 3 => ChannelPaths.Coded, _ => ChannelPaths.Adaptive };
+        return DrawBatches(Scenario.Random, settings, Quorums.ForGroupOf(settings.Replicas), prng) with
+        {
+            Scenario = Scenario.Paths,
+            Faults = FaultKinds.None,
+            More = NodeFaults.None,
+            Tactics = (Tactics)prng.Subset((ulong)(Tactics.Silent | Tactics.Withhold)) | Tactics.ForgeSourceStatus,
+            RelayTactics = (Misbehaviours)prng.Between(1, 31),
+            Relays = (prng.OneIn(3) ? 4 : 2) + (paths == ChannelPaths.Coded ? prng.Below(2) : 0),
+            Paths = paths,
+            LossBudget = 0,
+            CorrectEdges = 1,
+            ByzantineEdges = 0,
+            LinesPerEdge = 100,
+            PaddingBytes = 48 * 1024,
+            Trouble = PathDriver.Duration,
+            Constants = new() { Window = 64, DigestMemory = 256, CheckpointInterval = 16 },
+            JournalLimit = 64 * 1024 * 1024,
         };
     }
 
@@ -285,6 +316,7 @@ internal sealed record RunPlan
         return new()
         {
             Scenario = Scenario.Lines,
+            Relays = DomainKit.RelaysOfLines,
             Faults = faults,
             More = more,
             Tactics = (Tactics)prng.Subset((ulong)(Tactics.All & ~Tactics.Split)),

@@ -69,6 +69,9 @@ public enum Scenario
 
     /// <summary>As <see cref="Lines"/>, with rules that count the alarms of other rules. Cores crash and restore snapshots.</summary>
     Chains,
+
+    /// <summary>Up to t paths freeze, break or lie, and cores withhold receipts. Every batch must meet its deadline.</summary>
+    Paths,
 }
 
 /// <summary>One run of the simulated domain.</summary>

@@ -10,7 +10,9 @@ public sealed class DomainWorldTests
     public void A_few_seeds_of_each_scenario_pass(Scenario scenario)
     {
         // Some scenarios have much longer runs.
-        var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages or Scenario.Overload ? 1 : 3;
+        var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages or Scenario.Overload or Scenario.Paths
+            ? 1
+            : 3;
         var outcome = SeedRunner.Run(seed => DomainWorld.Run(new(seed, 4, scenario)), from: 10_000, count: seeds);
         Assert.True(outcome.Failure is null, $"{scenario} {outcome.Failure?.Seed}: {outcome.Failure?.Detail}");
     }
@@ -57,6 +59,8 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Timely, 4, 30)]
     [InlineData(Scenario.Timely, 7, 6)]
     [InlineData(Scenario.Chains, 4, 40)]
+    [InlineData(Scenario.Paths, 4, 80)]
+    [InlineData(Scenario.Paths, 7, 10)]
     [Trait(Tier.Name, Tier.Deep)]
     public void Every_promise_holds_in_each_scenario(Scenario scenario, int replicas, int seeds)
     {

@@ -6,7 +6,7 @@ public sealed class MutantListTests
     private static readonly Mutant[] OfSimulation =
     [
         .. MutantList.Cores, .. HostMutantList.Hosts, .. EpochMutantList.Epoch, .. OutputMutantList.Outputs, .. PairMutantList.Pairs,
-        .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants, ChainMutants.OfSimulation,
+        .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants, ChainMutants.OfSimulation, .. PathMutants.OfSimulation,
     ];
 
     [Fact]
@@ -18,7 +18,7 @@ public sealed class MutantListTests
         Mutant[] all =
         [
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
-            .. ClockMutants.Mutants,
+            .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants,
         ];
