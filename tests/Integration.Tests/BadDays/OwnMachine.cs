@@ -16,6 +16,15 @@ internal sealed class OwnMachine(string name, string address, string switchName,
     public Task SetCutAsync(bool isCut) =>
         OwnNetwork.IpAsync(["-n", switchName, "link", "set", port, .. isCut ? new[] { "nomaster" } : ["master", "switch"]]);
 
+    /// <summary>Limits what it receives to 32 kbit/s, so that packets wait for up to 30 seconds, or ends that.</summary>
+    public Task SetSlowAsync(bool isSlow) => OwnNetwork.IpAsync(
+        $"netns exec {switchName} tc qdisc {(isSlow ? "add" : "del")} dev {port} root tbf rate 32kbit burst 4k latency 30s".Split(' '));
+
+    /// <summary>Drops a random share of the packets that it receives.</summary>
+    public Task SetLossAsync(int percent) => OwnNetwork.IpAsync("netns", "exec", name, "nft", percent == 0
+        ? "delete table ip loss"
+        : $"table ip loss {{ chain input {{ type filter hook input priority 0; numgen random mod 100 < {percent} drop; }}; }}");
+
     /// <summary>Cuts or restores only its route to one address.</summary>
     public Task SetCutAsync(bool isCut, string to) => OwnNetwork.IpAsync("-n", name, "route", isCut ? "add" : "delete", "blackhole", to);
 }

@@ -94,7 +94,7 @@ public sealed class EnvelopeTests : IDisposable
         frame[Frames.HeaderLength] = 1;
         Assert.Equal(frame, links.Sent[0].Frame.ToArray());
 
-        Assert.True(Receiver(0, out var faults).TryOpen(HostWorld.Relay1, links.Sent[0].Frame.Span, out _));
+        Assert.True(Receiver(0, out var faults).TryOpen(HostWorld.Relay1, links.Sent[0].Frame.Span, out _, out _));
         Assert.Empty(faults);
     }
 
@@ -110,7 +110,7 @@ public sealed class EnvelopeTests : IDisposable
         var relay2 = new RelayHost(Relay2, _world.Domain.Nodes.Count, links2, new());
         relay2.Step(HostInput.OfFrame(HostWorld.Relay1, links.Take()[0].Frame));
         var arrived = Assert.Single(links2.Sent);
-        Assert.True(Receiver(0, out _).TryOpen(Relay2, arrived.Frame.Span, out _));
+        Assert.True(Receiver(0, out _).TryOpen(Relay2, arrived.Frame.Span, out _, out _));
     }
 
     [Fact]
