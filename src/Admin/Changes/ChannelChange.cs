@@ -21,8 +21,8 @@ internal static class ChannelChange
         }
 
         // As the channel beside which its events travel.
-        var paths = session.Domain.Channels.FirstOrDefault(one => one.Class == streamClass)?.Paths ?? ChannelPaths.Copies;
-        var added = names.Distinct().Select(name => new DomainChannel(name, streamClass, paths));
+        var beside = session.Domain.Channels.FirstOrDefault(one => one.Class == streamClass) ?? new("", streamClass, ChannelPaths.Copies);
+        var added = names.Distinct().Select(name => beside with { Name = name });
         var next = DomainEdit.Next(session.Domain, [.. session.Domain.Channels, .. added]);
         return await new DomainChange(session, yes).RunAsync(
             next, [], $"Route events to it with a step in an edge's pipeline: channel: {names[0]}", cancel);
