@@ -21,6 +21,7 @@ internal sealed class LinkDialer(
     Func<AuthenticatedConnection, LinkCounters, CancellationToken, Task> serve)
 {
     private readonly LinkCounters _counters = new(); // Of the uplink, if it is part of a MultiLink.
+    private readonly NeighbourAddresses _names = new(Dns.GetHostAddressesAsync);
     private string? _lastUnreachable;
     private volatile bool _isConnected;
 
@@ -102,7 +103,7 @@ internal sealed class LinkDialer(
         return null;
     }
 
-    private static async Task ConnectFromAsync(Socket socket, IPAddress local, HostPort address, CancellationToken cancel)
+    private async Task ConnectFromAsync(Socket socket, IPAddress local, HostPort address, CancellationToken cancel)
     {
         try
         {
@@ -113,9 +114,9 @@ internal sealed class LinkDialer(
             throw new IOException($"the local address {local} does not exist on this machine", e);
         }
 
-        var candidates = address.Address is { } ip ? [ip] : await Dns.GetHostAddressesAsync(address.Host, cancel);
-        var remote = Array.Find(candidates, one => one.AddressFamily == local.AddressFamily)
-            ?? throw new IOException($"it has no address of the same IP version as the local address {local}");
+        var remote = address.Address ?? await _names.NextAsync(address.Host, local.AddressFamily, cancel);
+        if (remote?.AddressFamily != local.AddressFamily)
+            throw new IOException($"it has no address of the same IP version as the local address {local}");
         await socket.ConnectAsync(remote, address.Port, cancel);
     }
 
