@@ -11,7 +11,7 @@ public sealed class ClockCheck
     /// <summary>A smaller difference never counts as skew, in nanoseconds.</summary>
     public const long ToleranceMin = 1_000_000_000;
 
-    private long _roundTrip; // Of the sample that showed the skew.
+    private long _roundTrip, _error; // Of the sample that showed the skew.
 
     /// <summary>Gets whether the clock is skewed.</summary>
     public bool IsSkewed { get; private set; }
@@ -29,13 +29,13 @@ public sealed class ClockCheck
         var (distance, wasSkewed) = (Math.Abs(Offset), IsSkewed);
         if (wasSkewed)
         {
-            // The lower threshold prevents flapping, and a delayed answer must not excuse the skew.
-            IsSkewed = distance > Math.Max(ToleranceMin / 2, (error ?? 0) + Math.Min(_roundTrip, sample.RoundTrip));
+            // The lower threshold prevents flapping, and neither a delayed answer nor a growing error must excuse the skew.
+            IsSkewed = distance > Math.Max(ToleranceMin / 2, Math.Min(_error, error ?? 0) + Math.Min(_roundTrip, sample.RoundTrip));
         }
         else if (error is { } claimed)
         {
             IsSkewed = distance > Math.Max(ToleranceMin, claimed + sample.RoundTrip);
-            _roundTrip = sample.RoundTrip;
+            (_roundTrip, _error) = (sample.RoundTrip, claimed);
         }
 
         return IsSkewed != wasSkewed;

@@ -48,6 +48,7 @@ public sealed class ClockCheckTests
         Assert.True(Compare(2_000));
         Assert.False(Compare(2_000, roundTrip: 4_000));
         Assert.False(Compare(2_000, error: null));
+        Assert.False(Compare(2_000, error: 3_000));
         Assert.True(_check.IsSkewed);
     }
 
