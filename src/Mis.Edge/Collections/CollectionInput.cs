@@ -77,12 +77,17 @@ internal sealed class CollectionInput(CollectionOptions options, InputContext co
     {
         try
         {
+            var link = new FileInfo(options.Run);
+
+            // A program that acts by the name under which it is started would do something else.
+            if (link.LinkTarget is not null && link.ResolveLinkTarget(returnFinalTarget: true) is { } file && file.Name != link.Name)
+                return $"{options.Run} was not run, because it is a link to {file.FullName}. Name that file, or call it from a script";
             using var program = SealedProgram.Of(options.Run, options.Sha256);
             var start = new ProcessStartInfo(program.Path, options.Arguments);
             start.Environment.Clear();
             start.Environment["PATH"] = ProgramEnforcer.SearchPath;
             var end = await LimitedRun.RunAsync(start, input: "", options.Timeout, cancel, output.ReadAsync);
-            if (end.Code == 0) return null;
+            if (end.Code == 0) return end.IsReadToEnd ? null : $"{options.Run} left a process running, so its output may be incomplete";
             return $"{options.Run} exited with code {end.Code}{(end.LastError.Length > 0 ? ": " : "")}{EventText.Printable(end.LastError)}";
         }
         catch (Exception failure) when (failure is not OperationCanceledException) // The host waits for a result in every case.

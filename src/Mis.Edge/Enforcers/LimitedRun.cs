@@ -8,7 +8,11 @@ namespace Massif.Mis.Edge.Enforcers;
 /// <param name="Code">Its exit code.</param>
 /// <param name="FirstError">The first line of its standard error that is not empty; empty if there is none.</param>
 /// <param name="LastError">The last one.</param>
-internal sealed record ProgramEnd(int Code, string FirstError, string LastError);
+internal sealed record ProgramEnd(int Code, string FirstError, string LastError)
+{
+    /// <summary>Gets whether its standard output was closed. A process that it left behind can keep that open.</summary>
+    public bool IsReadToEnd { get; init; }
+}
 
 /// <summary>Runs a program with a time limit, without a shell.</summary>
 internal static class LimitedRun
@@ -44,7 +48,7 @@ internal static class LimitedRun
             await process.WaitForExitAsync(end.Token);
             var patience = process.ExitCode == 0 && readOutput is null ? LastWords : LastWordsOfFailure;
             await reading.WaitAsync(patience, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return new(process.ExitCode, errors.First, errors.Last);
+            return new(process.ExitCode, errors.First, errors.Last) { IsReadToEnd = output.IsCompleted };
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -53,6 +57,11 @@ internal static class LimitedRun
         finally
         {
             if (!process.HasExited) process.Kill(entireProcessTree: true);
+            if (readOutput is not null) // Otherwise each process that is left behind would keep two pipes and their readers.
+            {
+                process.StandardOutput.Dispose();
+                process.StandardError.Dispose();
+            }
         }
     }
 

@@ -39,7 +39,7 @@ public sealed partial class CommandBook
     private Change? RefusalOf(AddressRange? blocked, List<DomainNode> edges)
     {
         if (edges.Count == 0) return Change.Of("cause.no_edge");
-        var isFull = _ends.Count >= OpenMax || _automatic >= AutomaticMax
+        var isFull = _ends.Count >= OpenMax || _automatic >= AutomaticMax || (blocked is null && _automaticOnDemand >= AutomaticOnDemandMax)
             || edges.Exists(edge => !_edges.HasRoom(edge.Index.Value, isOfRule: true));
         var limit = isFull ? Change.Of("cause.rule_limit") : null;
         if (blocked is not { } range) return limit;

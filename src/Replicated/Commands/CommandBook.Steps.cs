@@ -312,7 +312,7 @@ public sealed partial class CommandBook
         if (IsWithoutEffect(command)) _withoutEffect++;
         if (!command.IsOpen) return;
         _ends.Add((NanosecondsOf(command.Until), command.Id));
-        if (command.Alarm is not null) _automatic++;
+        CountAutomatic(command, 1);
     }
 
     private void Remove(Kept old)
@@ -321,6 +321,13 @@ public sealed partial class CommandBook
         _byChange.Remove(old.Command.Change);
         if (old.Command.Alarm is not null) RemoveOrdered(old.Command);
         if (IsWithoutEffect(old.Command)) _withoutEffect--;
-        if (_ends.Remove((NanosecondsOf(old.Command.Until), old.Command.Id)) && old.Command.Alarm is not null) _automatic--;
+        if (_ends.Remove((NanosecondsOf(old.Command.Until), old.Command.Id))) CountAutomatic(old.Command, -1);
+    }
+
+    private void CountAutomatic(CommandRecord command, int change)
+    {
+        if (command.Alarm is null) return;
+        _automatic += change;
+        if (command.Action is CommandDeed.Detail or CommandDeed.Collect) _automaticOnDemand += change;
     }
 }

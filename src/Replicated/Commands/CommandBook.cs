@@ -37,6 +37,9 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     /// <summary>Most of them that rules may have ordered, so that people always have room.</summary>
     public const int AutomaticMax = OpenMax / 2;
 
+    /// <summary>Most of those that are details or collections. Log lines choose their agents, and must not crowd out blocks.</summary>
+    public const int AutomaticOnDemandMax = 256;
+
     /// <summary>Most commands that have ended and are still shown.</summary>
     public const int EndedMax = 2_000;
 
@@ -59,6 +62,7 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     private long _change;
     private long _number;
     private int _automatic;
+    private int _automaticOnDemand;
     private int _withoutEffect; // Those of rules that were refused or simulated.
     private bool _isInCut;
 

@@ -76,6 +76,16 @@ public sealed class OnDemandBookTests
         Assert.Equal(3, _rig.Commands.Count);
     }
 
+    [Fact]
+    public void Agent_names_from_log_lines_cannot_use_up_the_room_for_blocks()
+    {
+        for (var i = 0; i <= CommandBook.AutomaticOnDemandMax; i++) React(CommandDeed.Collect, $"web{i}");
+        _rig.Cut(1, book => book.React(new ReactionOrder("r", "alarm", "203.0.113.9", TimeSpan.FromMinutes(10), [], "why", false, false)));
+        var refused = Assert.Single(_rig.Commands, one => one.State == CommandStage.Refused);
+        Assert.Equal($"web{CommandBook.AutomaticOnDemandMax}", refused.Agent);
+        Assert.Contains(_rig.Commands, one => one is { Action: CommandDeed.Deny, State: CommandStage.Sent });
+    }
+
     private static CommandRequest Request(CommandDeed deed, string? agent = null) => new(deed) { Setting = "debug", Agent = agent };
 
     private void React(CommandDeed deed, string? agent) => _rig.Cut(1, book => book.React(

@@ -37,6 +37,14 @@ public sealed class CollectionTests : IDisposable
         Assert.Empty(_sink.Texts);
     }
 
+    [Fact]
+    public async Task A_link_to_a_program_with_another_name_is_not_run()
+    {
+        File.CreateSymbolicLink(_directory["ports"], _directory.Write("tools", ""));
+        Assert.Contains($"is a link to {_directory["tools"]}", (await RunAsync("echo ran")).Detail, StringComparison.Ordinal);
+        Assert.Empty(_sink.Texts);
+    }
+
     [Theory]
     [InlineData(2, 10_001, CollectionOutput.LinesMax, 2)]
     [InlineData(1_000, 2_000, 1_048, 952_000)]
