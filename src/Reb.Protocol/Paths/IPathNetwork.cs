@@ -25,7 +25,7 @@ public interface IPathNetwork
     void Report(ReplicaId replica, int path, PathNews news);
 }
 
-/// <summary>A change of mode, with its reason, or a fault of a path.</summary>
+/// <summary>A change of mode, with its reason, a fault of a path, or a change of path.</summary>
 public enum PathNews : byte
 {
     /// <summary>Calm, over this path.</summary>
@@ -45,4 +45,7 @@ public enum PathNews : byte
 
     /// <summary>A fault: the path lost or delayed envelopes while another one delivered.</summary>
     Blamed,
+
+    /// <summary>Still calm, but over another path than this one.</summary>
+    Left,
 }

@@ -6,7 +6,7 @@ namespace Massif.Reb.Protocol;
 /// <param name="Rotation">Decides between equally good relays, so that the sources do not all use the same one.</param>
 public sealed record PathOptions(bool IsAdaptive, int DeadlineMs, int Rotation);
 
-/// <summary>Measures the paths of one stream with probes and receipts, and decides which ones carry a batch (O1, O3 to O6).</summary>
+/// <summary>Measures the paths of one stream with probes and receipts, and decides which ones carry a batch (O1, O3 to O6, O10).</summary>
 /// <remarks>It believes only its own measurements. Delivery never depends on it: a batch that a replica still lacks is repeated (R9).</remarks>
 public sealed class PathChooser
 {
@@ -60,7 +60,7 @@ public sealed class PathChooser
             var destination = _destinations[replica.Index];
 
             // f replicas can withhold receipts as they like, and the others do not need them (O6).
-            var isWorthIt = troubled > _quorums.Faults || !destination.IsMetered(path);
+            var isWorthIt = troubled > _quorums.Faults || !IsMetered(path, replica) || _destinations.Any(other => other.Path == path);
             if (_network.IsUp(path, replica) && (destination.Path == path || ((destination.UsesAllPaths || attempt > 1) && isWorthIt)))
                 chosen = chosen.With(replica);
         }
@@ -69,17 +69,12 @@ public sealed class PathChooser
     }
 
     /// <summary>Records an envelope that the replica answers with a receipt.</summary>
-    /// <param name="path">The path.</param>
-    /// <param name="to">The replica.</param>
-    /// <param name="number">The number of the envelope.</param>
-    /// <param name="seq">Its batch; 0 for a probe.</param>
-    /// <param name="now">The time.</param>
-    public void OnSent(int path, ReplicaId to, ulong number, ulong seq, Instant now) => StatisticsOf(path, to).OnSent(number, seq, now);
+    public void OnSent(int path, ReplicaId to, in SentEnvelope sent) => StatisticsOf(path, to).OnSent(sent);
 
     /// <summary>Processes an authentic receipt.</summary>
     public void OnReceipt(int path, ReplicaId from, ulong number, Instant now)
     {
-        if (path < _probes.Length && _destinations[from.Index].OnReceipt(path, number, now)) Choose(from, now);
+        if (path < _probes.Length && _destinations[from.Index].OnReceipt(path, number, now)) Choose(now);
     }
 
     /// <summary>Stops waiting for batches, because their numbers are about to be used again.</summary>
@@ -110,6 +105,7 @@ public sealed class PathChooser
         for (byte i = 0; i < _destinations.Length; i++)
             if (_destinations[i].OnDeadline(now)) overdue = overdue.With(new(i));
         if (!overdue.IsEmpty) UseOtherPaths(overdue, Array.ConvertAll(_destinations, destination => destination.Path));
+        Choose(now);
         for (var path = 0; path < _probes.Length; path++)
             if (now >= _probes[path].Due) Probe(path, now);
     }
@@ -118,15 +114,16 @@ public sealed class PathChooser
     {
         var reachable = _probes[path].Reachable;
         _network.SendProbe(path, reachable);
-        var pause = Where(replica => _destinations[replica.Index].IsMetered(path)) == reachable ? MeteredProbeMs
-            : _destinations.Any(destination => destination.WantsReceipts) ? FrequentProbeMs
+        var pause = Where(replica => reachable.Contains(replica) && !IsMetered(path, replica)).IsEmpty ? MeteredProbeMs
+            : _destinations.Count(destination => destination.TakeFrequentProbe(path)) > 0 ? FrequentProbeMs
             : ProbeMs;
         _probes[path].Due = now.PlusMilliseconds(pause);
     }
 
-    /// <summary>Sends what is pending on the paths that were in use over all others, or a probe if nothing is (O4).</summary>
+    /// <summary>Sends what is pending on the paths that were in use over those that are, or a probe if nothing is (O4).</summary>
     private void UseOtherPaths(ReplicaSet replicas, int?[] inUse)
     {
+        if (replicas.IsEmpty) return;
         var batches = new SortedDictionary<ulong, ReplicaSet> { [0] = replicas };
         foreach (var replica in replicas)
         {
@@ -134,11 +131,13 @@ public sealed class PathChooser
                 batches[sent.Seq] = batches.GetValueOrDefault(sent.Seq).With(replica);
         }
 
-        foreach (var (seq, lacking) in batches)
+        for (var path = 0; path < _probes.Length; path++)
         {
-            for (var path = 0; path < _probes.Length; path++)
+            var underWay = _destinations.Select(to => to.Paths[path].Pending.Select(sent => sent.Seq).Except([0UL]).ToHashSet()).ToArray();
+            foreach (var (seq, lacking) in batches)
             {
-                var to = Over(path, Where(replica => lacking.Contains(replica) && inUse[replica.Index] != path), attempt: 0);
+                var needed = Where(one => lacking.Contains(one) && inUse[one.Index] != path && !underWay[one.Index].Contains(seq));
+                var to = Over(path, needed, attempt: 0);
                 if (to.IsEmpty) continue;
                 if (seq == 0) _network.SendProbe(path, to);
                 else _network.Resend(seq, path, to);
@@ -146,19 +145,31 @@ public sealed class PathChooser
         }
     }
 
-    /// <summary>The best path has the fewest uplink bytes. Among equal relays, it is the one that serves most other replicas.</summary>
-    private void Choose(ReplicaId replica, Instant now)
+    /// <summary>The best path has the fewest uplink bytes. Among equal ones, it is not slow, and serves most other replicas.</summary>
+    private void Choose(Instant now)
     {
-        var own = _destinations[replica.Index];
-        own.Choose(usable => usable.MinBy(Rank), now);
+        if (!_options.IsAdaptive) return;
+        var before = Array.ConvertAll(_destinations, destination => destination.Path);
+        var isSlow = Enumerable.Range(0, _probes.Length)
+            .Select(path => _destinations.Count(destination => now < destination.Paths[path].SlowUntil) > _quorums.Faults).ToArray();
+        foreach (var replica in ReplicaSet.FirstOf(_destinations.Length))
+            _destinations[replica.Index].Choose(usable => usable.MinBy(path => Rank(replica, path)), now);
 
-        (long, bool, int, bool, int) Rank(int path) => (
+        var changed = Where(replica => before[replica.Index] is { } path && path != _destinations[replica.Index].Path);
+        foreach (var replica in changed)
+            if (IsCalm(replica)) _network.Report(replica, before[replica.Index]!.Value, PathNews.Left);
+        UseOtherPaths(changed, before);
+
+        (long, bool, bool, int, bool, int) Rank(ReplicaId replica, int path) => (
             (long)_network.CostOf(path, replica) * (_network.IsRelayed(path) ? 1 : _quorums.Replicas),
+            isSlow[path],
             _network.IsRelayed(path),
-            -_destinations.Count(other => other != own && other.Path == path),
-            own.Path != path,
+            -_destinations.Where((other, i) => i != replica.Index && other.Path == path).Count(),
+            _destinations[replica.Index].Path != path,
             (path + _options.Rotation) % _probes.Length);
     }
+
+    private bool IsMetered(int path, ReplicaId replica) => _network.CostOf(path, replica) > 1;
 
     private ReplicaSet Where(Func<ReplicaId, bool> holds)
     {

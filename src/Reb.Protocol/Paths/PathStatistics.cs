@@ -3,9 +3,10 @@ namespace Massif.Reb.Protocol;
 /// <summary>An envelope that waits for its receipt.</summary>
 /// <param name="Number">Its number on the path.</param>
 /// <param name="Seq">Its batch; 0 for a probe.</param>
+/// <param name="Bytes">The length of its body.</param>
 /// <param name="At">When it was sent.</param>
-/// <param name="WasWorking">Whether the path worked at that time.</param>
-internal readonly record struct SentEnvelope(ulong Number, ulong Seq, Instant At, bool WasWorking);
+/// <param name="IsExpected">Whether its loss would be news: the first link accepted it, and the path worked.</param>
+public readonly record struct SentEnvelope(ulong Number, ulong Seq, int Bytes, Instant At, bool IsExpected);
 
 /// <summary>What a source has measured of one path to one replica (O1). Times are in nanoseconds.</summary>
 public sealed class PathStatistics
@@ -13,11 +14,13 @@ public sealed class PathStatistics
     /// <summary>The most envelopes that wait for a receipt. Further ones are not measured.</summary>
     public const int PendingMax = 2_048;
 
-    private const int FloorSamples = 8, PeakSamples = 50;
+    private const int FloorSamples = 8, PeakSamples = 50, QueueBytesMin = 128 * 1024;
 
     private readonly List<SentEnvelope> _pending = [];
     private (long Current, long Previous, int Count) _floor = (long.MaxValue, long.MaxValue, 0);
     private (long Current, long Previous, int Count) _peak;
+    private long _pendingBytes;
+    private ulong _queuedUpTo; // The last envelope that was sent behind a queue.
 
     /// <summary>Gets the smoothed round-trip time; null before the first receipt.</summary>
     public long? RoundTrip { get; private set; }
@@ -34,7 +37,13 @@ public sealed class PathStatistics
     /// <summary>Gets until when it is not chosen because of its latest fault.</summary>
     public Instant? BlamedUntil { get; internal set; }
 
-    /// <summary>Gets the lowest round-trip time of the last 8 to 16 probes, which queues and pauses of a process hardly raise.</summary>
+    /// <summary>Gets or sets until when another path of the same cost is preferred, because this one is slow (O10).</summary>
+    internal Instant? SlowUntil { get; set; }
+
+    /// <summary>Gets whether so much waits for receipts that the uplink itself may be the cause.</summary>
+    internal bool HasQueue => _pendingBytes > QueueBytesMin;
+
+    /// <summary>Gets the lowest round-trip time of the last 8 to 16 probes that met no queue. Pauses of a process hardly raise it.</summary>
     internal long Floor => Math.Min(_floor.Current, _floor.Previous) is var least and not long.MaxValue ? least : RoundTrip ?? 0;
 
     /// <summary>Gets the highest round-trip time of the last 50 to 100 receipts, as an estimate of the 99th percentile.</summary>
@@ -52,9 +61,15 @@ public sealed class PathStatistics
     /// <summary>Gets the envelopes that wait for a receipt, oldest first.</summary>
     internal IReadOnlyList<SentEnvelope> Pending => _pending;
 
-    internal void OnSent(ulong number, ulong seq, Instant now)
+    /// <summary>Gets since when the oldest pending envelope has been the next to arrive.</summary>
+    internal Instant QuietSince => _pending[0].At > ProgressAt ? _pending[0].At : ProgressAt;
+
+    internal void OnSent(in SentEnvelope sent)
     {
-        if (_pending.Count < PendingMax) _pending.Add(new(number, seq, now, IsWorking));
+        if (_pending.Count == PendingMax) return;
+        if (HasQueue) _queuedUpTo = sent.Number;
+        _pending.Add(sent with { IsExpected = sent.IsExpected && IsWorking });
+        _pendingBytes += sent.Bytes;
     }
 
     /// <summary>Returns the envelope of a receipt; null if none waits for it.</summary>
@@ -65,11 +80,12 @@ public sealed class PathStatistics
         if (index == _pending.Count || _pending[index].Number != number) return null;
         var sent = _pending[index];
         _pending.RemoveAt(index);
+        _pendingBytes -= sent.Bytes;
 
         // A path keeps the order, so what is still missing is lost. Only a batch that was expected to arrive is worth waiting for.
-        if (index > 0) Lose(_pending.RemoveAll(earlier => earlier.Number < number && (earlier.Seq == 0 || !earlier.WasWorking)));
+        if (index > 0) Lose(Remove(earlier => earlier.Number < number && (earlier.Seq == 0 || !earlier.IsExpected)));
         if (_pending.Count == 0 || _pending[0].Number > number) ProgressAt = now;
-        Measure(now.Nanoseconds - sent.At.Nanoseconds, isProbe: sent.Seq == 0);
+        Measure(now.Nanoseconds - sent.At.Nanoseconds, isProbe: sent.Seq == 0 && number > _queuedUpTo);
         if (AnsweredUpTo is not { } latest || sent.At > latest) AnsweredUpTo = sent.At;
         (IsWorking, Clean, LossPerMillion) = (true, Math.Min(Clean, int.MaxValue - 1) + 1, LossPerMillion * 15 / 16);
         return sent;
@@ -79,14 +95,20 @@ public sealed class PathStatistics
     internal List<SentEnvelope> GiveUp(Instant until)
     {
         var lost = _pending.TakeWhile(sent => sent.At <= until).ToList();
-        _pending.RemoveRange(0, lost.Count);
-        Lose(lost.Count);
+        Lose(Remove(sent => sent.At <= until));
         if (lost.Count > 0 && !(AnsweredUpTo > lost[^1].At)) IsWorking = false;
         return lost;
     }
 
     /// <summary>Stops waiting for batches, without counting them as lost.</summary>
-    internal void ForgetBatches() => _pending.RemoveAll(sent => sent.Seq > 0);
+    internal void ForgetBatches() => Remove(sent => sent.Seq > 0);
+
+    private int Remove(Predicate<SentEnvelope> match)
+    {
+        var count = _pending.RemoveAll(match);
+        _pendingBytes = _pending.Sum(sent => (long)sent.Bytes);
+        return count;
+    }
 
     private void Lose(int count)
     {

@@ -25,6 +25,9 @@ public sealed class EnvelopeReceiver
     /// <summary>Gets the callback for faults of a path, with the neighbour that delivered the frame; for internal events.</summary>
     public Action<NodeIndex, PathFault>? Blamed { get; init; }
 
+    /// <summary>Gets the source that the latest envelope names, which is not authenticated; null if it is malformed.</summary>
+    public NodeIndex? ClaimedSource { get; private set; }
+
     /// <summary>
     /// Checks an envelope except its body. If it returns false, the envelope must be dropped. The fault is counted against the
     /// neighbour that delivered it, because it is the end of the path. The receiver cannot know whether this relay or an earlier one
@@ -36,9 +39,10 @@ public sealed class EnvelopeReceiver
     /// <param name="decrypted">The frame that the envelope then refers to; otherwise null.</param>
     public bool TryOpen(NodeIndex from, ReadOnlySpan<byte> frame, out Envelope envelope, out byte[]? decrypted)
     {
-        decrypted = null;
+        (decrypted, ClaimedSource) = (null, null);
         if (!Envelope.TryOpen(frame, out envelope)) return Blame(from, PathFault.Malformed);
         var (hops, source, entry) = (envelope.RouteLength, envelope.Source, envelope.EntryOf(_self));
+        ClaimedSource = source;
         var last = hops == 0 ? source : envelope.Relay(hops - 1);
         if (envelope.Hop != hops || last != from || source.Value >= _domain.Nodes.Count || source == _self)
             return Blame(from, PathFault.Misrouted);

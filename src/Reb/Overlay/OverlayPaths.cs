@@ -12,7 +12,7 @@ public sealed class OverlayPaths
     /// <param name="domain">The domain.</param>
     /// <param name="self">This node.</param>
     /// <param name="destinations">The other ends.</param>
-    /// <param name="prefersRelays">Whether to leave out the direct path if there are enough relays. It costs a frame per replica.</param>
+    /// <param name="prefersRelays">Whether to add a path if there are enough relays, so that 2t + 1 can do without the direct one.</param>
     public OverlayPaths(DomainDescription domain, NodeIndex self, IReadOnlyList<NodeIndex> destinations, bool prefersRelays = false)
     {
         ArgumentNullException.ThrowIfNull(domain);
@@ -20,8 +20,7 @@ public sealed class OverlayPaths
         var needed = (2 * domain.PathFaults) + 1;
         var wanted = Math.Min(needed, ReplayGuard.MaxPaths);
         var links = LinksOf(domain);
-        if (prefersRelays && domain.Relays.Count >= wanted)
-            links.RemoveAll(link => domain.Nodes[link.From].Role != NodeRole.Relay && domain.Nodes[link.To].Role != NodeRole.Relay);
+        if (prefersRelays && domain.Relays.Count >= wanted && wanted < ReplayGuard.MaxPaths) wanted++;
         AreEncrypted = domain.FeatureLevel >= FeatureLevels.Level2;
         var chosen = destinations.ToDictionary(
             to => to,
@@ -46,7 +45,7 @@ public sealed class OverlayPaths
         Names = names;
     }
 
-    /// <summary>Gets the number of paths: 2t + 1, or fewer if the topology has fewer.</summary>
+    /// <summary>Gets the number of paths: usually 2t + 1, or fewer if the topology has fewer. The direct one is the first.</summary>
     public int Count { get; }
 
     /// <summary>

@@ -19,24 +19,28 @@ internal sealed class PathEvents(DomainDescription domain, OverlayPaths paths, S
     private const int InvalidPauseMs = 60_000;
 
     private readonly List<(int Path, PathNews News, ReplicaSet Replicas)> _news = []; // At most one for each path and kind.
-    private readonly Dictionary<NodeIndex, (Instant At, PathFault? Unreported)> _invalid = [];
+    private readonly Dictionary<(NodeIndex Neighbour, string Core), (Instant At, PathFault? Unreported)> _invalid = [];
     private int _unreported;
 
-    /// <summary>Adds news.</summary>
+    /// <summary>Adds news. A change from one path to another is only counted.</summary>
     public void Add(ReplicaId replica, int path, PathNews news)
     {
+        counters.Of($"massif_path_events_total{{path=\"{paths.Names[path]}\",reason=\"{ReasonOf(news)}\"}}").Add();
+        if (news == PathNews.Left) return;
         var index = _news.FindIndex(known => known.Path == path && known.News == news);
         if (index < 0) _news.Add((path, news, ReplicaSet.Of(replica)));
         else _news[index] = (path, news, _news[index].Replicas.With(replica));
-        counters.Of($"massif_path_events_total{{path=\"{paths.Names[path]}\",reason=\"{ReasonOf(news)}\"}}").Add();
     }
 
-    /// <summary>Adds an invalid envelope. A neighbour is named at most once a minute; the metrics count every one.</summary>
-    public void AddInvalid(NodeIndex neighbour, PathFault fault, Instant now)
+    /// <summary>Adds an invalid envelope. A neighbour and core are named at most once a minute; the metrics count every one.</summary>
+    /// <remarks>The edge cannot tell whether the relay or the core is at fault, so the event names both.</remarks>
+    public void AddInvalid(NodeIndex neighbour, NodeIndex? source, PathFault fault, Instant now)
     {
-        if (_invalid.TryGetValue(neighbour, out var last) && (last.Unreported is not null || now < last.At.PlusMilliseconds(InvalidPauseMs)))
+        if (domain.FeatureLevel < FeatureLevels.Level2) return;
+        var key = (neighbour, domain.Replicas.FirstOrDefault(core => core.Index == source)?.Id ?? "");
+        if (_invalid.TryGetValue(key, out var last) && (last.Unreported is not null || now < last.At.PlusMilliseconds(InvalidPauseMs)))
             return;
-        _invalid[neighbour] = (now, fault);
+        _invalid[key] = (now, fault);
         _unreported++;
     }
 
@@ -69,16 +73,18 @@ internal sealed class PathEvents(DomainDescription domain, OverlayPaths paths, S
         PathNews.Silent => "no_receipt",
         PathNews.LinkDown => "link_down",
         PathNews.TooSlow => "deadline",
+        PathNews.Left => "left",
         _ => "lost",
     };
 
     private PathEvent TakeInvalid()
     {
-        var (neighbour, (at, fault)) = _invalid.First(one => one.Value.Unreported is not null);
-        _invalid[neighbour] = (at, null);
+        var ((neighbour, core), (at, fault)) = _invalid.First(one => one.Value.Unreported is not null);
+        _invalid[(neighbour, core)] = (at, null);
         _unreported--;
         var (node, reason) = (domain[neighbour], EnvelopeReceiver.NameOf(fault!.Value));
-        var path = node.Role == NodeRole.Relay ? $"via {node.Id}" : "direct";
-        return new(null, reason, path, node.Role == NodeRole.Core ? node.Id : "", $"{node.Id} delivered an invalid envelope ({reason})");
+        var message = $"{node.Id} delivered an invalid envelope ({reason})";
+        if (node.Role != NodeRole.Relay) return new(null, reason, "direct", node.Id, message);
+        return new(null, reason, $"via {node.Id}", core, core.Length > 0 ? $"{message} that names {core} as its sender" : message);
     }
 }

@@ -20,6 +20,7 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
     private readonly EnvelopeSender _sender;
     private readonly PathChooser? _chooser; // Null at feature level 1.
     private readonly ErasureCoder? _coder;
+    private readonly int _firstCoded; // The path of shard 0. If it is 1, the direct path, which costs a frame per replica, is a reserve.
     private readonly NodeIndex[] _destinations;
     private readonly ReplicaSet _all;
     private (Instant? Check, Instant Due, PathStates[] States) _report = (null, default, []);
@@ -35,10 +36,11 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
         var isCoded = _channel.Paths == ChannelPaths.Coded;
         _destinations = [.. _domain.Replicas.Select(replica => replica.Index)];
         _all = ReplicaSet.FirstOf(_destinations.Length);
-        Paths = new(_domain, parts.Self, _destinations, prefersRelays: isCoded);
+        Paths = new(_domain, parts.Self, _destinations, prefersRelays: isCoded && _domain.PathFaults > 0);
         _sender = new(parts.Self, _session = parts.NextNonce(), Paths, parts.Keys, _domain.Nodes.Count, parts.Counters);
         Events = new(_domain, Paths, _channel.Class, parts.Counters);
-        if (isCoded && Count > 1 && ShardBody.CoderOf(_domain) is var coder && coder.Total <= Count) _coder = coder;
+        if (isCoded && Count > 1 && ShardBody.CoderOf(_domain) is var coder && coder.Total <= Count)
+            (_coder, _firstCoded) = (coder, Math.Min(1, Count - coder.Total));
         if (_domain.FeatureLevel < FeatureLevels.Level2) return;
         var options = new PathOptions(_channel.Paths == ChannelPaths.Adaptive, _domain.DeadlineOf(_channel.Class), parts.Self.Value);
         _chooser = new(this, _domain.Quorums, options);
@@ -73,8 +75,8 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
             var path = (effect.Attempt + turn) % Count;
             var copies = Over(path, new(effect.To.Bits & ~coded.Bits), effect.Attempt);
             Send(EnvelopeContent.Initial, hash, message, path, copies, effect.Seq);
-            if (coded.IsEmpty || path >= _coder!.Total) continue;
-            var shard = ShardBody.Build(_coder, hash, message, path);
+            if (coded.IsEmpty || path < _firstCoded || path - _firstCoded >= _coder!.Total) continue;
+            var shard = ShardBody.Build(_coder, hash, message, path - _firstCoded);
             Send(EnvelopeContent.Shard, Digest.Of(shard), shard, path, coded, effect.Seq);
         }
     }
@@ -141,6 +143,7 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
     private ReplicaSet Over(int path, ReplicaSet to, int attempt)
     {
         if (_channel.Paths == ChannelPaths.Adaptive) return _chooser!.Over(path, to, attempt);
+        if (path < _firstCoded && attempt == 0) return new(to.Bits & ~WithEnoughPaths(to).Bits);
         if (_channel.Paths != ChannelPaths.One) return to;
 
         // Each replica gets the first path whose first link is up, beginning with that of the attempt.
@@ -157,7 +160,11 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
     private ReplicaSet WithEnoughPaths(ReplicaSet replicas)
     {
         foreach (var replica in replicas)
-            if (Enumerable.Range(0, _coder!.Total).Count(path => IsUp(path, replica)) < _coder.Needed) replicas = replicas.Without(replica);
+        {
+            var up = Enumerable.Range(_firstCoded, _coder!.Total).Count(path => IsUp(path, replica));
+            if (up < _coder.Needed) replicas = replicas.Without(replica);
+        }
+
         return replicas;
     }
 
@@ -167,10 +174,13 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
         var count = 0;
         foreach (var replica in to) _destinations[count++] = _domain.NodeOf(replica);
         if (count == 0) return;
-        _sender.Send(content, hash, body, _destinations.AsSpan(0, count), path, this);
+        var isAccepted = _sender.Send(content, hash, body, _destinations.AsSpan(0, count), path, this);
         if (_chooser is null || seq is null) return;
         foreach (var replica in to)
-            if (IsUp(path, replica)) _chooser.OnSent(path, replica, _sender.LastNumberFor(_domain.NodeOf(replica)), seq.Value, _now);
+        {
+            var sent = new SentEnvelope(_sender.LastNumberFor(_domain.NodeOf(replica)), seq.Value, body.Length, _now, isAccepted);
+            if (IsUp(path, replica)) _chooser.OnSent(path, replica, sent);
+        }
     }
 
     private void SendReport(long time)

@@ -360,10 +360,10 @@ public sealed partial class SourceHost
     {
         (_parts, _domain) = (parts, parts.Domain);
         var (replicas, isFirst) = (_domain.Replicas, _sender is null ? IsFirstStream : _receiver!.Blamed is not null);
-        var sender = _sender = new(parts, MessageToResend) { Reports = !_isCopy };
+        _sender = new(parts, MessageToResend) { Reports = !_isCopy };
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters)
         {
-            Blamed = isFirst ? (neighbour, fault) => sender.Events.AddInvalid(neighbour, fault, _now) : null,
+            Blamed = isFirst ? (neighbour, fault) => _sender.Events.AddInvalid(neighbour, _receiver!.ClaimedSource, fault, _now) : null,
         };
         _reachable = new bool[replicas.Count];
         _agreement = new(_domain.Quorums, _domain.Protocol.StatusIntervalMilliseconds, now.Now);

@@ -73,6 +73,7 @@ public sealed class PathChooserTests
         var net = new Net { DelayMs = 120 };
         net.Run(20_000);
         Assert.Equal(6, net.Run(1_000, sends: true));
+        Assert.False(net.Chooser.IsCalm(new(0)));
     }
 
     [Fact]
@@ -81,6 +82,71 @@ public sealed class PathChooserTests
         var net = new Net { SlowPath = 2 };
         net.Run(20_000);
         Assert.Equal(1, net.Run(1_000, sends: true));
+    }
+
+    /// <summary>At 2 Mbit/s, the window of 6 MB waits for 24 s, and one batch takes longer than an empty probe may.</summary>
+    [Fact]
+    public void A_backlog_on_a_slow_uplink_drains_without_copies_or_blame()
+    {
+        var net = new Net(deadlineMs: 2_000) { UplinkBytesPerMs = 250, Bytes = 2_000, Window = 75 };
+        net.Run(2_000);
+        net.Run(1_000, sends: true);
+        net.Bytes = 80_000;
+        Assert.InRange(net.Run(600_000, sends: true), 1, 1.25);
+        Assert.All(net.News, news => Assert.Equal(PathNews.Left, news.News));
+        Assert.Equal(0, net.Chooser.StatisticsOf(1, new(0)).LossPerMillion + net.Chooser.StatisticsOf(2, new(0)).LossPerMillion);
+    }
+
+    [Fact]
+    public void A_relay_that_throttles_a_busy_edge_is_left_within_the_deadline()
+    {
+        var net = new Net { Bytes = 80_000 };
+        net.Run(2_000);
+        net.Run(1_000, sends: true);
+        net.Throttle = (Path: 1, MsPerBatch: 100);
+        net.Run(5_000, sends: true);
+        Assert.InRange(net.SlowestMs, 250, 500);
+        Assert.Equal([(1, PathNews.Left)], net.News.Distinct());
+    }
+
+    [Fact]
+    public void A_relay_that_is_always_just_in_time_is_left()
+    {
+        var net = new Net { EveryMs = 500 };
+        net.Run(2_000);
+        net.Throttle = (Path: 1, MsPerBatch: 200); // This passes for a slow uplink, so that only the deadline limits the wait.
+        net.Run(2_000, sends: true);
+        net.Throttle = (Path: 1, MsPerBatch: 460);
+        net.Run(10_000, sends: true);
+        Assert.Equal(1, net.Run(2_000, sends: true));
+        Assert.Equal([(1, PathNews.Left)], net.News.Distinct());
+    }
+
+    [Theory]
+    [InlineData(1, 360)]
+    [InlineData(10, 36)]
+    public void An_idle_edge_probes_a_metered_uplink_less_often_even_if_it_has_no_other(int cost, int probes)
+    {
+        var net = new Net { Costs = [cost, cost, cost] };
+        net.Run(500);
+        var before = net.Probes;
+        net.Run(120_000);
+        Assert.Equal(probes, net.Probes - before);
+    }
+
+    [Fact]
+    public void A_replica_that_withholds_some_receipts_causes_frequent_probes_only_for_a_while()
+    {
+        var net = new Net();
+        net.Run(2_000);
+        net.Loses = (_, replica, _) => replica == 0;
+        net.Run(4_000);
+        var count = 0;
+        net.Loses = (_, replica, _) => replica == 0 && ++count % 10 == 0;
+        net.Run(60_000);
+        var before = net.Probes;
+        net.Run(10_000);
+        Assert.Equal((false, 30), (net.Chooser.IsCalm(new(0)), net.Probes - before));
     }
 
     [Fact]
@@ -104,22 +170,23 @@ public sealed class PathChooserTests
         var net = new Net();
         net.Run(2_000);
         net.Cut(1);
-        net.Loses = (_, _, seq) => seq % 20 == 1;
-        net.Run(30_000, sends: true);
+        net.Loses = (_, _, _) => net.Probes % 7 == 0;
+        net.Run(30_000);
         Assert.DoesNotContain(net.News, news => news.News == PathNews.Calm);
     }
 
     private sealed class Net : IPathNetwork
     {
-        private readonly PriorityQueue<(int Path, ReplicaId From, ulong Number), (long, ulong)> _receipts = new();
+        private readonly PriorityQueue<(int Path, ReplicaId From, ulong Number, ulong Seq), (long, ulong)> _receipts = new();
         private readonly Dictionary<(ulong Seq, byte Replica), long> _lacking = [];
         private readonly bool[] _isCut = new bool[3];
+        private readonly long[] _busyUntil = new long[3];
         private ulong _number, _seq;
         private long _ms, _slowest;
 
-        public Net()
+        public Net(int deadlineMs = 500)
         {
-            Chooser = new(this, Quorums.For(4, 1, 0), new(IsAdaptive: true, DeadlineMs: 500, Rotation: 0));
+            Chooser = new(this, Quorums.For(4, 1, 0), new(IsAdaptive: true, deadlineMs, Rotation: 0));
             Chooser.OnLinkChange(Now);
         }
 
@@ -130,6 +197,19 @@ public sealed class PathChooserTests
         public int[] Costs { get; init; } = [1, 1, 1];
 
         public int DelayMs { get; init; } = 5;
+
+        public int Bytes { get; set; } = 100;
+
+        public int EveryMs { get; init; } = 20;
+
+        public int Window { get; init; } = int.MaxValue;
+
+        /// <summary>Gets the rate that the busy paths share.</summary>
+        public int UplinkBytesPerMs { get; init; } = int.MaxValue;
+
+        public (int Path, int MsPerBatch) Throttle { get; set; }
+
+        public int Probes { get; private set; }
 
         public int SlowPath { get; init; } = -1;
 
@@ -153,12 +233,13 @@ public sealed class PathChooserTests
             {
                 while (_ms >= PausedUntil && _receipts.TryPeek(out _, out var due) && due.Item1 <= _ms)
                 {
-                    var (path, from, number) = _receipts.Dequeue();
+                    var (path, from, number, seq) = _receipts.Dequeue();
+                    if (_lacking.Remove((seq, from.Index), out var sent)) _slowest = Math.Max(_slowest, due.Item1 - DelayMs - sent);
                     Chooser.OnReceipt(path, from, number, Now);
                 }
 
                 if (Now >= Chooser.NextDeadline) Chooser.OnDeadline(Now);
-                if (sends && _ms % 20 == 0) Publish(++_seq);
+                if (sends && _ms % EveryMs == 0 && _lacking.Count / 4 < Window) Publish(++_seq);
             }
 
             return (Frames.Sum() - frames) / (double)Math.Max(1, _seq - first);
@@ -180,17 +261,25 @@ public sealed class PathChooserTests
 
         public void Resend(ulong seq, int path, ReplicaSet to)
         {
-            if (seq > 0) Frames[path] += path == 0 ? to.Count : Math.Min(1, to.Count);
+            if (to.IsEmpty) return;
+            var (frames, bytes) = (path == 0 ? to.Count : 1, seq == 0 ? 0 : Bytes);
+            if (seq > 0) Frames[path] += frames;
+            else Probes++;
+            var sharing = 1 + _busyUntil.Where((until, other) => other != path && until > _ms).Count();
+            var transfer = seq > 0 && path == Throttle.Path ? Throttle.MsPerBatch : 0;
+            _busyUntil[path] = Math.Max(_busyUntil[path], _ms) + transfer + ((long)bytes * frames * sharing / UplinkBytesPerMs);
             foreach (var replica in to)
             {
-                Chooser.OnSent(path, replica, ++_number, seq, Now);
+                Chooser.OnSent(path, replica, new(++_number, seq, bytes, Now, IsExpected: true));
                 if (Loses(path, replica.Index, seq)) continue;
-                _receipts.Enqueue((path, replica, _number), (_ms + (path == SlowPath ? 445 : 2 * DelayMs), _number));
-                if (_lacking.Remove((seq, replica.Index), out var sent)) _slowest = Math.Max(_slowest, _ms + DelayMs - sent);
+                _receipts.Enqueue((path, replica, _number, seq), (_busyUntil[path] + (path == SlowPath ? 445 : 2 * DelayMs), _number));
             }
         }
 
-        public void Report(ReplicaId replica, int path, PathNews news) => News.Add((path, news));
+        public void Report(ReplicaId replica, int path, PathNews news)
+        {
+            if (_ms > 1_000) News.Add((path, news)); // At the start, it leaves whichever path has answered first.
+        }
 
         private void Publish(ulong seq)
         {

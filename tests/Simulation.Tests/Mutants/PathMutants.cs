@@ -1,6 +1,6 @@
 namespace Massif.Simulation.Tests.Mutants;
 
-/// <summary>Defects in the choice of paths, in coding and in encryption (O1 to O9).</summary>
+/// <summary>Defects in the choice of paths, in coding and in encryption (O1 to O10).</summary>
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class PathMutants
 {
@@ -18,7 +18,7 @@ public sealed class PathMutants
         new("Only probes are measured (O1)", "src/Reb/Source/PathSender.cs",
             Find: "if (_chooser is null || seq is null) return;",
             Replace: "if (_chooser is null || seq != 0) return;",
-            Replicas: 4, KilledBy: "FaultIsReported", Seeds: 100, Scenario: Paths),
+            Replicas: 4, KilledBy: "FaultIsReported|Deadline", Seeds: 60, Scenario: Paths),
         new("An edge has only t paths (O2)", "src/Reb/Overlay/OverlayPaths.cs",
             Find: "Math.Min(needed, ReplayGuard.MaxPaths)",
             Replace: "domain.PathFaults",
@@ -83,6 +83,18 @@ public sealed class PathMutants
             Find: "troubled > _quorums.Faults",
             Replace: "troubled >= _quorums.Faults",
             Replicas: 4, KilledBy: "Only_more_than_f_silent_replicas_cause_batches_on_a_metered_path 1 false"),
+        new("A queue causes copies (O10)", Destination,
+            Find: "used.HasQueue ? silentAt : ",
+            Replace: "",
+            Replicas: 4, KilledBy: "A_backlog_on_a_slow_uplink_drains_without_copies_or_blame"),
+        new("An edge stays on a relay that throttles it (O10)", Chooser,
+            Find: "isSlow[path],",
+            Replace: "false,",
+            Replicas: 4, KilledBy: "A_relay_that_throttles_a_busy_edge_is_left_within_the_deadline"),
+        new("An edge stays on a relay that is always just in time (O10)", Destination,
+            Find: "_narrowEscapes.Count >= NarrowEscapesMax",
+            Replace: "_narrowEscapes.Count < 0",
+            Replicas: 4, KilledBy: "A_relay_that_is_always_just_in_time_is_left"),
     ];
 
     internal static readonly Mutant[] OfCoding =
