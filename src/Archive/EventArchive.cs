@@ -184,13 +184,15 @@ public sealed class EventArchive : IDisposable
     public void Search(Utf8JsonWriter json, SearchQuestion question, Func<bool> isFull, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(question);
+        if (_options.FeatureLevel == 1 && question.ReadsLateMark)
+            throw new SearchException($"{FieldNames.NameOf(EventField.Late)} requires feature level 2. Run: massif domain upgrade");
         var search = _searches.Begin();
         try
         {
             var state = _state;
             if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
             var blocks = state.Blocks;
-            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, isFull, cancel);
+            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, _options.FeatureLevel, isFull, cancel);
             else new SearchRun(blocks, question).Write(json, isFull, cancel);
         }
         catch (MemberException failure) when (failure.IsPermanent)

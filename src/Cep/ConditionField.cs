@@ -21,8 +21,12 @@ internal readonly record struct ConditionField(EventField Field, string Label)
     /// <summary>Gets whether it is in the header, which many events have in common.</summary>
     public bool IsInHeader => !IsLabel && (FieldNames.IsInHeader(Field) || Kind == FieldKind.Word);
 
-    /// <summary>Finds a field by its name.</summary>
-    public static bool TryParse(string name, out ConditionField field)
+    /// <summary>Finds a field by its name. The late mark is none: edges and rules see events without it.</summary>
+    public static bool TryParse(string name, out ConditionField field) =>
+        TryParseInSearch(name, out field) && field.Field != EventField.Late;
+
+    /// <summary>Finds a field that a search can read.</summary>
+    public static bool TryParseInSearch(string name, out ConditionField field)
     {
         field = new(default, "");
         if (FieldNames.TryParse(name, out var known))

@@ -18,18 +18,12 @@ public sealed class EventFilter
     public IEnumerable<string> Tags => Condition.Tags;
 
     /// <summary>Reads a condition. The error names the column of the first mistake.</summary>
-    public static bool TryParse(string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error)
-    {
-        (filter, error) = (null, null);
-        if (PredicateParser.TryParse(text, out var condition, out var mistake))
-        {
-            filter = new(condition, [text]);
-            return true;
-        }
+    public static bool TryParse(string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error) =>
+        TryParse(text, FieldTests.Maker, out filter, out error);
 
-        error = string.Create(CultureInfo.InvariantCulture, $"column {mistake.Column}: {mistake.Message}");
-        return false;
-    }
+    /// <summary>Reads the condition of a search, which may also test <see cref="EventField.Late"/>.</summary>
+    public static bool TryParseSearch(string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error) =>
+        TryParse(text, FieldTests.SearchMaker, out filter, out error);
 
     /// <summary>Returns a condition that is true if both are.</summary>
     public EventFilter And(EventFilter other) => new(new AllOf([Condition, other.Condition]), [.. Sources, .. other.Sources]);
@@ -39,4 +33,18 @@ public sealed class EventFilter
 
     /// <summary>Translates the condition into another form, for example into SQL.</summary>
     public T Translate<T>(IFilterTranslator<T> translator) => Condition.Translate(translator);
+
+    private static bool TryParse(
+        string text, FieldTests maker, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error)
+    {
+        (filter, error) = (null, null);
+        if (PredicateParser.TryParse(text, out var condition, out var mistake, maker: maker))
+        {
+            filter = new(condition, [text]);
+            return true;
+        }
+
+        error = string.Create(CultureInfo.InvariantCulture, $"column {mistake.Column}: {mistake.Message}");
+        return false;
+    }
 }

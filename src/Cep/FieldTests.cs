@@ -11,11 +11,17 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     /// <summary>Gets the default instance.</summary>
     public static FieldTests Maker { get; } = new(ExpressionNeedle.Of);
 
+    /// <summary>Gets the instance for searches, which also know the late mark.</summary>
+    public static FieldTests SearchMaker { get; } = new(ExpressionNeedle.Of) { IsForSearch = true };
+
     /// <inheritdoc />
     public string Hint => "";
 
+    private bool IsForSearch { get; init; }
+
     /// <inheritdoc />
-    public bool TryFind(string name, out ConditionField field) => ConditionField.TryParse(name, out field);
+    public bool TryFind(string name, out ConditionField field) =>
+        IsForSearch ? ConditionField.TryParseInSearch(name, out field) : ConditionField.TryParse(name, out field);
 
     /// <inheritdoc />
     public Condition All(ImmutableArray<Condition> parts) => new AllOf(parts);

@@ -12,8 +12,8 @@ public static class KeyReader
     public const int BytesMax = RuleDefinition.KeyFieldsMax * (1 + ValueBytesMax);
 
     /// <summary>Returns whether a field can be part of a key.</summary>
-    public static bool CanRead(EventField field) =>
-        FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Word or FieldKind.Address or FieldKind.Number;
+    public static bool CanRead(EventField field) => field != EventField.Late
+        && FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Word or FieldKind.Address or FieldKind.Number;
 
     /// <summary>Returns the length of the longest key of these fields in bytes.</summary>
     public static int LongestOf(ReadOnlySpan<EventField> fields)

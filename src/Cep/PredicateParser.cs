@@ -177,8 +177,9 @@ internal static class PredicateParser
         string text,
         [NotNullWhen(true)] out Condition? condition,
         [NotNullWhen(false)] out PredicateError? error,
-        int searchesMax = PredicateParser<Condition, ConditionField>.SearchesMax) =>
-        PredicateParser<Condition, ConditionField>.TryParse(text, FieldTests.Maker, out condition, out error, searchesMax);
+        int searchesMax = PredicateParser<Condition, ConditionField>.SearchesMax,
+        FieldTests? maker = null) =>
+        PredicateParser<Condition, ConditionField>.TryParse(text, maker ?? FieldTests.Maker, out condition, out error, searchesMax);
 }
 
 /// <summary>Thrown at the first mistake, and caught inside the parser.</summary>

@@ -45,13 +45,13 @@ public sealed class TypedSearch
     public static bool TryRead(string typed, [NotNullWhen(true)] out string? condition, [NotNullWhen(false)] out string? error)
     {
         (condition, error) = (typed, null);
-        if (PredicateParser.TryParse(typed, out _, out var mistake)) return true;
+        if (IsCondition(typed, out var mistake)) return true;
         if (TypedSearchScanner.TryScan(typed, out var tokens, out mistake))
         {
             var search = new TypedSearch(tokens);
             search.Translate();
             condition = search._condition.ToString();
-            if (PredicateParser.TryParse(condition, out _, out mistake)) return true;
+            if (IsCondition(condition, out mistake)) return true;
             mistake = mistake with { Column = search.TypedColumn(mistake.Column) };
         }
 
@@ -63,7 +63,7 @@ public sealed class TypedSearch
     /// <summary>Returns how the unquoted words of a search are interpreted, whether or not the search is valid.</summary>
     public static IReadOnlyList<TypedWord> WordsOf(string typed)
     {
-        if (PredicateParser.TryParse(typed, out _, out _) || !TypedSearchScanner.TryScan(typed, out var tokens, out _)) return [];
+        if (IsCondition(typed, out _) || !TypedSearchScanner.TryScan(typed, out var tokens, out _)) return [];
         var search = new TypedSearch(tokens);
         search.Translate();
         return search._words;
@@ -135,7 +135,7 @@ public sealed class TypedSearch
     }
 
     private static bool IsAddress(string text) =>
-        text.All(c => char.IsAsciiHexDigit(c) || c is '.' or ':' or '/') && PredicateParser.TryParse($"source.ip == {text}", out _, out _);
+        text.All(c => char.IsAsciiHexDigit(c) || c is '.' or ':' or '/') && IsCondition($"source.ip == {text}", out _);
 
     private static string PatternWithin(string text) => Pattern($"*{text.Trim('*')}*");
 
@@ -150,7 +150,10 @@ public sealed class TypedSearch
         _ => null,
     };
 
-    private static bool IsField(Token token) => token.Kind == TokenKind.Word && ConditionField.TryParse(token.Text, out _);
+    private static bool IsCondition(string text, [NotNullWhen(false)] out PredicateError? error) =>
+        PredicateParser.TryParse(text, out _, out error, maker: FieldTests.SearchMaker);
+
+    private static bool IsField(Token token) => token.Kind == TokenKind.Word && ConditionField.TryParseInSearch(token.Text, out _);
 
     private void Copy(int count)
     {

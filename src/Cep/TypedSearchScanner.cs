@@ -36,7 +36,8 @@ internal static class TypedSearchScanner
                 at += symbol.Length;
                 tokens.Add(new(TokenKind.Symbol, symbol, start + 1));
             }
-            else if (text[at] is '=' or ':' && tokens is [.., { Kind: TokenKind.Word } name] && ConditionField.TryParse(name.Text, out _))
+            else if (text[at] is '=' or ':' && tokens is [.., { Kind: TokenKind.Word } name]
+                && ConditionField.TryParseInSearch(name.Text, out _))
             {
                 at++;
                 tokens.Add(new(TokenKind.Symbol, ":", start + 1));
@@ -54,7 +55,7 @@ internal static class TypedSearchScanner
 
     private static bool EndsWord(string text, int start, int at) => at > start
         && (char.IsWhiteSpace(text[at]) || SymbolAt(text, at) is not null
-            || (text[at] is ':' or '=' && ConditionField.TryParse(text[start..at], out _)));
+            || (text[at] is ':' or '=' && ConditionField.TryParseInSearch(text[start..at], out _)));
 
     private static string? SymbolAt(string text, int at) =>
         Array.Find(Symbols, symbol => string.CompareOrdinal(text, at, symbol, 0, symbol.Length) == 0);

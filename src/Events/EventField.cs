@@ -246,6 +246,9 @@ public enum EventField : byte
 
     /// <summary>The bytes as received.</summary>
     Original = 82,
+
+    /// <summary>By how many milliseconds it missed its deadline (see <see cref="Lateness"/>); absent if it did not. Never stored.</summary>
+    Late = 84,
 }
 
 /// <summary>How to read the value of a field.</summary>

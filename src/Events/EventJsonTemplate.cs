@@ -21,6 +21,9 @@ internal enum JsonValue : byte
     /// <summary>A time.</summary>
     Time,
 
+    /// <summary>The milliseconds by which the event is late.</summary>
+    Late,
+
     /// <summary>Members with names of their own.</summary>
     Members,
 }
@@ -99,7 +102,7 @@ internal sealed class EventJsonTemplate
     private static JsonValue KindOf(EventField field) => FieldNames.KindOf(field) switch
     {
         FieldKind.Time => JsonValue.Time,
-        FieldKind.Number => JsonValue.Number,
+        FieldKind.Number => field == EventField.Late ? JsonValue.Late : JsonValue.Number,
         FieldKind.Address => JsonValue.Address,
         _ => JsonValue.Text,
     };

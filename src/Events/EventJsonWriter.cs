@@ -50,6 +50,7 @@ public sealed class EventJsonWriter
                 case JsonValue.Address: text.Add(AddressOf(view.BytesAt(part.Entry))); break;
                 case JsonValue.Raw: text.AddEscaped(view.Raw); break;
                 case JsonValue.Time: AddTime(ref text, view, part.Field); break;
+                case JsonValue.Late: text.Add(Lateness.MillisecondsOf(view)); break;
                 default: AddMembers(ref text, view, part.Field); break;
             }
         }
@@ -60,7 +61,7 @@ public sealed class EventJsonWriter
 
     private EventJsonTemplate TemplateOf(in EventView view)
     {
-        var key = HeaderKey.Of(view.HeaderBytes);
+        var key = HeaderKey.Of(view.HeaderBytes, view.Has(EventField.Late));
         if (_last is not null && key == _lastKey) return _last;
         if (!_templates.TryGetValue(key, out var template))
         {
@@ -126,12 +127,12 @@ public sealed class EventJsonWriter
         }
     }
 
-    /// <summary>The header of an event without the lengths of its texts.</summary>
+    /// <summary>The header of an event without the lengths of its texts, and whether the event is late.</summary>
     private readonly record struct HeaderKey(
         ulong Flags, ulong Mask, ulong ErrorAndCount, uint Others, ulong Numbers,
-        Vector256<byte> Action, Vector256<byte> Dataset, Vector256<byte> ParserName)
+        Vector256<byte> Action, Vector256<byte> Dataset, Vector256<byte> ParserName, bool IsLate)
     {
-        public static HeaderKey Of(ReadOnlySpan<byte> header) => new(
+        public static HeaderKey Of(ReadOnlySpan<byte> header, bool isLate) => new(
             BinaryPrimitives.ReadUInt64LittleEndian(header[EventFormat.FlagsAt..]),
             BinaryPrimitives.ReadUInt64LittleEndian(header[EventFormat.MaskAt..]),
             BinaryPrimitives.ReadUInt64LittleEndian(header[EventFormat.ErrorAt..]),
@@ -139,6 +140,7 @@ public sealed class EventJsonWriter
             BinaryPrimitives.ReadUInt64LittleEndian(header[EventFormat.QualityAt..]),
             Vector256.Create(EventFormat.WordAt(header, EventFormat.ActionAt)),
             Vector256.Create(EventFormat.WordAt(header, EventFormat.DatasetAt)),
-            Vector256.Create(EventFormat.WordAt(header, EventFormat.ParserNameAt)));
+            Vector256.Create(EventFormat.WordAt(header, EventFormat.ParserNameAt)),
+            isLate);
     }
 }

@@ -27,6 +27,9 @@ public readonly ref struct EventView
     /// <summary>Gets the trusted time of the edge, nanoseconds since 1970 UTC.</summary>
     public long TimeObserved { get; }
 
+    /// <summary>Gets the cutoff of its batch (see <see cref="Lateness"/>). Only readers of ordered batches set it.</summary>
+    public long Cutoff { get; init; }
+
     /// <summary>Gets the quality of the trusted time.</summary>
     public TimeQuality Quality => (TimeQuality)(_header[EventFormat.QualityAt] & 0xF);
 
@@ -154,6 +157,7 @@ public readonly ref struct EventView
         EventField.Outcome => Outcome != EventOutcome.None,
         EventField.Transport => Transport != EventTransport.None,
         EventField.Channel => true,
+        EventField.Late => Lateness.MillisecondsOf(this) > 0,
         _ => (int)field >= 64 || (Mask & (1UL << (int)field)) != 0,
     };
 
@@ -217,6 +221,7 @@ public readonly ref struct EventView
             EventField.ParserVersion => ParserVersion,
             EventField.Confidence => ConfidencePercent,
             EventField.Count => Count,
+            EventField.Late => Lateness.MillisecondsOf(this),
             EventField.TimeFirst or EventField.TimeLast => Long(field),
             _ => NumberAt(EntryOf(field)),
         };

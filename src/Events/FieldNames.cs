@@ -11,6 +11,7 @@ public static class FieldNames
         (EventField.TimeError, "massif.time.error_us", FieldKind.Number),
         (EventField.TimeOffset, "massif.time.offset_minutes", FieldKind.Number),
         (EventField.TimestampText, "massif.time.raw", FieldKind.Text),
+        (EventField.Late, "massif.time.late_ms", FieldKind.Number),
         (EventField.Category, "event.category", FieldKind.Word),
         (EventField.Action, "event.action", FieldKind.Text),
         (EventField.Outcome, "event.outcome", FieldKind.Word),

@@ -273,5 +273,6 @@ public sealed class CoreHost
         counter.Value > 0
         && counter.Name.Contains('{', StringComparison.Ordinal)
         && !WithoutSuspicion.Any(verdict => counter.Name.Contains(verdict, StringComparison.Ordinal))
+        && !counter.Name.StartsWith("massif_events_late_total", StringComparison.Ordinal) // The result of any outage; nothing is lost.
         && !Sending.Any(name => counter.Name.StartsWith(name, StringComparison.Ordinal));
 }

@@ -32,6 +32,7 @@ public sealed class ReplicatedState
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(feed);
         (_domain, Feed, feed.FeatureLevel) = (domain, feed, domain.FeatureLevel);
+        feed.Late = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, counters) : null;
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters, domain);

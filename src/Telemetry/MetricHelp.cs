@@ -157,6 +157,7 @@ public static class MetricHelp
         [
             new("massif_events_delivered_total", Core, [], "Events in delivered batches."),
             new("massif_events_correlated_total", Core, [], "Events evaluated by the rules."),
+            new("massif_events_late_total", Core, ["edge"], "Events that were ordered after their deadline. Requires feature level 2."),
             new("massif_batches_late_total", Core, [],
                 "Batches that arrived too late to be sorted by time and were processed immediately."),
             new("massif_rule_keys_forgotten_total", Core, [],

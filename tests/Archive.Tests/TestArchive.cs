@@ -31,6 +31,9 @@ internal sealed class TestArchive : IDisposable
     /// <summary>Gets or sets when the replicas order the next batches.</summary>
     public long Ordered { get; set; } = Received;
 
+    /// <summary>Gets or sets the deadline of the next batches; 0 for none.</summary>
+    public int DeadlineMilliseconds { get; set; }
+
     public string Directory { get; } = System.IO.Directory.CreateTempSubdirectory("massif-archive-").FullName;
 
     public EventArchive Open { get; private set; }
@@ -52,7 +55,8 @@ internal sealed class TestArchive : IDisposable
     {
         var position = _batches.Count == 0 ? 1 : _batches[^1].Position + 1;
         _batches.Add((position, batch));
-        Open.Add(new(position, Ordered, "edge1", 7, position, new(_packer.Pack(batch, _options.FeatureLevel > 1).ToArray(), batch.Length)));
+        var packed = new PackedBatch(_packer.Pack(batch, _options.FeatureLevel > 1).ToArray(), batch.Length);
+        Open.Add(new(position, Ordered, "edge1", 7, position, packed) { DeadlineMilliseconds = DeadlineMilliseconds });
     }
 
     /// <summary>Closes the archive, and opens it at another feature level.</summary>
@@ -103,7 +107,7 @@ internal sealed class TestArchive : IDisposable
     public SearchQuestion All(string? where = null, int limit = 10_000)
     {
         var filter = default(EventFilter);
-        if (where is not null) Assert.True(EventFilter.TryParse(where, out filter, out var error), error);
+        if (where is not null) Assert.True(EventFilter.TryParseSearch(where, out filter, out var error), error);
         return new(Open.Range.First, Open.Range.Last) { Channels = Open.Range.Channels, Where = filter, Limit = limit };
     }
 

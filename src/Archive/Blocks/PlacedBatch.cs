@@ -18,6 +18,13 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
     private const int HeadBytes = 8 + 8 + 8 + 8 + 4 + 4 + 1;
     private const byte IsPart = 0x80; // In the length of the edge's name, which is at most 63.
     private const byte IsArranged = 0x40;
+    private const int HasDeadline = int.MinValue; // In the length of the bytes. The deadline then follows them.
+
+    /// <summary>Gets the deadline that applied when the replicas ordered it; 0 for none, as always at feature level 1.</summary>
+    public int DeadlineMilliseconds { get; init; }
+
+    /// <summary>Gets the cutoff by which its events are late or in time.</summary>
+    internal long Cutoff => Lateness.CutoffOf(Time, DeadlineMilliseconds);
 
     /// <summary>
     /// Gets the number that each event has in the batch as agreed on. Empty if all are here: those of some channels are kept apart.
@@ -42,12 +49,18 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
         BinaryPrimitives.WriteInt64LittleEndian(head[8..], Time);
         BinaryPrimitives.WriteUInt64LittleEndian(head[16..], Incarnation);
         BinaryPrimitives.WriteUInt64LittleEndian(head[24..], Seq);
-        BinaryPrimitives.WriteInt32LittleEndian(head[32..], bytes.Length);
+        BinaryPrimitives.WriteInt32LittleEndian(head[32..], bytes.Length | (DeadlineMilliseconds == 0 ? 0 : HasDeadline));
         BinaryPrimitives.WriteInt32LittleEndian(head[36..], Batch.UnpackedLength);
         head[40] = (byte)(edge | (Numbers.IsEmpty ? 0 : IsPart) | (isArranged ? IsArranged : 0));
         Encoding.UTF8.GetBytes(Edge, head[HeadBytes..]);
         body.Advance(HeadBytes + edge);
         body.Write(bytes);
+        if (DeadlineMilliseconds != 0)
+        {
+            BinaryPrimitives.WriteInt32LittleEndian(body.GetSpan(sizeof(int)), DeadlineMilliseconds);
+            body.Advance(sizeof(int));
+        }
+
         if (Numbers.IsEmpty) return;
         BinaryPrimitives.WriteUInt16LittleEndian(body.GetSpan(2), (ushort)Numbers.Length);
         body.Advance(2);
@@ -63,13 +76,21 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
         while (!body.IsEmpty)
         {
             var head = body.Span;
-            var (length, edgeLength) = (BinaryPrimitives.ReadInt32LittleEndian(head[32..]), head[40] & ~(IsPart | IsArranged));
+            var stored = BinaryPrimitives.ReadInt32LittleEndian(head[32..]);
+            var (length, edgeLength) = (stored & ~HasDeadline, head[40] & ~(IsPart | IsArranged));
             var name = head.Slice(HeadBytes, edgeLength);
             if (!Ascii.Equals(name, edge)) edge = Encoding.UTF8.GetString(name);
             var batch = new PackedBatch(
                 body.Slice(HeadBytes + edgeLength, length), BinaryPrimitives.ReadInt32LittleEndian(head[36..]));
             body = body[(HeadBytes + edgeLength + length)..];
             if ((head[40] & IsArranged) != 0 && arranged is not null) batch = batch with { Bytes = arranged[restored++] };
+            var deadline = 0;
+            if ((stored & HasDeadline) != 0)
+            {
+                deadline = BinaryPrimitives.ReadInt32LittleEndian(body.Span);
+                body = body[sizeof(int)..];
+            }
+
             ushort[] numbers = [];
             if ((head[40] & IsPart) != 0)
             {
@@ -86,6 +107,7 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
                 BinaryPrimitives.ReadUInt64LittleEndian(head[24..]),
                 batch)
             {
+                DeadlineMilliseconds = deadline,
                 Numbers = numbers,
                 LacksBytes = (head[40] & IsArranged) != 0 && arranged is null,
             });

@@ -128,5 +128,5 @@ internal static class StoreMessages
     };
 
     private static EventFilter Parse(string condition) =>
-        EventFilter.TryParse(condition, out var filter, out var error) ? filter : throw new InvalidDataException($"where: {error}");
+        EventFilter.TryParseSearch(condition, out var filter, out var error) ? filter : throw new InvalidDataException($"where: {error}");
 }

@@ -143,6 +143,7 @@ internal sealed class BlockScan
         for (; (uint)index < (uint)rows.Length; index += step)
         {
             if (!wanted[rows[index]] || !filter.Reader.TryRead(filter.Reader.ShapeOf(first + index), rows[index], out var view)) continue;
+            view = view with { Cutoff = placed.Cutoff };
             if (Matches(placed, view) && !take(view, placed, placed.NumberOf(index))) return false;
         }
 
@@ -174,8 +175,9 @@ internal sealed class BlockScan
     private bool ReadForwards(in PlacedBatch placed, BatchReader batch, TakeEvent take)
     {
         var index = 0;
-        foreach (var view in batch)
+        foreach (var stored in batch)
         {
+            var view = stored with { Cutoff = placed.Cutoff };
             if (Matches(placed, view) && !take(view, placed, placed.NumberOf(index))) return false;
             index++;
         }
@@ -188,14 +190,15 @@ internal sealed class BlockScan
     {
         var found = new List<int>();
         var index = 0;
-        foreach (var view in batch)
+        foreach (var stored in batch)
         {
+            var view = stored with { Cutoff = placed.Cutoff };
             if (Matches(placed, view)) found.Add(index);
             index++;
         }
 
         for (var i = found.Count - 1; i >= 0; i--)
-            if (!take(batch[found[i]], placed, placed.NumberOf(found[i]))) return false;
+            if (!take(batch[found[i]] with { Cutoff = placed.Cutoff }, placed, placed.NumberOf(found[i]))) return false;
         return true;
     }
 

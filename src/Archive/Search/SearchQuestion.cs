@@ -61,6 +61,10 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Gets how many events, values or rows are returned at most.</summary>
     public int Limit { get; init; } = 100;
 
+    /// <summary>Gets whether it asks for the late mark, the only field that conditions outside of searches lack.</summary>
+    internal bool ReadsLateMark =>
+        Field == EventField.Late || Where?.Sources.Any(text => !EventFilter.TryParse(text, out _, out _)) == true;
+
     /// <summary>Returns the first position for the events of a channel.</summary>
     public ulong FirstOf(string channel) => Channels.GetValueOrDefault(channel, First);
 }

@@ -17,7 +17,12 @@ internal static partial class SqlSearch
     /// <summary>Writes an object with the rows, and whether there are more.</summary>
     /// <exception cref="SearchException">The query is wrong, or needs too much memory.</exception>
     public static void Write(
-        Utf8JsonWriter json, IReadOnlyList<ArchiveBlock> blocks, SearchQuestion question, Func<bool> isFull, CancellationToken cancel)
+        Utf8JsonWriter json,
+        IReadOnlyList<ArchiveBlock> blocks,
+        SearchQuestion question,
+        int featureLevel,
+        Func<bool> isFull,
+        CancellationToken cancel)
     {
         using var database = new DuckDBConnection("DataSource=:memory:");
         database.Open();
@@ -34,7 +39,7 @@ internal static partial class SqlSearch
                 SET enable_external_access = false;
                 SET lock_configuration = true;
                 """);
-            var columns = ColumnsIn(question.Sql, SqlGuard.Check(database, question.Sql));
+            var columns = ColumnsIn(question.Sql, SqlGuard.Check(database, question.Sql), featureLevel);
             Load(database, new(blocks, question), columns, cancel);
             Ask(json, database, question, isFull, cancel);
         }
@@ -46,10 +51,11 @@ internal static partial class SqlSearch
     }
 
     /// <summary>Returns the columns whose names are in a query; all if it reads whole rows.</summary>
-    private static List<EventColumn> ColumnsIn(string sql, bool wantsAll)
+    private static List<EventColumn> ColumnsIn(string sql, bool wantsAll, int featureLevel)
     {
         var names = Word().Matches(sql).Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var columns = EventColumn.All.Where(column => wantsAll || names.Contains(column.Name)).ToList();
+        var columns = EventColumn.All
+            .Where(column => (wantsAll || names.Contains(column.Name)) && (featureLevel > 1 || column.Field != EventField.Late)).ToList();
         return columns.Count > 0 ? columns : [EventColumn.All[0]]; // A table needs one.
     }
 

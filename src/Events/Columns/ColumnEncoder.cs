@@ -23,6 +23,7 @@ public sealed class ColumnEncoder(int level)
     private readonly ShapeFinder _found = new();
     private readonly PaddedBuffer[] _sections = [.. Enumerable.Range(0, ColumnFormat.Sections).Select(_ => new PaddedBuffer())];
     private readonly PaddedBuffer _encoded = new();
+    private long[] _margins = [];
     private int[] _order = [], _next = [];
 
     /// <summary>Gets the length of the added batches in bytes.</summary>
@@ -189,7 +190,24 @@ public sealed class ColumnEncoder(int level)
         _encoded.Append([ColumnFormat.Marker, hasInternal ? (byte)1 : (byte)0]);
         foreach (var count in (ReadOnlySpan<int>)[_found.Events.Length, _found.Counts.Length, _found.Headers.Count, _found.Shapes.Length])
             _encoded.AppendU16(count);
-        _encoded.Append(8 * ColumnFormat.Sections);
+        _encoded.Append(ColumnFormat.HeadBytes - ColumnFormat.SectionsAt);
+        WriteStarts();
+    }
+
+    private void WriteStarts()
+    {
+        var margins = PaddedBuffer.Resize(ref _margins, _found.Shapes.Length);
+        for (var shape = 0; shape < margins.Length; shape++)
+            margins[shape] = Lateness.MarginOf(new(_found.Headers[_found.Shapes[shape].Header], default, default, 0, 0, 0));
+        var (earliest, latest) = (long.MaxValue, long.MinValue);
+        foreach (ref readonly var one in _found.Events)
+        {
+            var start = Lateness.StartOf(one.TimeObserved, margins[one.Shape]);
+            (earliest, latest) = (Math.Min(earliest, start), Math.Max(latest, start));
+        }
+
+        BinaryPrimitives.WriteInt64LittleEndian(_encoded.Span[ColumnFormat.EarliestAt..], earliest);
+        BinaryPrimitives.WriteInt64LittleEndian(_encoded.Span[ColumnFormat.LatestAt..], latest);
     }
 
     private void Compress(int section)

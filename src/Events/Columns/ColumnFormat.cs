@@ -10,7 +10,8 @@ namespace Massif.Events.Columns;
 /// <code>
 ///  0  u8 0, which starts no valid LZ4 block     8  u16 shapes
 ///  1  u8 1 if a header is of an internal event  10 for each section: i32 length, i32 stored length
-///  2  u16 events, u16 batches, u16 headers      58 the sections; one zstd frame each, or uncompressed if the two lengths are equal
+///  2  u16 events, u16 batches, u16 headers      58 i64 earliest and i64 latest start of an event, as Lateness defines it
+/// 74  the sections; one zstd frame each, or uncompressed if the two lengths are equal
 ///
 /// Shapes     the headers; for each shape: u16 header, u16 events, u16 template length, u8 variables, for each variable u16 length of
 ///            the text before it, and for each field that is no number its start and end as (u8 variables before it, u16 distance)
@@ -28,7 +29,8 @@ internal static class ColumnFormat
     public const byte Marker = 0;
     public const int HasInternalAt = 1, EventsAt = 2, BatchesAt = 4, HeadersAt = 6, ShapesAt = 8, SectionsAt = 10;
     public const int Sections = (int)ColumnSection.Numbers + 1;
-    public const int HeadBytes = SectionsAt + (8 * Sections);
+    public const int EarliestAt = SectionsAt + (8 * Sections), LatestAt = EarliestAt + 8;
+    public const int HeadBytes = LatestAt + 8;
 
     public const int ShapeHeadBytes = 2 + 2 + 2 + 1;
     public const int FieldBytes = 2 * (1 + 2);

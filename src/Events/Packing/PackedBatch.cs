@@ -126,6 +126,27 @@ public sealed class BatchUnpacker
         return false;
     }
 
+    /// <summary>
+    /// Returns how many events of a batch are late. A columnar batch is unpacked only if its head shows that just some of them are. A
+    /// faulty edge can therefore falsify its own count, but not the marks on its events.
+    /// </summary>
+    public int CountLate(ReadOnlySpan<byte> packed, int unpackedLength, long cutoff)
+    {
+        if (cutoff == Lateness.NoCutoff) return 0;
+        if (PackedBatch.IsColumnar(packed, unpackedLength))
+        {
+            if (BinaryPrimitives.ReadInt64LittleEndian(packed[ColumnFormat.EarliestAt..]) >= cutoff) return 0;
+            if (BinaryPrimitives.ReadInt64LittleEndian(packed[ColumnFormat.LatestAt..]) < cutoff)
+                return Math.Min(ColumnFormat.U16(packed, ColumnFormat.EventsAt), BatchBuilder.EventsMax);
+        }
+
+        if (!BatchReader.TryOpenStart(UnpackStart(packed, unpackedLength), out var events)) return 0;
+        var late = 0;
+        foreach (var view in events)
+            if (Lateness.MillisecondsOf(view with { Cutoff = cutoff }) > 0) late++;
+        return late;
+    }
+
     /// <summary>Returns so many bytes of a batch; empty if it is shorter, or damaged before their end.</summary>
     private ReadOnlySpan<byte> UnpackStart(ReadOnlySpan<byte> packed, int unpackedLength, int length)
     {

@@ -34,7 +34,7 @@ internal sealed class FeedItems(FeedQuestion question)
         var skipped = place.Position == entry.Position ? place.Index : 0;
         if (entry.Batch is { } batch)
         {
-            if (!TryWriteEvents(batch, entry.Position, skipped, ref place, sink)) return false;
+            if (!TryWriteEvents(batch, entry, skipped, ref place, sink)) return false;
         }
         else if (skipped == 0)
         {
@@ -54,13 +54,14 @@ internal sealed class FeedItems(FeedQuestion question)
         return true;
     }
 
-    private bool TryWriteEvents(DeliveredBatch batch, ulong position, int skipped, ref FeedPlace place, IFeedSink sink)
+    private bool TryWriteEvents(DeliveredBatch batch, in FoundEntry entry, int skipped, ref FeedPlace place, IFeedSink sink)
     {
         var events = _unpacker.Unpack(batch.Batch.Bytes.Span, batch.Batch.UnpackedLength);
         if (!BatchReader.TryOpen(events, out var reader, out _)) return true; // A faulty edge made it. It has no events.
-        var count = 0;
-        foreach (var view in reader)
+        var (count, position, cutoff) = (0, entry.Position, Lateness.CutoffOf(entry.Time, entry.DeadlineMilliseconds));
+        foreach (var stored in reader)
         {
+            var view = stored with { Cutoff = cutoff };
             if (count++ < skipped || _where?.Holds(view) == false) continue;
             if (sink.Begin("event", new(position, count)) is not { } json) return false;
             EventJson.Write(json, view, new(batch.Stream.Edge, batch.Stream.Incarnation, batch.Seq, count - 1));

@@ -23,7 +23,7 @@ internal sealed record FeedQuestion(OutputContent Content, EventFilter? Where, R
         EventFilter? filter = null;
         error = request.Where is null ? ""
             : content != OutputContent.Events ? "where applies to events only"
-            : EventFilter.TryParse(request.Where, out filter, out var invalid) ? "" : $"where: {invalid}";
+            : EventFilter.TryParseSearch(request.Where, out filter, out var invalid) ? "" : $"where: {invalid}";
         var question = new FeedQuestion(content, filter, scope).From(request.From);
         if (question is null) error = "from must be a cursor such as 1234.17, a time such as 2026-12-01T08:00:00Z, beginning or now";
         return error.Length > 0 ? null : question;

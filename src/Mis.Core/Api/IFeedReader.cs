@@ -11,6 +11,9 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
     /// <summary>Gets the time on which the replicas agreed when they ordered it, nanoseconds since 1970 UTC.</summary>
     public long Time { get; init; }
 
+    /// <summary>Gets the deadline that applied to the batch then; 0 for none.</summary>
+    public int DeadlineMilliseconds { get; init; }
+
     /// <summary>Gets the location of the batch in the journals.</summary>
     public JournalPlace Place { get; init; }
 

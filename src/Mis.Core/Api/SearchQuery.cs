@@ -55,7 +55,7 @@ internal static class SearchQuery
             || (request.Until is { } to && !Rfc3339.TryParse(to, out until)))
             error = "since and until must be times such as 2026-12-01T08:00:00Z";
         EventFilter? filter = null;
-        if (request.Where is { } where && !EventFilter.TryParse(where, out filter, out var invalid)) error = $"where: {invalid}";
+        if (request.Where is { } where && !EventFilter.TryParseSearch(where, out filter, out var invalid)) error = $"where: {invalid}";
         return question with { Since = since, Until = until, Where = filter };
     }
 

@@ -96,6 +96,11 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         var length = entry.Head.UnpackedLength;
         if (entry.Events == 0 && PackedBatch.IsColumnar(read.Payload.Span, length)) length = 0;
         var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(read.Payload, length));
-        return new(position, batch, default) { Time = entry.Head.Time, Place = place };
+        return new(position, batch, default)
+        {
+            Time = entry.Head.Time,
+            DeadlineMilliseconds = entry.Head.DeadlineMilliseconds,
+            Place = place,
+        };
     }
 }

@@ -173,7 +173,10 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             foreach (var entry in part.Entries)
             {
                 var (stream, seq, batch) = entry.Batch!;
-                archive.Add(new(entry.Position, entry.Time, stream.Edge, stream.Incarnation, seq, batch));
+                archive.Add(new(entry.Position, entry.Time, stream.Edge, stream.Incarnation, seq, batch)
+                {
+                    DeadlineMilliseconds = entry.DeadlineMilliseconds,
+                });
                 (events, last) = (events + batch.Count, entry.Place);
             }
 

@@ -59,6 +59,12 @@ internal sealed class CefFormat : IOutputFormat
             pairs.Add("cs2Label"u8, "tags"u8);
         }
 
+        if (view.Has(EventField.Late))
+        {
+            pairs.Add("cn1"u8, view, EventField.Late);
+            pairs.Add("cn1Label"u8, "massifLateMs"u8);
+        }
+
         pairs.Add("msg"u8, view, EventField.Message);
     }
 

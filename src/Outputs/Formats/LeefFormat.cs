@@ -49,6 +49,7 @@ internal sealed class LeefFormat : IOutputFormat
         pairs.Add("dstUsrName"u8, view, EventField.DestinationUser);
         if (view.Count > 1) pairs.Add("eventCount"u8, view.Count);
         if (view.HasTags) pairs.Add("tags"u8, view.Tags);
+        pairs.Add("massifLateMs"u8, view, EventField.Late);
         pairs.Add("msg"u8, view, EventField.Message);
     }
 

@@ -70,13 +70,13 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
         // A faulty edge can make a batch that nobody can read. The cores count it.
         if (!BatchReader.TryOpen(batch, out var events, out _)) return;
         var edge = domain.Nodes[head.Source.Stream.Source].Id;
-        var number = 0;
+        var (number, cutoff) = (0, Lateness.CutoffOf(head.Time, head.DeadlineMilliseconds));
         foreach (var view in events)
         {
             var index = indexes.IsEmpty ? number : BinaryPrimitives.ReadUInt16LittleEndian(indexes[(2 * number)..]);
             var id = new EventId(edge, head.Source.Number, head.Seq, index);
             var before = _bytes.WrittenCount;
-            format.Write(_bytes, view, id);
+            format.Write(_bytes, view with { Cutoff = cutoff }, id);
             Records.Add(new(new(id), view.EventTime, EndLine(before)));
             number++;
         }

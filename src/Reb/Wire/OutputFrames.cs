@@ -143,10 +143,10 @@ public static class OutputFrames
     /// <summary>Returns an item.</summary>
     public static byte[] Build(OutputKey output, ulong position, in OutputItemHead head, ReadOnlySpan<byte> payload)
     {
-        var frame = ReplicaFrames.New(FrameType.OutputItem, KeyLength + 8 + OutputItemHead.Length + payload.Length, out var writer);
+        var frame = ReplicaFrames.New(FrameType.OutputItem, KeyLength + 8 + head.Length + payload.Length, out var writer);
         Write(ref writer, output);
         writer.UInt64(position);
-        head.Write(writer.Next(OutputItemHead.Length));
+        head.Write(writer.Next(head.Length));
         writer.Bytes(payload);
         return frame;
     }
@@ -157,7 +157,8 @@ public static class OutputFrames
     {
         var reader = new WireReader(body.Span);
         (output, position) = (ReadKey(ref reader), reader.UInt64());
-        var isHead = OutputItemHead.TryRead(reader.Bytes(OutputItemHead.Length), out head);
+        var isHead = OutputItemHead.TryRead(reader.Rest, out head);
+        reader.Bytes(head.Length);
         payload = body[^reader.Rest.Length..];
         return reader.Ok && isHead;
     }

@@ -34,8 +34,14 @@ public enum OutputItemKind : byte
 public readonly record struct OutputItemHead(
     OutputItemKind Kind, long Time, StreamIncarnation Source, ulong Seq, int UnpackedLength, Digest PayloadHash)
 {
-    /// <summary>Length of the encoded head in bytes.</summary>
-    public const int Length = 1 + 8 + 11 + 8 + 4 + Protocol.Digest.Length;
+    private const int LengthMin = 1 + 8 + 11 + 8 + 4 + Protocol.Digest.Length;
+    private const byte HasDeadline = 0x80; // In the kind. The deadline then follows the hash.
+
+    /// <summary>Gets the deadline that applied to the batch when it was ordered; 0 for none, as always at feature level 1.</summary>
+    public int DeadlineMilliseconds { get; init; }
+
+    /// <summary>Gets the length of the encoded head in bytes.</summary>
+    public int Length => LengthMin + (DeadlineMilliseconds == 0 ? 0 : sizeof(int));
 
     /// <summary>Gets the digest of the item.</summary>
     public Digest Digest
@@ -52,21 +58,24 @@ public readonly record struct OutputItemHead(
     public void Write(Span<byte> destination)
     {
         var writer = new WireWriter(destination);
-        writer.Byte((byte)Kind);
+        writer.Byte((byte)((byte)Kind | (DeadlineMilliseconds == 0 ? 0 : HasDeadline)));
         writer.Int64(Time);
         writer.Incarnation(Source);
         writer.UInt64(Seq);
         writer.UInt32((uint)UnpackedLength);
         writer.Digest(PayloadHash);
+        if (DeadlineMilliseconds != 0) writer.UInt32((uint)DeadlineMilliseconds);
         Invariant.Holds(writer.Written == Length);
     }
 
-    /// <summary>Reads the canonical form; false for anything else.</summary>
+    /// <summary>Reads the canonical form from the start of the bytes; false for anything else.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out OutputItemHead head)
     {
         var reader = new WireReader(bytes);
-        var kind = (OutputItemKind)reader.Byte();
+        var first = reader.Byte();
+        var (kind, hasDeadline) = ((OutputItemKind)(first & ~HasDeadline), (first & HasDeadline) != 0);
         head = new(kind, reader.Int64(), reader.Incarnation(), reader.UInt64(), (int)reader.UInt32(), reader.Digest());
-        return reader.OkAndEmpty && Enum.IsDefined(kind) && head.UnpackedLength >= 0;
+        if (hasDeadline) head = head with { DeadlineMilliseconds = (int)reader.UInt32() };
+        return reader.Ok && Enum.IsDefined(kind) && head.UnpackedLength >= 0 && hasDeadline == (head.DeadlineMilliseconds > 0);
     }
 }

@@ -32,6 +32,9 @@ public abstract class AgreedFeed : IOrderedApplication
     /// <summary>Gets or sets the feature level of the domain.</summary>
     internal int FeatureLevel { get; set; } = FeatureLevels.Newest;
 
+    /// <summary>Gets or sets the deadlines, and the count of events that miss them; null at feature level 1.</summary>
+    internal LateEvents? Late { get; set; }
+
     /// <summary>Gets the position of the last entry; 0 if there is none.</summary>
     public ulong Head => _state.Next - 1;
 
@@ -80,8 +83,12 @@ public abstract class AgreedFeed : IOrderedApplication
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         var (source, seq) = (header.Instance.Incarnation, header.Instance.Seq);
-        var head = new OutputItemHead(OutputItemKind.Batch, _state.Time, source, seq, header.UnpackedLength, header.PayloadHash);
+        var head = new OutputItemHead(OutputItemKind.Batch, _state.Time, source, seq, header.UnpackedLength, header.PayloadHash)
+        {
+            DeadlineMilliseconds = Late?.DeadlineOf(source.Stream.Class) ?? 0,
+        };
         payload = PackedBatch.ReadableAt(FeatureLevel, payload, header.UnpackedLength);
+        Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
     }
 

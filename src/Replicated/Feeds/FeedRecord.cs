@@ -27,7 +27,7 @@ public readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadOnl
 public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<FeedEntry> Entries)
 {
     private const int HeadBytes = 8 + 8 + 4;
-    private const int EntryBytes = OutputItemHead.Length + 2 + 4;
+    private const int EntryBytes = 2 + 4; // Behind its head.
 
     /// <summary>Gets the position of the last entry.</summary>
     public ulong Last => First + (ulong)Entries.Count - 1;
@@ -41,16 +41,17 @@ public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<Fe
     /// <summary>Returns the bytes of the record.</summary>
     public byte[] ToBytes()
     {
-        var bytes = new byte[HeadBytes + Entries.Sum(entry => EntryBytes + entry.Data.Length)];
+        var bytes = new byte[HeadBytes + Entries.Sum(entry => entry.Head.Length + EntryBytes + entry.Data.Length)];
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, First);
         BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(8), EventsBefore);
         BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(16), Entries.Count);
         var rest = bytes.AsSpan(HeadBytes);
         foreach (var entry in Entries)
         {
-            entry.Head.Write(rest[..OutputItemHead.Length]);
-            BinaryPrimitives.WriteUInt16LittleEndian(rest[OutputItemHead.Length..], (ushort)entry.Events);
-            BinaryPrimitives.WriteInt32LittleEndian(rest[(OutputItemHead.Length + 2)..], entry.Data.Length);
+            entry.Head.Write(rest);
+            rest = rest[entry.Head.Length..];
+            BinaryPrimitives.WriteUInt16LittleEndian(rest, (ushort)entry.Events);
+            BinaryPrimitives.WriteInt32LittleEndian(rest[2..], entry.Data.Length);
             entry.Data.Span.CopyTo(rest[EntryBytes..]);
             rest = rest[(EntryBytes + entry.Data.Length)..];
         }
@@ -65,11 +66,10 @@ public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<Fe
         var rest = bytes[HeadBytes..];
         for (var i = 0; i < entries.Length; i++)
         {
-            if (!OutputItemHead.TryRead(rest[..OutputItemHead.Length], out var head))
-                throw new FormatException("The feed has an unknown entry.");
-            var length = BinaryPrimitives.ReadInt32LittleEndian(rest[(OutputItemHead.Length + 2)..]);
-            entries[i] = new(
-                head, BinaryPrimitives.ReadUInt16LittleEndian(rest[OutputItemHead.Length..]), rest.Slice(EntryBytes, length).ToArray());
+            if (!OutputItemHead.TryRead(rest, out var head)) throw new FormatException("The feed has an unknown entry.");
+            rest = rest[head.Length..];
+            var length = BinaryPrimitives.ReadInt32LittleEndian(rest[2..]);
+            entries[i] = new(head, BinaryPrimitives.ReadUInt16LittleEndian(rest), rest.Slice(EntryBytes, length).ToArray());
             rest = rest[(EntryBytes + length)..];
         }
 

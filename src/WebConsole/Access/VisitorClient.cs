@@ -34,7 +34,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     {
         if (string.IsNullOrWhiteSpace(where)) return Limit;
         if (Limit is not { } limit) return where;
-        return EventFilter.TryParse(where, out _, out var mistake)
+        return EventFilter.TryParseSearch(where, out _, out var mistake)
             ? $"{limit} and ({where})"
             : throw new ArgumentException(mistake, nameof(where));
     }

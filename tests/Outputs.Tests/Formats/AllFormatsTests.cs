@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using Massif.Events;
 using Massif.Outputs.Formats;
@@ -37,6 +38,23 @@ public sealed class AllFormatsTests
             Assert.Equal(-1, record.Bytes.Span.IndexOfAny("\n\r\0"u8));
             if (name != Raw) Assert.Contains(record.Id.ToString(), Encoding.UTF8.GetString(record.Bytes.Span), StringComparison.Ordinal);
         }
+    }
+
+    [Theory]
+    [InlineData("ecs", "\"massif.time.late_ms\":4711")]
+    [InlineData("ocsf", "\"massif.time.late_ms\":4711")]
+    [InlineData("otel", "\"massif.time.late_ms\",\"value\":{\"intValue\":\"4711\"")]
+    [InlineData("cef", " cn1=4711 cn1Label=massifLateMs ")]
+    [InlineData("leef", "\tmassifLateMs=4711\t")]
+    public void Only_a_late_event_has_the_mark(string name, string mark)
+    {
+        Assert.True(BatchReader.TryOpen(Samples.Batch([[.. "<13>Nov 20 12:00:01 h app: one"u8]]), out var batch, out _));
+        var (format, start) = (Create(name), batch[0].TimeObserved + (1_000L * batch[0].ErrorMicros.GetValueOrDefault()));
+        var (inTime, late) = (new ArrayBufferWriter<byte>(), new ArrayBufferWriter<byte>());
+        format.Write(inTime, batch[0] with { Cutoff = start }, new("edge1", 7, 1, 0));
+        format.Write(late, batch[0] with { Cutoff = start + 4_711_000_000 }, new("edge1", 7, 1, 0));
+        Assert.DoesNotContain("late", Encoding.UTF8.GetString(inTime.WrittenSpan), StringComparison.OrdinalIgnoreCase);
+        Assert.Contains(mark, Encoding.UTF8.GetString(late.WrittenSpan), StringComparison.Ordinal);
     }
 
     [Theory]
