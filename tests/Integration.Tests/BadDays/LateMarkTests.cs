@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
@@ -20,7 +21,8 @@ public sealed class LateMarkTests : IAsyncLifetime
     {
         await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
         await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
-        Assert.Equal(0, (await It.CommandAsync("output", "add", "archive", "--to", "file", $"path={Output}")).Code);
+        var (code, _, error) = await CommandLineTests.Run(["output", "add", "all", "--to", "file", $"path={Output}", "--domain", It.Home]);
+        Assert.True(code == 0, error);
     }
 
     public async Task DisposeAsync() => await It.DisposeAsync();
