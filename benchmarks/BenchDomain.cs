@@ -80,11 +80,14 @@ internal sealed class BenchDomain : IDisposable
     /// <summary>Returns the path of a node's <c>node.yaml</c>.</summary>
     public string NodeFile(string id) => Path.Combine(_directory, "nodes", id, "node.yaml");
 
+    /// <summary>Returns the path of a file. While it exists, that relay of a demo domain corrupts, delays and replays frames.</summary>
+    public string MisbehaveFile(string relay) => Path.Combine(_directory, $"{relay}.misbehave");
+
     /// <summary>Returns the data directory of a node.</summary>
     public string DataDirectoryOf(string id) => _options[id].DataDirectory;
 
-    /// <summary>Creates a domain with one edge, without starting any node.</summary>
-    public static BenchDomain Create(BenchRequest request, int replicas, int relays, ChannelPaths paths, int gateways = 0)
+    /// <summary>Creates a domain with one edge, without starting any node. Null selects the default paths.</summary>
+    public static BenchDomain Create(BenchRequest request, int replicas, int relays, ChannelPaths? paths, int gateways = 0)
     {
         var made = Create(request, new()
         {
@@ -102,11 +105,12 @@ internal sealed class BenchDomain : IDisposable
     }
 
     /// <summary>Creates the domain of <c>massif init</c> on free ports, without starting any node. Null keeps a default.</summary>
-    public static BenchDomain CreateDefault(BenchRequest request, int? edges = null, int? replicas = null)
-    {
-        var defaults = new DomainMakerOptions { RulesText = request.RulesText };
-        return Create(request, defaults with { Edges = edges ?? defaults.Edges, Replicas = replicas ?? defaults.Replicas });
-    }
+    public static BenchDomain CreateDefault(BenchRequest request, int? edges = null, int? replicas = null) =>
+        CreateDefault(request, defaults => defaults with { Edges = edges ?? defaults.Edges, Replicas = replicas ?? defaults.Replicas });
+
+    /// <summary>Creates the domain of <c>massif init</c> with some options changed, without starting any node.</summary>
+    public static BenchDomain CreateDefault(BenchRequest request, Func<DomainMakerOptions, DomainMakerOptions> change) =>
+        Create(request, change(new() { RulesText = request.RulesText }));
 
     private static BenchDomain Create(BenchRequest request, DomainMakerOptions options)
     {
@@ -168,7 +172,7 @@ internal sealed class BenchDomain : IDisposable
         foreach (var id in started)
         {
             if (!_processes.ContainsKey(id))
-                _processes.Add(id, _launch(id, [RoleOf(id), "-c", NodeFile(id)], Path.Combine(_directory, "nodes", id, "output.log")));
+                _processes.Add(id, _launch(id, ArgumentsOf(id), Path.Combine(_directory, "nodes", id, "output.log")));
             _processes[id].Start();
         }
 
@@ -234,6 +238,10 @@ internal sealed class BenchDomain : IDisposable
         _http.Dispose();
         Directory.Delete(_directory, recursive: true);
     }
+
+    private string[] ArgumentsOf(string id) => Domain.Demo && _options[id].Role == NodeRole.Relay
+        ? [RoleOf(id), "-c", NodeFile(id), "--misbehave", "corrupt,delay,replay", "--misbehave-when", MisbehaveFile(id)]
+        : [RoleOf(id), "-c", NodeFile(id)];
 
     private string RoleOf(string id) => _options[id].Role.ToString().ToLowerInvariant();
 

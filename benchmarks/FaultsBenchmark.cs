@@ -120,20 +120,8 @@ internal sealed class FaultsBenchmark
         return longest;
     }
 
-    private async Task<TimeSpan> LongestPauseAsync(Func<Task<double>> value, TimeSpan time)
-    {
-        var last = await value(); // The first time this may take seconds, because it reads the whole file.
-        var (watch, since, longest) = (Stopwatch.StartNew(), TimeSpan.Zero, TimeSpan.Zero);
-        while (watch.Elapsed < time)
-        {
-            await Task.Delay(LookEvery, _cancel);
-            var now = await value();
-            if (watch.Elapsed - since > longest) longest = watch.Elapsed - since;
-            if (now != last) (last, since) = (now, watch.Elapsed);
-        }
-
-        return longest;
-    }
+    private Task<TimeSpan> LongestPauseAsync(Func<Task<double>> value, TimeSpan time) =>
+        Measurement.LongestPauseAsync(value, step: 1, LookEvery, time, _cancel);
 
     private async Task<double> RateAsync(string replica, Func<Task> wait)
     {

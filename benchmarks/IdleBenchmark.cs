@@ -1,5 +1,4 @@
 using System.Globalization;
-using Massif.Domain;
 
 namespace Massif.Benchmarks;
 
@@ -16,7 +15,7 @@ internal static class IdleBenchmark
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
         run.Request.Progress($"idle: {Replicas} replicas, {Relays} relays, edge, gateway with an output, no events");
-        using var domain = BenchDomain.Create(run.Request, Replicas, Relays, ChannelPaths.Copies, gateways: 1);
+        using var domain = BenchDomain.Create(run.Request, Replicas, Relays, paths: null, gateways: 1);
         await domain.StartAsync(domain.Domain.Nodes.Select(node => node.Id), untilReady: true, cancel);
         using var output = await OutputFile.DefineAsync(domain, packs: false, cancel);
         await Task.Delay(SettleTime, cancel);

@@ -40,6 +40,11 @@ internal static class EdgeMetrics
     /// <summary>Returns the number of events for a counter of batches. All batches have about the same number of events.</summary>
     public static double EventsIn(MetricsText metrics, string batches) => metrics.Sum(batches) * EventsPerBatch(metrics);
 
+    /// <summary>Describes the repetitions of batches and the news about paths since the start, for the progress output.</summary>
+    public static string DescribePaths(MetricsText metrics) =>
+        $"{metrics.Sum("massif_initial_repeats_total")} repeats of {metrics.Sum("massif_batches_published_total")} batches"
+        + string.Concat(metrics.By("massif_path_events_total", "reason").Select(news => $", {news.Value} x {news.Label}"));
+
     /// <summary>Returns the mean number of events in a batch; 0 before the first batch.</summary>
     public static double EventsPerBatch(MetricsText metrics)
     {

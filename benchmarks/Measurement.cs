@@ -62,6 +62,49 @@ internal readonly record struct Measurement(
         return new(perSecond, byNode, (after.WireBytes - before.WireBytes) / done, (after.DiskBytes - before.DiskBytes) / done);
     }
 
+    /// <summary>Polls a counter, and returns the longest time in which it did not advance.</summary>
+    /// <param name="value">Reads the counter.</param>
+    /// <param name="step">The smallest increase that counts.</param>
+    /// <param name="interval">The pause between readings.</param>
+    /// <param name="time">How long to poll.</param>
+    /// <param name="cancel">Ends the measurement.</param>
+    public static async Task<TimeSpan> LongestPauseAsync(
+        Func<Task<double>> value, double step, TimeSpan interval, TimeSpan time, CancellationToken cancel)
+    {
+        var last = await value(); // The first reading of a file may take seconds.
+        var (watch, since, longest) = (Stopwatch.StartNew(), TimeSpan.Zero, TimeSpan.Zero);
+        while (watch.Elapsed < time)
+        {
+            await Task.Delay(interval, cancel);
+            var now = await value();
+            if (watch.Elapsed - since > longest) longest = watch.Elapsed - since;
+            if (now - last >= step) (last, since) = (now, watch.Elapsed);
+        }
+
+        return longest;
+    }
+
+    /// <summary>Returns the CPU time of a short call in seconds: the median of slices of 100 ms, after a second of warm-up.</summary>
+    public static double CpuSecondsOf(BenchRun run, Action call, CancellationToken cancel)
+    {
+        const int WarmUpSlices = 10, CallsPerLook = 16;
+        var costs = new List<double>();
+        for (var slice = 0; slice < WarmUpSlices + run.Slices; slice++)
+        {
+            cancel.ThrowIfCancellationRequested();
+            var (calls, cpu, end) = (0L, Environment.CpuUsage.TotalTime, Environment.TickCount64 + 100);
+            do
+            {
+                for (var i = 0; i < CallsPerLook; i++) call();
+                calls += CallsPerLook;
+            }
+            while (Environment.TickCount64 < end);
+            costs.Add((Environment.CpuUsage.TotalTime - cpu).TotalSeconds / calls);
+        }
+
+        return Median(costs.Skip(WarmUpSlices));
+    }
+
     /// <summary>Returns the median; for an even number of values, the lower one of the middle.</summary>
     public static double Median(IEnumerable<double> values) => Quantile(values, 0.5);
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 
@@ -6,6 +7,8 @@ namespace Massif.Benchmarks;
 /// <summary>Queries the replicas of a benchmark's domain as its operator.</summary>
 internal sealed class OperatorClient : IDisposable
 {
+    private static readonly TimeSpan CalmTimeout = TimeSpan.FromMinutes(2);
+
     private readonly X509Certificate2 _certificate;
 
     /// <summary>Reads the operator's certificate.</summary>
@@ -19,6 +22,20 @@ internal sealed class OperatorClient : IDisposable
 
     /// <summary>Gets the client.</summary>
     public VotingClient Voting { get; }
+
+    /// <summary>Waits until the only edge is calm and reaches all cores through one relay, and returns that relay.</summary>
+    /// <exception cref="BenchException">That did not happen within two minutes.</exception>
+    public async Task<string> WaitForCalmAsync(CancellationToken cancel)
+    {
+        for (var watch = Stopwatch.StartNew(); watch.Elapsed < CalmTimeout; await Task.Delay(250, cancel))
+        {
+            var used = (await Voting.GetPathsAsync(cancel)).Paths.Where(path => path.Path.InUse).ToList();
+            if (used.TrueForAll(path => !path.IsStale && !path.Path.Paranoid)
+                && used.Select(path => path.Path.Via).Distinct().ToList() is [{ } relay]) return relay;
+        }
+
+        throw new BenchException($"the edge did not settle on one relay within {CalmTimeout.TotalSeconds} s");
+    }
 
     /// <inheritdoc />
     public void Dispose()

@@ -22,18 +22,26 @@ internal sealed class OutputFile : IDisposable
     /// <exception cref="BenchException">They did not agree.</exception>
     public static async Task<OutputFile> DefineAsync(BenchDomain domain, bool packs, CancellationToken cancel)
     {
-        // The file must not end during the measurement, because only one is read.
-        var text = $"""
-            outputs:
-              - name: events
+        await DefineAsync(domain, count: 1, packs, cancel);
+        return new(domain, packs);
+    }
+
+    /// <summary>Defines several such outputs, each with its own file.</summary>
+    /// <exception cref="BenchException">The replicas did not agree.</exception>
+    public static async Task DefineAsync(BenchDomain domain, int count, bool packs, CancellationToken cancel)
+    {
+        // A file must not end during the measurement, because only one is read.
+        var text = "outputs:\n" + string.Concat(Enumerable.Range(1, count).Select(number => number == 1 ? "" : $"-{number}").Select(
+            suffix => $"""
+              - name: events{suffix}
                 gateway: {domain.Domain.Gateways[0].Id}
                 to:
                   kind: file
-                  path: {domain.OutputPath}
+                  path: {domain.OutputPath}{suffix}
                   rotate_mib: 1048576
                   compress: {(packs ? "zstd" : "none")}
 
-            """;
+            """));
         if (!OperatorKeys.TryReadSignatureKey(await File.ReadAllTextAsync(domain.OperatorFile("key.pem"), cancel), out var key))
             throw new BenchException("the operator of the benchmark has no signing key");
         using var owned = key;
@@ -54,8 +62,6 @@ internal sealed class OutputFile : IDisposable
         {
             throw new BenchException("the replicas did not agree on the output");
         }
-
-        return new(domain, packs);
     }
 
     /// <summary>Returns how many events the file has: it reads what is new, or for a compressed file asks the gateway.</summary>

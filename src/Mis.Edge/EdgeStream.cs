@@ -13,6 +13,7 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     private readonly BatchBuilder _batch = new();
     private readonly byte[] _written = new byte[BatchBuilder.BytesMax];
     private readonly BatchPacker _packer = new();
+    private readonly Counters.Counter _published = parts.Counters.Of("massif_batches_published_bytes_total");
 
     /// <summary>Gets the source of the bus.</summary>
     public SourceHost Source { get; } = new(parts, now);
@@ -64,6 +65,7 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
         _batch.Write(_written);
         var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns: Source.FeatureLevel >= FeatureLevels.Level2);
         Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
+        _published.Add(packed.Length);
         _batch.Reset();
     }
 

@@ -39,7 +39,7 @@ internal static class BenchCommand
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
-                "per core. Does not apply to sustained, scale, and soak.",
+                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, scale, and soak.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
@@ -99,13 +99,14 @@ internal static class BenchCommand
             return RunAsync(parse, request, parse.GetValue(json), cancel);
         });
         return command.WithExamples(
-            "massif bench  # run all benchmarks but scale and soak (about 15 minutes)",
+            "massif bench  # run all benchmarks but scale and soak (about 20 minutes)",
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",
             "massif bench --only whole-way --seconds 30 --json",
             "massif bench --only scale-edges  # measure 1, 10, and 50 edges",
-            "massif bench --only faults  # measure the stall when a replica fails");
+            "massif bench --only faults  # measure the stall when a replica fails",
+            "massif bench --only paths  # compare the uplink bytes of each setting of paths");
     }
 
     private static async Task<int> RunAsync(ParseResult parse, BenchRequest request, bool json, CancellationToken cancel)

@@ -39,6 +39,32 @@ public sealed class BenchCommandTests
             Assert.Equal(JsonValueKind.Null, only.GetProperty(unknown).ValueKind);
     }
 
+    [Fact]
+    public async Task Paths_measures_the_uplink_of_each_setting_and_the_cost_of_encryption()
+    {
+        var values = await MeasureAsync("paths");
+
+        // Repetitions on a busy machine add bytes, so only the lower bounds are certain. A slow core may also miss some batches.
+        (string Setting, double Payloads)[] expected =
+            [("copies", 6), ("adaptive", 1), ("one", 4), ("coded, 2 relays", 3), ("coded, 3 relays", 1.5)];
+        Assert.All(expected, one => Assert.InRange(values[$"paths: uplink, {one.Setting}"], 0.75 * one.Payloads, 30));
+        Assert.Contains("paths: sustained, adaptive compared with copies", values);
+        Assert.InRange(values.Single(row => row.Key.StartsWith("paths: encryption", StringComparison.Ordinal)).Value, 0.01, 50);
+    }
+
+    [Theory]
+    [InlineData("coder", 6, "coder: decode, t = 3")]
+    [InlineData("relay-faults", 4, "relay-faults: the relay in use lying, longest gap")]
+    [InlineData("urgent", 6, "urgent: full bulk load compared with idle, p99")]
+    [InlineData("forwarding", 5, "forwarding: 7 cores, sent by the busiest core")]
+    public async Task A_benchmark_of_the_bus_reports_all_its_rows(string name, int rows, string row)
+    {
+        var values = await MeasureAsync(name);
+        Assert.Equal(rows, values.Count);
+        Assert.Contains(row, values);
+        Assert.All(values, one => Assert.True(one.Value > 0, one.Key));
+    }
+
     [ToolFact("rsyslogd")]
     public async Task Sustained_measures_the_default_domain_and_compares_it_with_rsyslog()
     {
@@ -88,5 +114,16 @@ public sealed class BenchCommandTests
         var rows = document.RootElement.EnumerateArray().TakeLast(2).ToList();
         Assert.Equal(["ingest", "peer rsyslog: TCP to file"], rows.Select(row => row.GetProperty("name").GetString()));
         Assert.All(rows, row => Assert.True(row.GetProperty("value").GetDouble() > 0));
+    }
+
+    private static async Task<Dictionary<string, double>> MeasureAsync(string name)
+    {
+        var (output, error) = (new StringWriter(), new StringWriter());
+        string[] command = ["bench", "--only", name, "--seconds", "1", "--json"];
+        Assert.True(await CommandLine.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
+        return JsonElement.Parse(output.ToString()).EnumerateArray()
+            .Select(row => (Name: row.GetProperty("name").GetString()!, Value: row.GetProperty("value").GetDouble()))
+            .Where(row => row.Name.StartsWith(name, StringComparison.Ordinal))
+            .ToDictionary();
     }
 }
