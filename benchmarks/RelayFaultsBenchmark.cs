@@ -3,7 +3,7 @@ namespace Massif.Benchmarks;
 /// <summary>A steady load from a calm edge, whose relay in use freezes or lies: the longest gap between deliveries at any core.</summary>
 internal static class RelayFaultsBenchmark
 {
-    private const int EventsPerSecond = 10_000;
+    private const int EventsPerSecondMax = 10_000, EventsPerSecondForEachSlice = 1_250;
     private const int LinesPerWrite = 50;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
@@ -14,13 +14,14 @@ internal static class RelayFaultsBenchmark
     private static async Task<BenchRow[]> MeasureAsync(BenchRun run, bool freezes, CancellationToken cancel)
     {
         var name = $"relay-faults: the relay in use {(freezes ? "frozen" : "lying")}";
-        run.Request.Progress($"{name}, at {EventsPerSecond:N0} events/s");
+        var rate = Math.Min(EventsPerSecondMax, EventsPerSecondForEachSlice * run.Slices);
+        run.Request.Progress($"{name}, at {rate:N0} events/s");
         using var domain = BenchDomain.CreateDefault(run.Request, options => options with { Demo = !freezes });
         await domain.StartAllAsync(cancel);
         using var client = new OperatorClient(domain);
         using var sender = new SyslogSender(domain.Syslog, allowed: 0, next: new VariedLines(seed: 2).Live(LinesPerWrite));
         var time = TimeSpan.FromSeconds(run.Slices);
-        return await Load.DuringAsync(stop => Load.SteadyAsync(sender, EventsPerSecond, stop), InjectAsync, cancel);
+        return await Load.DuringAsync(stop => Load.SteadyAsync(sender, rate, stop), InjectAsync, cancel);
 
         async Task<BenchRow[]> InjectAsync()
         {

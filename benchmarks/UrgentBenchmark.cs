@@ -11,7 +11,7 @@ internal static class UrgentBenchmark
     private const string Pipeline = """
           pipeline:
             - channel: urgent
-              if: host.name == web-1 and user.name == root and source.ip in 198.18.0.0/15
+              if: host.name == web-1 and user.name == root and source.ip == 198.18.0.0/15
 
         """;
 
