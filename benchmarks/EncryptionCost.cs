@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Massif.Domain;
-using Massif.Hosting;
 using Massif.Mis.Edge;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
