@@ -381,6 +381,24 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/paths:
+    get:
+      operationId: getPaths
+      summary: Get what the edges have reported to this core about their paths
+      description: There are no reports at feature level 1. Release 0.1.0 returns 404.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PathsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/streams:
     get:
       operationId: getStreams
@@ -1389,6 +1407,8 @@ components:
           type: integer
         massif.time.raw:
           type: string
+        massif.time.late_ms:
+          type: integer
         event.category:
           type: string
         event.action:
@@ -1681,6 +1701,41 @@ components:
         alarm:
           $ref: '#/components/schemas/AlarmRecord'
           description: The revision.
+    MeasuredPath:
+      type: object
+      description: One path from an edge to a core, as the edge measures it.
+      required: [core, paranoid, in_use, working, blamed, rtt_microseconds, loss_per_mille, faults, cost]
+      properties:
+        core:
+          type: string
+          description: The ID of the core.
+        via:
+          type: string
+          description: The ID of the relay; absent for the direct path.
+        paranoid:
+          type: boolean
+          description: Whether the edge uses all paths to this core.
+        in_use:
+          type: boolean
+          description: Whether new batches take this path.
+        working:
+          type: boolean
+          description: Whether its first link is up and its latest outcome was a receipt.
+        blamed:
+          type: boolean
+          description: Whether the edge avoids it because of a recent fault.
+        rtt_microseconds:
+          type: integer
+          description: The smoothed round-trip time; 0 if it was never measured.
+        loss_per_mille:
+          type: integer
+          description: The smoothed share of envelopes without a receipt.
+        faults:
+          type: integer
+          description: How often it was blamed in this epoch and run of the edge.
+        cost:
+          type: integer
+          description: The cost of its uplink.
     MemberReport:
       type: object
       description: A member of a core or an edge.
@@ -1707,6 +1762,9 @@ components:
         store_trouble:
           type: string
           description: Why it stores no new blocks, such as a full disk. Absent if healthy.
+        lost_files:
+          type: integer
+          description: How many of its archive files were missing at the last inventory; null if none were.
         stored_bytes:
           type: integer
           description: The bytes of the archive that depend on it. Absent if its node has no archive.
@@ -1809,6 +1867,24 @@ components:
         proof:
           $ref: '#/components/schemas/DecisionProof'
           description: The signature. Absent at feature level 1, and for entries that no operator submitted.
+    PathsResponse:
+      type: object
+      description: What the edges have told one core about their paths.
+      required: [feature_level, edges, reports]
+      properties:
+        feature_level:
+          type: integer
+          description: The active feature level. Edges report their paths from level 2 on.
+        edges:
+          type: array
+          items:
+            type: string
+          description: The IDs of all edges, including those without a report.
+        reports:
+          type: array
+          items:
+            $ref: '#/components/schemas/StreamPaths'
+          description: The latest report of each edge, machine and stream class.
     PeerFeatures:
       type: object
       description: What a core learned about a connected node during the TLS handshake.
@@ -2112,6 +2188,31 @@ components:
         digest:
           type: string
           description: The SHA-256 of the state in hex.
+    StreamPaths:
+      type: object
+      description: The report of an edge about the paths of one stream.
+      required: [edge, machine, class, time, age_ms, paths]
+      properties:
+        edge:
+          type: string
+          description: The ID of the edge.
+        machine:
+          type: integer
+          description: The machine of a paired edge; 0 for other edges.
+        class:
+          type: string
+          description: 'The stream class: `bulk` or `urgent`.'
+        time:
+          type: integer
+          description: When the edge made the report, by its own clock, in nanoseconds since 1970 UTC.
+        age_ms:
+          type: integer
+          description: Milliseconds since this core received the report.
+        paths:
+          type: array
+          items:
+            $ref: '#/components/schemas/MeasuredPath'
+          description: Each path to each core.
     StreamReport:
       type: object
       description: A core's progress in one incarnation of a stream.

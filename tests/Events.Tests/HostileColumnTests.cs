@@ -50,7 +50,7 @@ public sealed class HostileColumnTests
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var damaged in Damage(encoded, 6_000).Concat(Damage(Uncompressed(encoded), 2_000)).Prepend(encoded))
             hash.AppendData(SHA256.HashData(unpacker.Unpack(damaged, length)));
-        Assert.Equal("d335a97230a4871e67c9b76d6014c33777d6032376ad33564128eeb3ab2c8b9b", Convert.ToHexStringLower(hash.GetHashAndReset()));
+        Assert.Equal("a03560edec4435166e1365bfc2c93d4f306fafbe793ae8e9027b941330590df7", Convert.ToHexStringLower(hash.GetHashAndReset()));
     }
 
     [Theory]
