@@ -317,7 +317,12 @@ public sealed partial class TotalOrder
     private void Decide(ProvenValue decision, Instant now, IOrderEffects effects)
     {
         effects.LogDecided(decision);
+
+        // A cut that was under way before a restart of all replicas has the time before the outage, and would hold agreed time back.
+        var isOld = _derived is null && _options.ClockLeadMaxMs > 0
+            && !decision.Value.Reports.Any(report => _reports[report.Replica.Index]?.Time == report.Time);
         Take(decision.Value);
+        if (isOld) return;
         var derived = _derived is { } known ? known.Agreed + (now.Nanoseconds - known.At.Nanoseconds) : long.MinValue;
         _derived = (Math.Max(derived, Agreed.Time), now);
     }

@@ -3,7 +3,7 @@ using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
-/// <summary>Events that wait in the spool while the cores have no quorum are all delivered, and marked as late.</summary>
+/// <summary>Events that wait in the spool while the cores are down are all delivered, and marked as late.</summary>
 [Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class LateMarkTests : IAsyncLifetime
@@ -33,18 +33,15 @@ public sealed class LateMarkTests : IAsyncLifetime
         await SendInTimeAsync("calm");
         await SendInTimeAsync("hurry");
 
-        // Two cores keep running, because only they know how long the outage lasts on a machine without a time source.
-        await It.StopHereAsync("core3");
-        await It.StopHereAsync("core4");
+        foreach (var core in It.Cores) await It.StopHereAsync(core);
         await SendAsync("spooled", Spooled - 1);
         await SendAsync("spooled hurry", 1);
         var clockError = (await It.MetricsAsync("edge1")).Sum("massif_clock_error_seconds");
         await Task.Delay(TimeSpan.FromSeconds(2.5 + clockError)); // The outage lasts beyond both deadlines.
-        await It.StartHereAsync("core3");
+        await It.StartHereAsync(It.Cores);
 
         var written = await WrittenAsync("spooled", Spooled);
         Assert.All(written, one => Assert.True(one.Late > (one.IsUrgent ? 1_500 : 0), $"{one}"));
-        await It.StartHereAsync("core4");
         var found = "";
         await Wait.UntilAsync(
             async () => (found = (await It.CommandAsync("search", $"spooled exists {Late}", "--json", "--limit", "1000")).Output)

@@ -48,6 +48,25 @@ public sealed class CutTimingTests
     public void Agreed_time_ignores_unsynchronized_clocks_that_step_back_or_far_ahead(int milliseconds) =>
         Assert.InRange(LeadAfterStep(milliseconds), -300, -100);
 
+    [Fact]
+    public void Agreed_time_includes_an_outage_of_all_replicas_that_interrupted_a_cut()
+    {
+        var cluster = new OrderCluster(4, 1) { IsSynchronized = false };
+        cluster.IsLost = static (message, _, _) => message is OrderVote { Kind: OrderVoteKind.Commit };
+        Deliver(cluster, 1);
+        cluster.Run(100);
+        foreach (var replica in cluster.Replicas) replica.IsFrozen = true;
+        cluster.Run(60_000);
+        cluster.IsLost = static (_, _, _) => false;
+        foreach (var replica in cluster.Replicas) replica.IsFrozen = false;
+        foreach (var replica in cluster.Replicas) replica.Open();
+        cluster.Run(5_000);
+        var now = cluster.Wall.Nanoseconds;
+        Deliver(cluster, 2);
+        cluster.Run(1_000);
+        Assert.InRange((cluster.Replicas[0].Core.Agreed.Time - now) / Millisecond, -100, 100);
+    }
+
     /// <summary>Returns by how many milliseconds agreed time is ahead of true time, after a slow cut and a step of all clocks.</summary>
     private static long LeadAfterStep(int milliseconds)
     {
