@@ -283,7 +283,7 @@ public sealed class DomainDescription
         return null;
     }
 
-    /// <summary>Returns the deadline of a stream in milliseconds. A batch mixes the channels of its class, so the shortest counts.</summary>
+    /// <summary>Returns the deadline of a stream in milliseconds: the shortest of its channels, which share batches.</summary>
     public int DeadlineOf(StreamClass stream) => Channels.Where(channel => channel.Class == stream).Min(channel => channel.Deadline);
 
     /// <summary>Returns the node of a replica.</summary>

@@ -59,7 +59,7 @@ internal sealed class EdgeStreams
     {
         _parts = parts = parts with { EmptyPayload = Empty };
         Bulk.Source.ChangeDomain(parts, now);
-        Urgent?.Source.ChangeDomain(parts with { Channel = UrgentChannelOf(parts.Domain)!.Value }, now);
+        Urgent?.Source.ChangeDomain(parts with { Channel = UrgentChannelOf(parts.Domain)!.Value, Beside = Bulk.Source }, now);
         OpenUrgent(parts, now);
     }
 

@@ -5,7 +5,7 @@ using Massif.Reb.Wire;
 
 namespace Massif.Simulation;
 
-/// <summary>Reads what a node sends as its destination would, for the checkers and for Byzantine nodes that change their own frames.</summary>
+/// <summary>Reads what a node sends as its destination would, for checkers and for Byzantine nodes that change their frames.</summary>
 internal sealed class Wiretap
 {
     private readonly Dictionary<int, (ErasureCoder Coder, ShardAssembler Assembler)> _codes = [];

@@ -230,7 +230,7 @@ public static class MetricHelp
             new("massif_path_faults_total", Core | Edge, ["neighbour", "reason"],
                 "Malformed, misrouted, forged or replayed envelopes, by the neighbor that delivered them."),
             new("massif_path_events_total", Edge, ["path", "reason"],
-                "Changes between calm and paranoid, and faults blamed on a path. Each core counts separately."),
+                "Changes of mode or of the path in use (reason left), and faults blamed on a path. Each core counts separately."),
             new("massif_shards_rejected_total", Core, ["source", "reason"],
                 "Invalid shards, and batches whose shards were inconsistent or never became complete."),
             new("massif_frames_refused_total", Core | Edge, ["reason"],

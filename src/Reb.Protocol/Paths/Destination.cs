@@ -141,7 +141,7 @@ internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathO
         suspicion.OvertakenAt is { } at ? Plus(at, Lead) : Plus(suspicion.Since, SilentAfter);
 
     private bool IsUsable(int path, Instant now) => Paths[path].IsWorking && network.IsUp(path, replica)
-        && !(now < Paths[path].BlamedUntil) && Paths[path].Floor < TimeFor(path);
+        && !(now < Paths[path].BlamedUntil) && (!Paths[path].IsMeasured || Paths[path].Floor < TimeFor(path));
 
     /// <summary>Returns how long a receipt on a path may take, so that the others can still meet the deadline.</summary>
     /// <remarks>If it fails, at most t - 1 others are faulty too. So the t fastest count, and a slow relay cannot force paranoia.</remarks>
@@ -152,7 +152,7 @@ internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathO
         for (var other = 0; other < Paths.Length; other++)
         {
             // A path that cannot meet the deadline at all is no fallback. One slow receipt must not use up all the time.
-            if (other != path && Paths[other] is { IsWorking: true } fallback && fallback.Floor < _deadline)
+            if (other != path && Paths[other] is { IsWorking: true, IsMeasured: true } fallback && fallback.Floor < _deadline)
                 times[count++] = Math.Max(fallback.Floor, Math.Min(fallback.Peak, _deadline / 2));
         }
 

@@ -15,6 +15,9 @@ public interface IPathNetwork
     /// <summary>Returns whether a path passes a relay, so that one frame serves all replicas.</summary>
     bool IsRelayed(int path);
 
+    /// <summary>Returns whether batches would wait behind those of a less urgent stream on a path.</summary>
+    bool IsBusy(int path);
+
     /// <summary>Sends a probe, and passes it to <see cref="PathChooser.OnSent"/>.</summary>
     void SendProbe(int path, ReplicaSet to);
 

@@ -3,14 +3,14 @@ namespace Massif.Reb.Protocol;
 /// <summary>The settings of a <see cref="PathChooser"/>.</summary>
 /// <param name="IsAdaptive">Whether it chooses paths. Otherwise it only measures them.</param>
 /// <param name="DeadlineMs">The time in which a batch should reach a replica, in milliseconds.</param>
-/// <param name="Rotation">Decides between equally good relays, so that the sources do not all use the same one.</param>
+/// <param name="Rotation">Selects the preferred relay, so that the edges do not all use the same one.</param>
 public sealed record PathOptions(bool IsAdaptive, int DeadlineMs, int Rotation);
 
 /// <summary>Measures the paths of one stream with probes and receipts, and decides which ones carry a batch (O1, O3 to O6, O10).</summary>
-/// <remarks>It believes only its own measurements. Delivery never depends on it: a batch that a replica still lacks is repeated (R9).</remarks>
+/// <remarks>It believes only its own measurements. Delivery never depends on it: what a replica lacks is repeated (R9).</remarks>
 public sealed class PathChooser
 {
-    private const int ProbeMs = 1_000, FrequentProbeMs = 150, MeteredProbeMs = 10_000;
+    private const int ProbeMs = 1_000, FrequentProbeMs = 150, MeteredProbeMs = 10_000, BusyMs = 60_000;
 
     private readonly IPathNetwork _network;
     private readonly PathOptions _options;
@@ -45,6 +45,10 @@ public sealed class PathChooser
 
     /// <summary>Returns whether the source is calm towards a replica.</summary>
     public bool IsCalm(ReplicaId replica) => _destinations[replica.Index].Path is not null;
+
+    /// <summary>Returns whether batches have queued on a path in the last minute.</summary>
+    public bool HadQueue(int path, Instant now) => path < _probes.Length
+        && _destinations.Count(to => now < to.Paths[path].QueuedAt?.PlusMilliseconds(BusyMs)) > _quorums.Faults;
 
     /// <summary>Returns the replicas that get a batch over a path.</summary>
     /// <param name="path">The path.</param>
@@ -115,7 +119,7 @@ public sealed class PathChooser
         var reachable = _probes[path].Reachable;
         _network.SendProbe(path, reachable);
         var pause = Where(replica => reachable.Contains(replica) && !IsMetered(path, replica)).IsEmpty ? MeteredProbeMs
-            : _destinations.Count(destination => destination.TakeFrequentProbe(path)) > 0 ? FrequentProbeMs
+            : Where(replica => _destinations[replica.Index].TakeFrequentProbe(path)).Count > 0 ? FrequentProbeMs
             : ProbeMs;
         _probes[path].Due = now.PlusMilliseconds(pause);
     }
@@ -145,13 +149,15 @@ public sealed class PathChooser
         }
     }
 
-    /// <summary>The best path has the fewest uplink bytes. Among equal ones, it is not slow, and serves most other replicas.</summary>
+    /// <summary>The best path has the fewest uplink bytes. The rank lists what decides between equal ones.</summary>
     private void Choose(Instant now)
     {
         if (!_options.IsAdaptive) return;
         var before = Array.ConvertAll(_destinations, destination => destination.Path);
         var isSlow = Enumerable.Range(0, _probes.Length)
             .Select(path => _destinations.Count(destination => now < destination.Paths[path].SlowUntil) > _quorums.Faults).ToArray();
+        var preferred = 1 + (_options.Rotation % (_probes.Length - 1));
+        var isTrusted = _destinations.Count(to => to.Paths[preferred] is not { Faults: 0, SlowUntil: null }) <= _quorums.Faults;
         foreach (var replica in ReplicaSet.FirstOf(_destinations.Length))
             _destinations[replica.Index].Choose(usable => usable.MinBy(path => Rank(replica, path)), now);
 
@@ -160,13 +166,13 @@ public sealed class PathChooser
             if (IsCalm(replica)) _network.Report(replica, before[replica.Index]!.Value, PathNews.Left);
         UseOtherPaths(changed, before);
 
-        (long, bool, bool, int, bool, int) Rank(ReplicaId replica, int path) => (
+        (long, bool, bool, bool, int, bool) Rank(ReplicaId replica, int path) => (
             (long)_network.CostOf(path, replica) * (_network.IsRelayed(path) ? 1 : _quorums.Replicas),
-            isSlow[path],
+            isSlow[path] || _network.IsBusy(path),
             _network.IsRelayed(path),
+            path != preferred || !isTrusted,
             -_destinations.Where((other, i) => i != replica.Index && other.Path == path).Count(),
-            _destinations[replica.Index].Path != path,
-            (path + _options.Rotation) % _probes.Length);
+            _destinations[replica.Index].Path != path);
     }
 
     private bool IsMetered(int path, ReplicaId replica) => _network.CostOf(path, replica) > 1;

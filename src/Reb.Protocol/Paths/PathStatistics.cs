@@ -43,8 +43,14 @@ public sealed class PathStatistics
     /// <summary>Gets whether so much waits for receipts that the uplink itself may be the cause.</summary>
     internal bool HasQueue => _pendingBytes > QueueBytesMin;
 
-    /// <summary>Gets the lowest round-trip time of the last 8 to 16 probes that met no queue. Pauses of a process hardly raise it.</summary>
+    /// <summary>Gets when an envelope was last sent behind a queue.</summary>
+    internal Instant? QueuedAt { get; private set; }
+
+    /// <summary>Gets the lowest round-trip time of the last 8 to 16 probes that met no queue. Pauses hardly raise it.</summary>
     internal long Floor => Math.Min(_floor.Current, _floor.Previous) is var least and not long.MaxValue ? least : RoundTrip ?? 0;
+
+    /// <summary>Gets whether <see cref="Floor"/> has enough samples to judge the path. The first ones are slow while nodes start.</summary>
+    internal bool IsMeasured => _floor.Count >= FloorSamples / 2 || _floor.Previous != long.MaxValue;
 
     /// <summary>Gets the highest round-trip time of the last 50 to 100 receipts, as an estimate of the 99th percentile.</summary>
     internal long Peak => Math.Max(_peak.Current, _peak.Previous);
@@ -67,7 +73,7 @@ public sealed class PathStatistics
     internal void OnSent(in SentEnvelope sent)
     {
         if (_pending.Count == PendingMax) return;
-        if (HasQueue) _queuedUpTo = sent.Number;
+        if (HasQueue) (_queuedUpTo, QueuedAt) = (sent.Number, sent.At);
         _pending.Add(sent with { IsExpected = sent.IsExpected && IsWorking });
         _pendingBytes += sent.Bytes;
     }

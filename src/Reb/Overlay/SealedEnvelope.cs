@@ -39,7 +39,7 @@ public static class SealedEnvelope
         return frame;
     }
 
-    /// <summary>Returns the frame as <see cref="Envelope.Build"/> makes it; null if it was changed. Its MAC is still to be checked.</summary>
+    /// <summary>Returns the frame as <see cref="Envelope.Build"/> makes it; null if it was changed. Its MAC is not checked.</summary>
     /// <param name="envelope">A sealed envelope from a current node of the domain.</param>
     /// <param name="entry">The position of this node among its destinations.</param>
     /// <param name="keys">The keys of this node.</param>

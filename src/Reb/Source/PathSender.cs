@@ -122,9 +122,13 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
 
     public bool IsUp(int path, ReplicaId replica) => Paths.FirstHop(path, _domain.NodeOf(replica)) is { } hop && _parts.Links.IsUp(hop);
 
-    public int CostOf(int path, ReplicaId replica) => Paths.FirstHop(path, _domain.NodeOf(replica)) is { } hop ? _parts.Links.CostOf(hop) : 1;
+    public int CostOf(int path, ReplicaId replica) =>
+        Paths.FirstHop(path, _domain.NodeOf(replica)) is { } hop ? _parts.Links.CostOf(hop) : 1;
 
     bool IPathNetwork.IsRelayed(int path) => Paths.Route(path, _domain.Replicas[0].Index) is { IsEmpty: false };
+
+    bool IPathNetwork.IsBusy(int path) =>
+        _channel.Class == StreamClass.Urgent && _parts.Beside?.Sender._chooser?.HadQueue(path, _now) == true;
 
     void IPathNetwork.SendProbe(int path, ReplicaSet to) => Send(EnvelopeContent.PathProbe, Digest.Of([]), [], path, to, 0);
 

@@ -157,6 +157,9 @@ public sealed partial class SourceHost
     /// <summary>Gets the syncs of the disk, which all spools on it share.</summary>
     internal SyncTickets Syncs => _syncs;
 
+    /// <summary>Gets what sends its batches in this epoch.</summary>
+    internal PathSender Sender => _sender;
+
     /// <summary>Returns the highest seq that a replica has reported as delivered and durable.</summary>
     public ulong DurableAt(ReplicaId replica) => _core.DurableAt(replica);
 
@@ -359,11 +362,11 @@ public sealed partial class SourceHost
     private void Join(SourceParts parts, in ClockReading now)
     {
         (_parts, _domain) = (parts, parts.Domain);
-        var (replicas, isFirst) = (_domain.Replicas, _sender is null ? IsFirstStream : _receiver!.Blamed is not null);
+        var replicas = _domain.Replicas;
         _sender = new(parts, MessageToResend) { Reports = !_isCopy };
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters)
         {
-            Blamed = isFirst ? (neighbour, fault) => _sender.Events.AddInvalid(neighbour, _receiver!.ClaimedSource, fault, _now) : null,
+            Blamed = IsFirstStream ? (by, fault) => _sender.Events.AddInvalid(by, _receiver!.ClaimedSource, fault, _now) : null,
         };
         _reachable = new bool[replicas.Count];
         _agreement = new(_domain.Quorums, _domain.Protocol.StatusIntervalMilliseconds, now.Now);

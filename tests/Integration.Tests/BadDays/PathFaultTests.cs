@@ -52,7 +52,7 @@ public sealed class PathFaultTests
         await network.StartAsync();
         var machines = new Dictionary<string, OwnMachine> { ["relay1"] = await network.AddAsync(), ["relay2"] = await network.AddAsync() };
         var addresses = machines.ToDictionary(relay => relay.Key, relay => relay.Value.Address);
-        await using var domain = new LiveDomain(options => options with { Address = OwnNetwork.Here, Addresses = addresses, Paths = paths });
+        await using var domain = new LiveDomain(one => one with { Address = OwnNetwork.Here, Addresses = addresses, Paths = paths });
         using TestProcess relay1 = Start("relay1"), relay2 = Start("relay2");
         await domain.StartHereAsync([.. domain.Cores, "edge1"]);
 

@@ -3,12 +3,15 @@ namespace Massif.Reb.Protocol.Tests.Paths;
 /// <summary>The choice among a direct path (0) and two relays, for four replicas, in virtual time.</summary>
 public sealed class PathChooserTests
 {
-    [Fact]
-    public void All_replicas_share_one_relay_while_all_is_well()
+    [Theory]
+    [InlineData(6, 1)]
+    [InlineData(7, 2)]
+    public void All_replicas_share_the_preferred_relay_while_all_is_well(int rotation, int relay)
     {
-        var net = new Net();
+        var net = new Net(rotation: rotation);
         net.Run(2_000);
         Assert.Equal(1, net.Run(1_000, sends: true));
+        Assert.Equal(net.Frames.Sum(), net.Frames[relay]);
         Assert.Empty(net.News);
     }
 
@@ -109,6 +112,20 @@ public sealed class PathChooserTests
         Assert.Equal([(1, PathNews.Left)], net.News.Distinct());
     }
 
+    [Theory]
+    [InlineData(100, 1)]
+    [InlineData(80_000, 2)]
+    public void Urgent_batches_take_another_relay_while_bulk_batches_queue(int bulkBytes, int relay)
+    {
+        var bulk = new Net(deadlineMs: 2_000) { Bytes = bulkBytes, DelayMs = 50 };
+        bulk.Run(2_000);
+        bulk.Run(1_000, sends: true);
+        var urgent = new Net { Beside = bulk };
+        urgent.Run(3_000);
+        urgent.Run(100, sends: true);
+        Assert.Equal((5, 5), (urgent.Frames.Sum(), urgent.Frames[relay]));
+    }
+
     [Fact]
     public void A_relay_that_is_always_just_in_time_is_left()
     {
@@ -184,9 +201,9 @@ public sealed class PathChooserTests
         private ulong _number, _seq;
         private long _ms, _slowest;
 
-        public Net(int deadlineMs = 500)
+        public Net(int deadlineMs = 500, int rotation = 0)
         {
-            Chooser = new(this, Quorums.For(4, 1, 0), new(IsAdaptive: true, deadlineMs, Rotation: 0));
+            Chooser = new(this, Quorums.For(4, 1, 0), new(IsAdaptive: true, deadlineMs, rotation));
             Chooser.OnLinkChange(Now);
         }
 
@@ -210,6 +227,8 @@ public sealed class PathChooserTests
         public (int Path, int MsPerBatch) Throttle { get; set; }
 
         public int Probes { get; private set; }
+
+        public Net? Beside { get; init; }
 
         public int SlowPath { get; init; } = -1;
 
@@ -256,6 +275,8 @@ public sealed class PathChooserTests
         public int CostOf(int path, ReplicaId replica) => Costs[path];
 
         public bool IsRelayed(int path) => path > 0;
+
+        public bool IsBusy(int path) => Beside?.Chooser.HadQueue(path, Now) == true;
 
         public void SendProbe(int path, ReplicaSet to) => Resend(0, path, to);
 
