@@ -120,6 +120,8 @@ public sealed class DecisionTests : IDisposable
         Assert.Empty(Mistakes(more));
         Assert.Equal(["channel payments added (bulk, paths: one)"], DomainDifference.Between(_domain, more));
         Assert.Equal(more.Channels, DomainDescription.Parse(DomainText.Of(more)).Domain!.Channels);
+        var sooner = DomainEdit.Next(more, [.. _domain.Channels, more.Channels[^1] with { DeadlineMilliseconds = 700 }]);
+        Assert.Equal(["channel payments: bulk, paths: one, deadline_ms: 700"], DomainDifference.Between(more, sooner));
         Assert.Equal(["channel payments removed"], DomainDifference.Between(more, DomainEdit.Next(more, _domain.Channels)));
         Assert.Equal(
             ["channels none would have the class urgent, and edges may still have events of it"],

@@ -57,7 +57,7 @@ public sealed class DomainTests
         foreach (var (old, changed) in new[]
         {
             ("name: acme", "name: acne"), ("t: 1", "t: 0"), ("id: core2", "id: core9"), ("window: 256", "window: 257"),
-            ("name: events, class: bulk, paths: copies", "name: events, class: bulk, paths: one"),
+            ("name: events, class: bulk, paths: adaptive", "name: events, class: bulk, paths: one"),
             ("fetch_mib_per_second: 64", "fetch_mib_per_second: 65"),
         })
         {
@@ -153,7 +153,7 @@ public sealed class DomainTests
         using var made = new MadeDomain();
         var file = made.At("domain.yaml");
         MadeDomain.Edit(file, "f: 1 ", "f: 99 ");
-        MadeDomain.Edit(file, "paths: copies}\n\n", "paths: all}\n\n");
+        MadeDomain.Edit(file, "paths: adaptive}\n\n", "paths: all}\n\n");
         MadeDomain.Edit(file, "id: relay1", "id: relay2");
         MadeDomain.Edit(file, "  window: 256", "  windw: 256");
         MadeDomain.Edit(file, "rto_max_ms: 1000", "rto_max_ms: soon");

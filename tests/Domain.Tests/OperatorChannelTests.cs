@@ -14,8 +14,9 @@ public sealed class OperatorChannelTests
         using var made = new MadeDomain();
         using var keys = NodeKeys.Create();
         var old = DomainDescription.Load(made.At("domain.yaml")).Domain!;
+        DomainChannel[] copies = [.. old.Channels.Select(one => one with { Paths = ChannelPaths.Copies })];
         DomainDescription With(params string[] channels) =>
-            new(old.Name, old.Quorums.Faults, 0, old.PathFaults, 1, false, old.Nodes, old.Channels, old.Protocol, level)
+            new(old.Name, old.Quorums.Faults, 0, old.PathFaults, 1, false, old.Nodes, copies, old.Protocol, level)
             {
                 Operators = [new("auditor", role, keys.Public.Signature) { Channels = channels }],
             };

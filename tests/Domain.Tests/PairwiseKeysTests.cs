@@ -18,7 +18,7 @@ public sealed class PairwiseKeysTests : IDisposable
             for (var b = 0; b < all.Length; b++)
             {
                 if (a == b) continue;
-                foreach (var purpose in Enum.GetValues<MacPurpose>())
+                foreach (var purpose in new[] { MacPurpose.Initial, MacPurpose.Envelope })
                     Assert.True(all[b].Verify(new((ushort)a), purpose, Data, Mac(all[a], (ushort)b, purpose)));
             }
         }

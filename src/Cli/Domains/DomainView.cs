@@ -32,8 +32,15 @@ internal static class DomainView
 
         nodes.Print(parse);
         output.WriteLine();
-        var channels = new TextTable("CHANNEL", "CLASS", "PATHS");
-        foreach (var one in domain.Channels) channels.Row(one.Name, YamlMap.Word(one.Class), YamlMap.Word(one.Paths));
+        var channels = new TextTable("CHANNEL", "CLASS", "PATHS", "DEADLINE");
+        foreach (var one in domain.Channels)
+        {
+            var deadline = domain.FeatureLevel < FeatureLevels.Level2
+                ? "-"
+                : FormattableString.Invariant($"{domain.DeadlineOf(one.Class)} ms");
+            channels.Row(one.Name, YamlMap.Word(one.Class), YamlMap.Word(one.Paths), deadline);
+        }
+
         channels.Print(parse);
         output.WriteLine();
         var operators = new TextTable("OPERATOR", "ROLE");
@@ -61,6 +68,7 @@ internal static class DomainView
             name = one.Name,
             @class = YamlMap.Word(one.Class),
             paths = YamlMap.Word(one.Paths),
+            deadline_ms = domain.FeatureLevel < FeatureLevels.Level2 ? (int?)null : domain.DeadlineOf(one.Class),
         }),
         operators = domain.Operators.Select(one => new { id = one.Id, role = YamlMap.Word(one.Role) }),
     });

@@ -70,7 +70,8 @@ public static class DomainDifference
             if (known == one) continue;
             yield return Change.Of(
                 known is null ? "channel.added" : "channel.changed",
-                ("channel", one.Name), ("class", YamlMap.Word(one.Class)), ("paths", YamlMap.Word(one.Paths)));
+                ("channel", one.Name), ("class", YamlMap.Word(one.Class)), ("paths", YamlMap.Word(one.Paths)),
+                ("deadline_ms", (one.DeadlineMilliseconds ?? known?.DeadlineMilliseconds) is null ? null : one.Deadline));
         }
 
         foreach (var gone in before.Where(one => !after.Any(other => other.Name == one.Name)))
