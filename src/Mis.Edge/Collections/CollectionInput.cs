@@ -87,7 +87,7 @@ internal sealed class CollectionInput(CollectionOptions options, InputContext co
             start.Environment.Clear();
             start.Environment["PATH"] = ProgramEnforcer.SearchPath;
             var end = await LimitedRun.RunAsync(start, input: "", options.Timeout, cancel, output.ReadAsync);
-            if (end.Code == 0) return end.IsReadToEnd ? null : $"{options.Run} left a process running, so its output may be incomplete";
+            if (end.Code == 0) return end.IsOutputOpen ? $"{options.Run} left a process running, so its output may be incomplete" : null;
             return $"{options.Run} exited with code {end.Code}{(end.LastError.Length > 0 ? ": " : "")}{EventText.Printable(end.LastError)}";
         }
         catch (Exception failure) when (failure is not OperationCanceledException) // The host waits for a result in every case.

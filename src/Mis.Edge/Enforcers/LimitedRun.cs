@@ -10,8 +10,8 @@ namespace Massif.Mis.Edge.Enforcers;
 /// <param name="LastError">The last one.</param>
 internal sealed record ProgramEnd(int Code, string FirstError, string LastError)
 {
-    /// <summary>Gets whether its standard output was closed. A process that it left behind can keep that open.</summary>
-    public bool IsReadToEnd { get; init; }
+    /// <summary>Gets whether a process that it left behind keeps its standard output open.</summary>
+    public bool IsOutputOpen { get; init; }
 }
 
 /// <summary>Runs a program with a time limit, without a shell.</summary>
@@ -48,7 +48,7 @@ internal static class LimitedRun
             await process.WaitForExitAsync(end.Token);
             var patience = process.ExitCode == 0 && readOutput is null ? LastWords : LastWordsOfFailure;
             await reading.WaitAsync(patience, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return new(process.ExitCode, errors.First, errors.Last) { IsReadToEnd = output.IsCompleted };
+            return new(process.ExitCode, errors.First, errors.Last) { IsOutputOpen = readOutput is not null && !output.IsCompleted };
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
