@@ -12,6 +12,9 @@ internal sealed class PathChecker(DomainWorld world)
     /// <summary>Before this time, the nodes connect and the edge measures its paths.</summary>
     private const long Started = 2 * VirtualTime.Second;
 
+    /// <summary>10 s, less the time by which the event of a lost link is delayed.</summary>
+    private const long ParanoidMin = 8_500 * VirtualTime.Millisecond;
+
     private readonly Dictionary<ulong, long> _publishedAt = [];
     private readonly Dictionary<int, long> _bytesTo = [];
     private readonly Dictionary<string, long> _paranoidSince = [];
@@ -88,7 +91,7 @@ internal sealed class PathChecker(DomainWorld world)
         {
             if (news.Mode == "paranoid") _paranoidSince[core] = world.Time.Now;
             if (news.Mode != "calm") continue;
-            var isDue = _paranoidSince.Remove(core, out var since) && world.Time.Now - since >= 10 * VirtualTime.Second;
+            var isDue = _paranoidSince.Remove(core, out var since) && world.Time.Now - since >= ParanoidMin;
             Demand.That(isDue, "StaysParanoid", $"the edge is calm towards {core} too soon");
         }
     }

@@ -129,10 +129,9 @@ internal sealed class Destination(ReplicaId replica, IPathNetwork network, PathO
 
         if (_paranoidUntil is not null && !usable.Exists(path => Paths[path].Clean >= CleanNeeded)) return;
         var chosen = best(usable);
+        if (Path is null) network.Report(replica, chosen, PathNews.Calm);
+        if (_paranoidUntil is not null) (_paranoidUntil, _calmSince) = (null, now);
         Path = chosen;
-        if (_paranoidUntil is null) return;
-        (_paranoidUntil, _calmSince) = (null, now);
-        network.Report(replica, chosen, PathNews.Calm);
     }
 
     private static Instant Plus(Instant time, long nanoseconds) => new(time.Nanoseconds + nanoseconds);

@@ -17,19 +17,22 @@ public sealed record PathEvent(string? Mode, string Reason, string Path, string 
 internal sealed class PathEvents(DomainDescription domain, OverlayPaths paths, StreamClass stream, Counters counters)
 {
     private const int InvalidPauseMs = 60_000;
+    private const int LinkDownDelayMs = 500; // An edge that stops or changes the epoch closes its links itself, and reports nothing.
 
-    private readonly List<(int Path, PathNews News, ReplicaSet Replicas)> _news = []; // At most one for each path and kind.
+    private readonly List<(int Path, PathNews News, ReplicaSet Replicas, Instant At)> _news = []; // At most one for each path and kind.
     private readonly Dictionary<(NodeIndex Neighbour, string Core), (Instant At, PathFault? Unreported)> _invalid = [];
     private int _unreported;
 
+    /// <summary>Gets the IDs of the cores for which the last event said paranoid. They outlast the epoch.</summary>
+    public HashSet<string> Paranoid { get; init; } = [];
+
     /// <summary>Adds news. A change from one path to another is only counted.</summary>
-    public void Add(ReplicaId replica, int path, PathNews news)
+    public void Add(ReplicaId replica, int path, PathNews news, Instant now)
     {
-        counters.Of($"massif_path_events_total{{path=\"{paths.Names[path]}\",reason=\"{ReasonOf(news)}\"}}").Add();
-        if (news == PathNews.Left) return;
         var index = _news.FindIndex(known => known.Path == path && known.News == news);
-        if (index < 0) _news.Add((path, news, ReplicaSet.Of(replica)));
-        else _news[index] = (path, news, _news[index].Replicas.With(replica));
+        if (news == PathNews.Left) Count(path, news, 1);
+        else if (index < 0) _news.Add((path, news, ReplicaSet.Of(replica), now));
+        else _news[index] = _news[index] with { Replicas = _news[index].Replicas.With(replica) };
     }
 
     /// <summary>Adds an invalid envelope. A neighbour and core are named at most once a minute; the metrics count every one.</summary>
@@ -45,11 +48,16 @@ internal sealed class PathEvents(DomainDescription domain, OverlayPaths paths, S
     }
 
     /// <summary>Returns the next event; null if there is none.</summary>
-    public PathEvent? Take()
+    public PathEvent? Take(Instant now)
     {
-        if (_news is not [var (path, news, replicas), ..]) return _unreported > 0 ? TakeInvalid() : null;
+        if (_news is not [var (path, news, replicas, at), ..]) return _unreported > 0 ? TakeInvalid() : null;
+        if (news == PathNews.LinkDown && now < at.PlusMilliseconds(LinkDownDelayMs)) return null;
         _news.RemoveAt(0);
         var ids = domain.Replicas.Where((_, i) => replicas.Contains(new((byte)i))).Select(core => core.Id).ToList();
+        if (news == PathNews.Calm) ids = ids.FindAll(Paranoid.Remove);
+        else if (news != PathNews.Blamed) Paranoid.UnionWith(ids);
+        if (ids.Count == 0) return Take(now);
+        Count(path, news, ids.Count);
         var (name, cores, kind) = (paths.Names[path], string.Join(", ", ids), stream == StreamClass.Bulk ? "bulk" : "urgent");
         var way = name == "direct" ? "the direct path" : $"the path {name}";
         var paranoid = $"paranoid: {kind} events take all paths to {cores}, because ";
@@ -76,6 +84,9 @@ internal sealed class PathEvents(DomainDescription domain, OverlayPaths paths, S
         PathNews.Left => "left",
         _ => "lost",
     };
+
+    private void Count(int path, PathNews news, int cores) =>
+        counters.Of($"massif_path_events_total{{path=\"{paths.Names[path]}\",reason=\"{ReasonOf(news)}\"}}").Add(cores);
 
     private PathEvent TakeInvalid()
     {

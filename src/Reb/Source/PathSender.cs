@@ -30,7 +30,8 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
     /// <summary>Creates a sender.</summary>
     /// <param name="parts">The parts of the source.</param>
     /// <param name="messageOf">Returns the INITIAL of a batch that was sent before; null if it must not be sent again.</param>
-    public PathSender(SourceParts parts, Func<ulong, ReadOnlyMemory<byte>?> messageOf)
+    /// <param name="earlier">The sender of the previous epoch; null if there is none.</param>
+    public PathSender(SourceParts parts, Func<ulong, ReadOnlyMemory<byte>?> messageOf, PathSender? earlier)
     {
         (_parts, _domain, _channel, _messageOf) = (parts, parts.Domain, parts.Domain.Channels[parts.Channel], messageOf);
         var isCoded = _channel.Paths == ChannelPaths.Coded;
@@ -38,7 +39,7 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
         _all = ReplicaSet.FirstOf(_destinations.Length);
         Paths = new(_domain, parts.Self, _destinations, prefersRelays: isCoded && _domain.PathFaults > 0);
         _sender = new(parts.Self, _session = parts.NextNonce(), Paths, parts.Keys, _domain.Nodes.Count, parts.Counters);
-        Events = new(_domain, Paths, _channel.Class, parts.Counters);
+        Events = new(_domain, Paths, _channel.Class, parts.Counters) { Paranoid = earlier?.Events.Paranoid ?? [] };
         if (isCoded && Count > 1 && ShardBody.CoderOf(_domain) is var coder && coder.Total <= Count)
             (_coder, _firstCoded) = (coder, Math.Min(1, Count - coder.Total));
         if (_domain.FeatureLevel < FeatureLevels.Level2) return;
@@ -56,6 +57,8 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
     public int Count => Paths.Count;
 
     public Instant? NextDeadline => Instant.Earlier(_chooser?.NextDeadline, _report.Check);
+
+    public PathEvent? TakeEvent() => Events.Take(_now);
 
     public bool HasPathTo(ReplicaId replica)
     {
@@ -137,7 +140,7 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
         if (_messageOf(seq) is { } message) Send(EnvelopeContent.Initial, HashOf(message.Span), message.Span, path, to, seq);
     }
 
-    void IPathNetwork.Report(ReplicaId replica, int path, PathNews news) => Events.Add(replica, path, news);
+    void IPathNetwork.Report(ReplicaId replica, int path, PathNews news) => Events.Add(replica, path, news, _now);
 
     bool IFrameOutput.TrySend(NodeIndex to, ReadOnlyMemory<byte> frame) => _parts.Links.TrySend(to, frame);
 

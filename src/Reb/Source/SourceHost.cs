@@ -164,7 +164,7 @@ public sealed partial class SourceHost
     public ulong DurableAt(ReplicaId replica) => _core.DurableAt(replica);
 
     /// <summary>Returns the next change of mode or fault of a path; null if there is none.</summary>
-    public PathEvent? TakePathEvent() => _sender.Events.Take();
+    public PathEvent? TakePathEvent() => _sender.TakeEvent();
 
     /// <summary>Adds the memory limits of the source.</summary>
     public void AddTo(MemoryBound bound)
@@ -363,7 +363,7 @@ public sealed partial class SourceHost
     {
         (_parts, _domain) = (parts, parts.Domain);
         var replicas = _domain.Replicas;
-        _sender = new(parts, MessageToResend) { Reports = !_isCopy };
+        _sender = new(parts, MessageToResend, _sender) { Reports = !_isCopy };
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters)
         {
             Blamed = IsFirstStream ? (by, fault) => _sender.Events.AddInvalid(by, _receiver!.ClaimedSource, fault, _now) : null,

@@ -76,7 +76,7 @@ public sealed class PathChooserTests
         var net = new Net { DelayMs = 120 };
         net.Run(20_000);
         Assert.Equal(6, net.Run(1_000, sends: true));
-        Assert.False(net.Chooser.IsCalm(new(0)));
+        Assert.Contains(net.News, news => news.News == PathNews.TooSlow);
     }
 
     [Fact]
