@@ -84,12 +84,16 @@ public sealed class UplinkTests : IAsyncLifetime, IDisposable
             Send(Core, LinkWorld.Edge1, round * 40, 40, 50_000);
             await ExpectAsync(_world.At, round * 40, 5);
             var (active, other) = StatusOf(Wan).Active ? (Wan, Lte) : (Lte, Wan);
-            var received = StatusOf(active).BytesIn;
+            _proxy.Freeze(active.Address);
             _proxy.Reset(active.Address);
             await ExpectAsync(_world.At, (round * 40) + 5, 35);
             await ExpectAsync(_atEdge, round * 40, 40);
-            await Wait.UntilAsync(() => _atEdge.Switches.Count > switches && StatusOf(other).Active && StatusOf(active).Up
-                && StatusOf(active).BytesIn > received);
+            await Wait.UntilAsync(() => _atEdge.Switches.Count > switches && StatusOf(other).Active && !StatusOf(active).Up);
+
+            // Bytes on the new connection show that the core has it too. Otherwise the next reset would end the link.
+            var received = StatusOf(active).BytesIn;
+            _proxy.Thaw(active.Address);
+            await Wait.UntilAsync(() => StatusOf(active).Up && StatusOf(active).BytesIn > received);
         }
 
         Assert.Equal(1, Core.StatusOf(LinkWorld.Edge1).Connects);
