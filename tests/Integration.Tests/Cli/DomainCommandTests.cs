@@ -178,7 +178,7 @@ public sealed class DomainCommandTests : IDisposable
             """);
         Assert.Equal(0, (await CommandLineTests.Run("check-config", node)).Code);
 
-        var lines = File.ReadAllLines(domain);
+        var lines = File.ReadAllLines(domain).Select(line => line.Replace("paths: adaptive", "paths: copies", StringComparison.Ordinal));
         File.WriteAllLines(domain, lines.Where(line => !line.StartsWith(FeatureLevels.Key, StringComparison.Ordinal)));
         var (code, _, error) = await CommandLineTests.Run("check-config", node);
         Assert.Equal(2, code);

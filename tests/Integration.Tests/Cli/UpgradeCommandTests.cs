@@ -71,7 +71,8 @@ public sealed class UpgradeCommandTests : OperatorCommands
 
     private void UseLevel1(PeerFeatures[] peers)
     {
-        File.WriteAllText(DescriptionFile, Regex.Replace(File.ReadAllText(DescriptionFile), "(?m)^feature_level:.*\n", ""));
+        var text = File.ReadAllText(DescriptionFile).Replace("paths: adaptive", "paths: copies", StringComparison.Ordinal);
+        File.WriteAllText(DescriptionFile, Regex.Replace(text, "(?m)^feature_level:.*\n", ""));
         foreach (var replica in Replicas) replica.Features = new(2, 1, 1, peers, []);
     }
 
