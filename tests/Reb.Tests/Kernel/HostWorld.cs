@@ -70,6 +70,21 @@ internal sealed class HostWorld : IDisposable
     /// <summary>Sets the feature level for all later starts.</summary>
     public void SetFeatureLevel(int level) => Domain = _test.Describe(constants: Domain.Protocol, featureLevel: level);
 
+    /// <summary>Gives the domain an operator for all later starts, and the distinct addresses that a signed description needs.</summary>
+    public void SetOperator(DomainOperator only) => Domain = new(
+        Domain.Name, 1, 0, 1, Domain.Epoch, demo: false,
+        [
+            .. Domain.Nodes.Select((node, i) => node with
+            {
+                Addresses = [.. node.Addresses.Select(address => address with { Port = 7_400 + i })],
+                ApiAddress = node.ApiAddress is { } api ? api with { Port = 7_500 + i } : null,
+            }),
+        ],
+        Domain.Channels, Domain.Protocol, Domain.FeatureLevel)
+    {
+        Operators = [only],
+    };
+
     /// <summary>Gets or sets which replicas run the total order, for all later starts.</summary>
     public Func<int, bool> HasOrder { get; set; } = static _ => false;
 
