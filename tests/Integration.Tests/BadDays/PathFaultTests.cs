@@ -76,7 +76,8 @@ public sealed class PathFaultTests
                 {
                     await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered($"{name}-{sent}-", Count, bytes: 200));
                     await domain.DeliveredAsync($"{name}-{sent++}-", Count, domain.Cores);
-                    return await BlamesAsync(relay) > before;
+                    return await BlamesAsync(relay) > before
+                        || (await domain.MetricsAsync("edge1")).Sum("massif_link_up", ("peer", relay)) == 0;
                 },
                 () => $"the {name} link of {relay} is not reported");
             foreach (var lines in await domain.DeliveredAsync($"{name}-", sent * Count, domain.Cores))

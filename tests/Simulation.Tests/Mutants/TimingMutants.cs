@@ -92,7 +92,7 @@ public sealed class TimingMutants
         new("The watermark of one edge releases a batch (T10)", Policy,
             Find: "foreach (var edge in domain.Edges)",
             Replace: "foreach (var edge in domain.Edges.Take(1))",
-            Replicas: 4, KilledBy: "TimeOrder", Seeds: 20, Scenario: nameof(Scenario.Timely)),
+            Replicas: 4, KilledBy: "TimeOrder", From: 20, Seeds: 100, Scenario: nameof(Scenario.Timely)),
         new("Every batch waits for the frontier (T10)", Policy,
             Find: "return watermark;",
             Replace: "return long.MinValue;",
