@@ -21,6 +21,17 @@ public readonly ref struct BatchReader
     /// <summary>Gets the number of different headers.</summary>
     public int HeaderCount => _layout.Headers;
 
+    /// <summary>Gets whether no header names a channel, so that all events are of the default one.</summary>
+    public bool HasOnlyDefaultChannel
+    {
+        get
+        {
+            for (var i = 0; i < HeaderCount; i++)
+                if (!Header(i).IsOfDefaultChannel) return false;
+            return true;
+        }
+    }
+
     private int TextsAt => TextsAtOf(_batch);
 
     /// <summary>Gets one event. To read all of them, enumerate: this passes over the earlier ones.</summary>

@@ -1,0 +1,107 @@
+namespace Massif.Ledger;
+
+/// <summary>A place that may have parts of a ledger: a core, or a directory. Nothing that it returns is trusted.</summary>
+public interface ILedgerSource
+{
+    /// <summary>Gets its name, for messages.</summary>
+    string Name { get; }
+
+    /// <summary>Returns a tile; null if it does not have it or cannot be reached.</summary>
+    Task<byte[]?> GetTileAsync(Tile tile, CancellationToken cancel);
+
+    /// <summary>Returns the bodies of one bundle from a leaf on. It can stop early, and leaves out what it lacks.</summary>
+    /// <param name="first">The index of the first leaf.</param>
+    /// <param name="ofSeals">Whether to return the bodies of the seals, or those of all other leaves.</param>
+    /// <param name="cancel">Cancels the request.</param>
+    Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel);
+}
+
+/// <summary>Gets verified data from the first of several sources that has it. Thread-safe.</summary>
+/// <param name="sources">The sources. The one that last succeeded is asked first, so that a dead one costs one timeout.</param>
+public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
+{
+    private volatile ILedgerSource? _preferred;
+
+    /// <summary>Gets a callback for the name of a source that returned false data, and what the data was.</summary>
+    public Action<string, string>? OnFalseData { get; init; }
+
+    private IEnumerable<ILedgerSource> InOrder => sources.OrderBy(source => source != _preferred);
+
+    /// <summary>Returns the tree of a trusted head.</summary>
+    /// <exception cref="LedgerGapException">No source has its partial tiles.</exception>
+    public async Task<TileTree> OpenAsync(TreeHead head, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(head);
+        foreach (var source in InOrder)
+        {
+            var tiles = (await Task.WhenAll(Tile.PartialOf(head.Size).Where(tile => tile.Level != 0)
+                .Select(async tile => (tile, await source.GetTileAsync(tile, cancel))))).ToDictionary();
+            if (tiles.ContainsValue(null)) continue;
+            if (TreeEdge.From(head.Size, tiles.GetValueOrDefault) is { } edge && edge.ComputeRoot() == head.Root)
+            {
+                _preferred = source;
+                return new(head.Origin, edge, FetchAsync);
+            }
+
+            OnFalseData?.Invoke(source.Name, "the partial tiles");
+        }
+
+        throw new LedgerGapException(FormattableString.Invariant($"no valid copy of the partial tiles at size {head.Size} is available"));
+    }
+
+    /// <inheritdoc cref="TileFetch"/>
+    public async Task<byte[]?> FetchAsync(Tile tile, Func<byte[], bool> isValid, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(isValid);
+        foreach (var source in InOrder)
+        {
+            if (await source.GetTileAsync(tile, cancel) is not { } bytes) continue;
+            if (isValid(bytes))
+            {
+                _preferred = source;
+                return bytes;
+            }
+
+            OnFalseData?.Invoke(source.Name, tile.Path);
+        }
+
+        return null;
+    }
+
+    /// <summary>Fetches the bodies of some leaves of one bundle, by index. Those that no source has are left out.</summary>
+    public async Task<IReadOnlyDictionary<long, Body>> FetchBodiesAsync(IReadOnlyDictionary<long, Leaf> leaves, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(leaves);
+        var found = new Dictionary<long, Body>();
+        foreach (var alike in leaves.GroupBy(leaf => leaf.Value.Kind == LeafKind.Seal, leaf => leaf.Key))
+        {
+            foreach (var source in InOrder)
+            {
+                for (var next = 0L;
+                    alike.Where(index => index >= next && !found.ContainsKey(index)).Min(index => (long?)index) is { } first;)
+                {
+                    var bodies = await source.GetBodiesAsync(first, alike.Key, cancel);
+                    if (bodies.Count == 0 || !TryTake(source, bodies, leaves, found)) break;
+                    next = Math.Max(first, bodies.Max(body => Math.Min(body.Index, first + Tile.FullWidth))) + 1;
+                }
+            }
+        }
+
+        return found;
+    }
+
+    private bool TryTake(
+        ILedgerSource source, IReadOnlyList<Body> bodies, IReadOnlyDictionary<long, Leaf> leaves, Dictionary<long, Body> found)
+    {
+        var isTrue = true;
+        foreach (var body in bodies)
+        {
+            if (!leaves.TryGetValue(body.Index, out var leaf)) continue;
+            if (!body.Matches(leaf)) isTrue = false;
+            else if (found.TryAdd(body.Index, body)) _preferred = source;
+        }
+
+        if (!isTrue) OnFalseData?.Invoke(source.Name, FormattableString.Invariant($"bodies from entry {bodies[0].Index} on"));
+        return isTrue;
+    }
+}

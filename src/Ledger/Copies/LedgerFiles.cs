@@ -1,0 +1,192 @@
+using Massif.Storage;
+
+namespace Massif.Ledger;
+
+/// <summary>The directory with one copy of a ledger. It stores what it is given and verifies nothing. Thread-safe.</summary>
+/// <remarks>
+/// <c>log</c> has the layout of c2sp.org/tlog-tiles and no personal data. <c>bodies</c> and <c>seals</c> have one file per bundle,
+/// <c>subjects</c> is a cache, and <c>damaged</c> has the last corrupt version of each file. Only <see cref="Sync"/> makes writes durable.
+/// </remarks>
+/// <param name="directory">The directory, which is created at the first write.</param>
+public sealed class LedgerFiles(string directory) : ILedgerSource
+{
+    /// <summary>One response with bodies ends after this many bytes.</summary>
+    public const int ResponseBytes = 2 * 1024 * 1024;
+
+    private const string Damaged = "damaged";
+
+    private readonly HashSet<string> _unsynced = [];
+
+    /// <summary>Gets the lock that all writes take. A caller holds it to combine several steps.</summary>
+    public Lock Gate { get; } = new();
+
+    /// <inheritdoc />
+    public string Name => directory;
+
+    /// <summary>Returns the name of a tile's file, relative to the directory.</summary>
+    public static string NameOf(Tile tile) => $"log/{tile.Path}";
+
+    /// <summary>Returns the name of a file with bodies.</summary>
+    public static string NameOf(long bundle, bool ofSeals) => $"{(ofSeals ? "seals" : "bodies")}/{Tile.PathOf(bundle)}";
+
+    /// <summary>Returns the name of the file that lists what a bundle is about. It is deleted when its bodies are rewritten.</summary>
+    public static string SubjectsOf(long bundle) => $"subjects/{Tile.PathOf(bundle)}";
+
+    /// <summary>Returns the first bodies from an index on, in order, up to <see cref="ResponseBytes"/>.</summary>
+    public static IReadOnlyList<Body> FirstOf(IEnumerable<Body> bodies, long first)
+    {
+        ArgumentNullException.ThrowIfNull(bodies);
+        var (kept, bytes, end) = (new SortedList<long, Body>(), 0L, long.MaxValue);
+        foreach (var body in bodies)
+        {
+            if (body.Index < first || body.Index >= end || !kept.TryAdd(body.Index, body)) continue;
+            for (bytes += body.Salted.Length; kept.Count > 1 && bytes > ResponseBytes; kept.RemoveAt(kept.Count - 1))
+                (end, bytes) = (kept.Keys[^1], bytes - kept.Values[^1].Salted.Length);
+        }
+
+        return [.. kept.Values];
+    }
+
+    /// <summary>Returns the full path of a file.</summary>
+    public string PathOf(string name) => Path.Combine(directory, name);
+
+    /// <summary>Reads a small file; null if it does not exist, and empty if it is too long to be valid.</summary>
+    public byte[]? Read(string name)
+    {
+        try
+        {
+            var file = new FileInfo(PathOf(name));
+            return !file.Exists ? null : file.Length > Proof.BytesMax ? [] : File.ReadAllBytes(file.FullName);
+        }
+        catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Creates or replaces a file atomically.</summary>
+    public void Write(string name, ReadOnlyMemory<byte> bytes) => Replace(name, file => file.Write(bytes.Span));
+
+    /// <summary>Deletes a file, and its damaged version.</summary>
+    public void Delete(string name)
+    {
+        lock (Gate)
+        {
+            foreach (var path in new[] { PathOf(name), PathOf($"{Damaged}/{name}") }.Where(File.Exists))
+            {
+                File.Delete(path);
+                _unsynced.Add(path);
+            }
+        }
+    }
+
+    /// <summary>Keeps a copy of a corrupt file for inspection.</summary>
+    public void SetAside(string name)
+    {
+        lock (Gate) File.Copy(PathOf(name), Prepare($"{Damaged}/{name}"), overwrite: true);
+    }
+
+    /// <summary>Reads the bodies of a bundle, in no particular order.</summary>
+    /// <param name="bundle">The bundle.</param>
+    /// <param name="ofSeals">Whether to read those of the seals, or those of all other leaves.</param>
+    /// <param name="onCorrupt">Called for each part that cannot be read.</param>
+    public IEnumerable<Body> ReadBodies(long bundle, bool ofSeals, Action? onCorrupt = null) =>
+        BodyFile.Read(PathOf(NameOf(bundle, ofSeals)), onCorrupt);
+
+    /// <summary>Appends bodies to those of their bundle.</summary>
+    public void AppendBodies(long bundle, bool ofSeals, IEnumerable<Body> bodies)
+    {
+        lock (Gate)
+        {
+            var path = Prepare(NameOf(bundle, ofSeals));
+            using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
+            BodyFile.Write(file, bodies);
+            _unsynced.Add(path);
+            Delete(SubjectsOf(bundle));
+        }
+    }
+
+    /// <summary>Rewrites a file with only those of its readable bodies that a filter accepts.</summary>
+    public void KeepBodies(long bundle, bool ofSeals, Func<Body, bool> keep)
+    {
+        lock (Gate)
+        {
+            var name = NameOf(bundle, ofSeals);
+            if (!File.Exists(PathOf(name))) return;
+            Replace(name, file =>
+            {
+                BodyFile.Write(file, ReadBodies(bundle, ofSeals).Where(keep));
+                file.Flush(flushToDisk: true); // The bodies that stay were durable before.
+            });
+            if (new FileInfo(PathOf(name)).Length == 0) File.Delete(PathOf(name));
+            Delete(SubjectsOf(bundle));
+        }
+    }
+
+    /// <summary>Removes the bodies of some leaves of one bundle, with every other trace of them.</summary>
+    public void Erase(long bundle, IReadOnlySet<long> indexes)
+    {
+        lock (Gate)
+        {
+            KeepBodies(bundle, ofSeals: false, body => !indexes.Contains(body.Index));
+            Delete($"{Damaged}/{NameOf(bundle, ofSeals: false)}");
+        }
+    }
+
+    /// <summary>Makes everything durable that was written or deleted.</summary>
+    public void Sync()
+    {
+        string[] paths;
+        lock (Gate)
+        {
+            paths = [.. _unsynced];
+            _unsynced.Clear();
+        }
+
+        var folders = new HashSet<string>();
+        foreach (var path in paths)
+        {
+            lock (Gate)
+            {
+                using var file = File.Exists(path) ? File.OpenHandle(path, access: FileAccess.Write, share: FileShare.ReadWrite) : null;
+                if (file is not null) RandomAccess.FlushToDisk(file);
+            }
+
+            for (var folder = Path.GetDirectoryName(path); folder?.Length >= directory.Length; folder = Path.GetDirectoryName(folder))
+                folders.Add(folder);
+        }
+
+        foreach (var folder in folders.Where(Directory.Exists)) DirectoryEntries.Sync(folder);
+    }
+
+    /// <inheritdoc />
+    public Task<byte[]?> GetTileAsync(Tile tile, CancellationToken cancel) => Task.FromResult(
+        Read(NameOf(tile)) ?? (Read(NameOf(tile with { Width = Tile.FullWidth })) is { } full ? tile.Narrow(full) : null));
+
+    /// <inheritdoc />
+    public Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel) =>
+        Task.FromResult(FirstOf(ReadBodies(first / Tile.FullWidth, ofSeals), first));
+
+    private void Replace(string name, Action<FileStream> write)
+    {
+        lock (Gate)
+        {
+            var (path, temporary) = (Prepare(name), PathOf(".new"));
+            using (var file = File.Create(temporary)) write(file);
+            File.Move(temporary, path, overwrite: true);
+            _unsynced.Add(path);
+        }
+    }
+
+    /// <summary>Creates the folders of a file, and returns its path. Only the owner can enter those outside <c>log</c>.</summary>
+    private string Prepare(string name)
+    {
+        var path = PathOf(name);
+        if (Directory.Exists(Path.GetDirectoryName(path))) return path;
+        Directory.CreateDirectory(directory);
+        if (!OperatingSystem.IsWindows() && name.Split('/') is [not "log" and var top, _, ..])
+            Directory.CreateDirectory(PathOf(top), UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        return path;
+    }
+}

@@ -1,0 +1,83 @@
+using System.Runtime.CompilerServices;
+
+namespace Massif.Ledger;
+
+/// <summary>A verified leaf with its body.</summary>
+/// <param name="Index">The index of the leaf.</param>
+/// <param name="Leaf">The leaf.</param>
+/// <param name="Body">The body; null if it has none, or if it is erased or unavailable.</param>
+public sealed record LedgerEntry(long Index, Leaf Leaf, Body? Body);
+
+/// <summary>Reads the entries of a trusted tree. Everything that it returns is verified.</summary>
+/// <param name="tree">The tree.</param>
+/// <param name="sources">Where the bodies are.</param>
+/// <remarks>All methods throw <see cref="LedgerGapException"/> if a tile is unavailable.</remarks>
+public sealed class LedgerReader(TileTree tree, LedgerSources sources)
+{
+    /// <summary>Gets the tree.</summary>
+    public TileTree Tree => tree;
+
+    /// <summary>Returns the leaves from an index on.</summary>
+    public async IAsyncEnumerable<(long Index, Leaf Leaf)> ReadLeavesAsync(long first, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        for (var bundle = first / Tile.FullWidth; bundle < tree.Bundles; bundle++)
+            foreach (var one in (await ParseAsync(bundle, cancel)).Where(one => one.Index >= first)) yield return one;
+    }
+
+    /// <summary>Returns the entries from an index on that a filter accepts.</summary>
+    public async IAsyncEnumerable<LedgerEntry> ReadAsync(
+        long first, Func<Leaf, bool> filter, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        for (var bundle = first / Tile.FullWidth; bundle < tree.Bundles; bundle++)
+        {
+            var leaves = (await ParseAsync(bundle, cancel)).Where(one => one.Index >= first && filter(one.Leaf)).ToList();
+            var bodies = await sources.FetchBodiesAsync(leaves.Where(one => one.Leaf.Commitment is not null).ToDictionary(), cancel);
+            foreach (var (index, leaf) in leaves) yield return new(index, leaf, bodies.TryGetValue(index, out var body) ? body : null);
+        }
+    }
+
+    /// <summary>Returns one leaf.</summary>
+    public async Task<Leaf> ReadLeafAsync(long index, CancellationToken cancel) =>
+        Leaf.Parse((await tree.ReadBundleAsync(index / Tile.FullWidth, cancel))[(int)(index % Tile.FullWidth)]);
+
+    /// <summary>Returns one entry.</summary>
+    public async Task<LedgerEntry> ReadAsync(long index, CancellationToken cancel)
+    {
+        var leaf = await ReadLeafAsync(index, cancel);
+        if (leaf.Commitment is null) return new(index, leaf, null);
+        var bodies = await sources.FetchBodiesAsync(new Dictionary<long, Leaf> { [index] = leaf }, cancel);
+        return new(index, leaf, bodies.TryGetValue(index, out var body) ? body : null);
+    }
+
+    /// <summary>Returns the indexes that the erasures from a leaf on name. See also <see cref="Leaf.IsErasable"/>.</summary>
+    public async Task<IReadOnlySet<long>> ReadErasedAsync(long first, CancellationToken cancel) =>
+        await ReadLeavesAsync(first, cancel).SelectMany(one => one.Leaf.Erases).ToHashSetAsync(cancellationToken: cancel);
+
+    /// <summary>Finds the first leaf that has reached a position or a time, by bisection; the size of the tree if none has.</summary>
+    public async Task<long> FindFirstAsync(Func<Leaf, bool> hasReached, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(hasReached);
+        var (low, high) = (0L, tree.Bundles);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            if (hasReached(Leaf.Parse((await tree.ReadBundleAsync(middle, cancel))[^1]))) high = middle;
+            else low = middle + 1;
+        }
+
+        return (await ParseAsync(low, cancel)).Where(one => hasReached(one.Leaf)).Select(one => one.Index).FirstOrDefault(tree.Head.Size);
+    }
+
+    /// <summary>Returns the seals from the one that covers a position of the feed on, each with its batches if available.</summary>
+    /// <remarks>Positions before the first seal were ordered at feature level 1.</remarks>
+    public async IAsyncEnumerable<(Seal Seal, IReadOnlyList<SealedBatch>? Batches)> ReadSealsAsync(
+        ulong position, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var first = await FindFirstAsync(leaf => leaf.Position >= position, cancel);
+        await foreach (var (index, leaf, body) in ReadAsync(first, leaf => leaf.Kind == LeafKind.Seal, cancel))
+            yield return (new(index, leaf), body is { } found ? Seal.BatchesOf(found.Data.Span) : null);
+    }
+
+    private async Task<IEnumerable<(long Index, Leaf Leaf)>> ParseAsync(long bundle, CancellationToken cancel) =>
+        (await tree.ReadBundleAsync(bundle, cancel)).Select((leaf, slot) => ((bundle * Tile.FullWidth) + slot, Leaf.Parse(leaf)));
+}

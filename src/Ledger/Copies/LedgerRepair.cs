@@ -1,0 +1,175 @@
+namespace Massif.Ledger;
+
+/// <summary>What happened to a file of a copy.</summary>
+public enum RepairStep
+{
+    /// <summary>It was corrupt, and has been set aside.</summary>
+    Corrupt,
+
+    /// <summary>What it lacked has been fetched and verified.</summary>
+    Restored,
+}
+
+/// <summary>Verifies a copy against a trusted tree, fetches what it lacks, and applies erasures.</summary>
+/// <param name="files">The copy.</param>
+/// <param name="sources">Where to fetch from.</param>
+/// <param name="report">Receives each step with the name of the file.</param>
+public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Action<RepairStep, string> report)
+{
+    private readonly HashSet<long> _erased = []; // Guarded by the lock of the files.
+
+    /// <summary>Gets the function that says whether the copy keeps the body of a leaf. Other bodies are deleted.</summary>
+    public Func<Leaf, bool> Keeps { get; init; } = static _ => true;
+
+    /// <summary>Returns a tile from the copy if it is valid, and otherwise repairs it.</summary>
+    /// <inheritdoc cref="TileFetch"/>
+    public Task<byte[]?> FetchAsync(Tile tile, Func<byte[], bool> isValid, CancellationToken cancel) =>
+        CheckFileAsync(LedgerFiles.NameOf(tile), isValid, () => sources.FetchAsync(tile, isValid, cancel), cancel);
+
+    /// <summary>Returns a file if it is valid, and otherwise replaces it with what a function returns; null if that is null.</summary>
+    public async Task<byte[]?> CheckFileAsync(string name, Func<byte[], bool> isValid, Func<Task<byte[]?>> fetch, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(isValid);
+        ArgumentNullException.ThrowIfNull(fetch);
+        lock (files.Gate)
+        {
+            cancel.ThrowIfCancellationRequested(); // Under the lock, so that a tree that is obsolete changes nothing.
+            var own = files.Read(name);
+            if (own is not null && isValid(own)) return own;
+            if (own is not null)
+            {
+                files.SetAside(name);
+                File.Delete(files.PathOf(name));
+                report(RepairStep.Corrupt, name);
+            }
+        }
+
+        if (await fetch() is not { } bytes) return null;
+        lock (files.Gate)
+        {
+            cancel.ThrowIfCancellationRequested();
+            files.Write(name, bytes);
+        }
+
+        report(RepairStep.Restored, name);
+        return bytes;
+    }
+
+    /// <summary>Records that some bodies are erased, so that they are not fetched again, and removes them.</summary>
+    public async Task EraseAsync(TileTree tree, IEnumerable<long> indexes, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(tree);
+        foreach (var alike in indexes.GroupBy(index => index / Tile.FullWidth))
+        {
+            var leaves = await tree.ReadBundleAsync(alike.Key, cancel);
+            var erasable = alike.Where(index => Leaf.Parse(leaves[(int)(index % Tile.FullWidth)]).IsErasable);
+            lock (files.Gate)
+            {
+                cancel.ThrowIfCancellationRequested();
+                var erased = erasable.ToHashSet();
+                if (!erased.IsSubsetOf(_erased)) files.Erase(alike.Key, erased);
+                _erased.UnionWith(erased);
+            }
+        }
+    }
+
+    /// <summary>Checks all full tiles and all bodies from a leaf on. Returns how many files are still incomplete.</summary>
+    /// <param name="trusted">The tree.</param>
+    /// <param name="first">The leaf. The first pass must start at 0, to find all erasures.</param>
+    /// <param name="cancel">Ends the pass. It changes nothing after that.</param>
+    public async Task<long> CheckAsync(TileTree trusted, long first, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(trusted);
+        var (tree, incomplete) = (trusted.With(FetchAsync), 0L);
+        // All leaves come first, because an erasure follows what it erases.
+        for (var bundle = first / Tile.FullWidth; bundle < tree.Bundles; bundle++)
+            incomplete += await CountGapsAsync(CheckLeavesAsync(tree, bundle, cancel));
+        // New bodies are needed sooner than old ones.
+        for (var bundle = tree.Bundles - 1; bundle >= first / Tile.FullWidth; bundle--)
+            incomplete += await CountGapsAsync(CheckBodiesAsync(tree, bundle, cancel));
+        return incomplete;
+    }
+
+    private static async Task<int> CountGapsAsync(Task<int> check)
+    {
+        try
+        {
+            return await check;
+        }
+        catch (LedgerGapException)
+        {
+            return 1;
+        }
+    }
+
+    private async Task<int> CheckLeavesAsync(TileTree tree, long bundle, CancellationToken cancel)
+    {
+        var leaves = await tree.ReadBundleAsync(bundle, cancel);
+        if (leaves.Count == Tile.FullWidth)
+        {
+            var hashes = Tile.Write([.. leaves.Select(leaf => Merkle.Leaf(leaf))]);
+            var name = LedgerFiles.NameOf(new Tile(0, bundle));
+            await CheckFileAsync(name, own => own.SequenceEqual(hashes), () => Task.FromResult<byte[]?>(hashes), cancel);
+        }
+
+        await EraseAsync(tree, leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Erase)).SelectMany(leaf => Leaf.Parse(leaf).Erases), cancel);
+        return 0;
+    }
+
+    private async Task<int> CheckBodiesAsync(TileTree tree, long bundle, CancellationToken cancel)
+    {
+        var leaves = (await tree.ReadBundleAsync(bundle, cancel))
+            .Select((leaf, slot) => ((bundle * Tile.FullWidth) + slot, Leaf.Parse(leaf))).ToDictionary();
+        var incomplete = await CheckBodiesAsync(bundle, ofSeals: false, leaves, tree.Head.Size, cancel);
+        // Other cores may keep the batches of seals for a shorter time, so nothing waits for those.
+        await CheckBodiesAsync(bundle, ofSeals: true, leaves, tree.Head.Size, cancel);
+        return incomplete;
+    }
+
+    private async Task<int> CheckBodiesAsync(long bundle, bool ofSeals, Dictionary<long, Leaf> leaves, long size, CancellationToken cancel)
+    {
+        var lacking = RemoveInvalid(bundle, ofSeals, leaves, size, cancel);
+        if (lacking.Count == 0) return 0;
+        var fetched = await sources.FetchBodiesAsync(lacking, cancel);
+        if (fetched.Count == 0) return 1;
+        lock (files.Gate)
+        {
+            cancel.ThrowIfCancellationRequested();
+            files.AppendBodies(bundle, ofSeals, fetched.Values.Where(body => !_erased.Contains(body.Index)));
+        }
+
+        report(RepairStep.Restored, LedgerFiles.NameOf(bundle, ofSeals));
+        return fetched.Count < lacking.Count ? 1 : 0;
+    }
+
+    /// <summary>Removes the bodies that are corrupt or not kept, and returns the leaves whose bodies are missing.</summary>
+    private Dictionary<long, Leaf> RemoveInvalid(
+        long bundle, bool ofSeals, Dictionary<long, Leaf> leaves, long size, CancellationToken cancel)
+    {
+        lock (files.Gate)
+        {
+            cancel.ThrowIfCancellationRequested();
+            var lacking = leaves.Where(one => one.Value.Commitment is not null && one.Value.Kind == LeafKind.Seal == ofSeals
+                && !_erased.Contains(one.Key) && Keeps(one.Value)).ToDictionary();
+            var (isCorrupt, surplus) = (false, new HashSet<long>());
+            foreach (var body in files.ReadBodies(bundle, ofSeals, () => isCorrupt = true).Where(body => !IsNewer(body)))
+            {
+                if (!IsValid(body)) isCorrupt = true;
+                else if (!lacking.Remove(body.Index)) surplus.Add(body.Index);
+            }
+
+            if (!isCorrupt && surplus.Count == 0) return lacking;
+            var name = LedgerFiles.NameOf(bundle, ofSeals);
+            if (isCorrupt && !surplus.Overlaps(_erased)) files.SetAside(name);
+            if (isCorrupt) report(RepairStep.Corrupt, name);
+            var seen = new HashSet<long>();
+            files.KeepBodies(bundle, ofSeals, body => IsNewer(body)
+                || (IsValid(body) && !_erased.Contains(body.Index) && Keeps(leaves[body.Index]) && seen.Add(body.Index)));
+            return lacking;
+        }
+
+        bool IsNewer(Body body) => body.Index >= size && body.Bundle == bundle;
+
+        bool IsValid(Body body) => leaves.TryGetValue(body.Index, out var leaf) && body.Matches(leaf);
+    }
+}

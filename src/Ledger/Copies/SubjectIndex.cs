@@ -1,0 +1,71 @@
+using System.Globalization;
+using System.Text;
+using Massif.Events;
+using Massif.Reb.Protocol;
+
+namespace Massif.Ledger;
+
+/// <summary>Finds the bodies in a copy that mention an alarm or a batch. The results are candidates, and not verified.</summary>
+/// <remarks>
+/// Each full bundle gets a small file with its alarm IDs and its range of batches per stream, so that a lookup skips most bundles. The
+/// file is made when it is first needed, and again if its checksum is wrong.
+/// </remarks>
+/// <param name="files">The copy.</param>
+public sealed class SubjectIndex(LedgerFiles files)
+{
+    /// <summary>Returns the indexes of the leaves about an alarm, or about the batch of an event, newest first.</summary>
+    /// <param name="id">The ID of the alarm or event.</param>
+    /// <param name="size">The size of the tree.</param>
+    /// <param name="cancel">Ends the lookup.</param>
+    public IEnumerable<long> Find(string id, long size, CancellationToken cancel)
+    {
+        var wanted = KeyOf(id);
+        for (var bundle = (size - 1) / Tile.FullWidth; bundle >= 0; bundle--)
+        {
+            cancel.ThrowIfCancellationRequested();
+            if ((bundle + 1) * Tile.FullWidth <= size && !Covers(Summarize(bundle), wanted)) continue;
+            var found = KeysOf(bundle).Where(one => one.Key == wanted && one.Index < size).Select(one => one.Index);
+            foreach (var index in found.Distinct().OrderDescending()) yield return index;
+        }
+    }
+
+    /// <summary>Returns the summary of a full bundle, and stores it if necessary.</summary>
+    public string Summarize(long bundle)
+    {
+        var name = LedgerFiles.SubjectsOf(bundle);
+        if (files.Read(name) is { Length: >= Digest.Length } stored && Digest.Read(stored) == Digest.Of(stored.AsSpan(Digest.Length)))
+            return Encoding.UTF8.GetString(stored.AsSpan(Digest.Length));
+        lock (files.Gate)
+        {
+            var summary = string.Concat(KeysOf(bundle).GroupBy(one => one.Key.Name, one => one.Key.Seq)
+                .Select(seqs => FormattableString.Invariant($"\n{seqs.Key} {seqs.Min()} {seqs.Max()}")));
+            var bytes = Encoding.UTF8.GetBytes(summary);
+            byte[] file = [.. Tile.Write([Digest.Of(bytes)]), .. bytes];
+            files.Write(name, file);
+            return summary;
+        }
+    }
+
+    private static bool Covers(string summary, Key key)
+    {
+        var start = summary.IndexOf($"\n{key.Name} ", StringComparison.Ordinal);
+        return start >= 0 && summary[(start + 1)..].Split('\n', 2)[0].Split(' ') is [_, var low, var high]
+            && ulong.Parse(low, CultureInfo.InvariantCulture) <= key.Seq && key.Seq <= ulong.Parse(high, CultureInfo.InvariantCulture);
+    }
+
+    private static Key KeyOf(string id) =>
+        EventId.TryParse(id, out var one) ? new(FormattableString.Invariant($"{one.Edge}/{one.Incarnation}"), one.Seq) : new(id, 0);
+
+    private IEnumerable<(long Index, Key Key)> KeysOf(long bundle)
+    {
+        foreach (var body in files.ReadBodies(bundle, ofSeals: false))
+            if (Subject.Of(body.Data.Span) is { } id) yield return (body.Index, KeyOf(id));
+        foreach (var body in files.ReadBodies(bundle, ofSeals: true))
+        {
+            foreach (var line in Encoding.ASCII.GetString(body.Data.Span).Split('\n'))
+                if (line.Split(' ', 5) is [_, _, _, var batch, _]) yield return (body.Index, KeyOf(batch + "/0"));
+        }
+    }
+
+    private readonly record struct Key(string Name, ulong Seq);
+}

@@ -1,0 +1,94 @@
+using System.Globalization;
+using System.Text;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Protocol;
+
+namespace Massif.Ledger;
+
+/// <summary>The kinds of leaves. docs/internals/ledger.md lists their fields and bodies.</summary>
+public static class LeafKind
+{
+    /// <summary>Closes a block, and commits to all batches in it.</summary>
+    public const string Seal = "seal";
+
+    /// <summary>The members and keys of an epoch.</summary>
+    public const string Epoch = "epoch";
+
+    /// <summary>Starts a new origin after a disaster recovery.</summary>
+    public const string Restart = "restart";
+
+    /// <summary>A revision of an alarm.</summary>
+    public const string Alarm = "alarm";
+
+    /// <summary>One event of a channel with <c>ledger: true</c>.</summary>
+    public const string Event = "event";
+
+    /// <summary>A signed decision.</summary>
+    public const string Decision = "decision";
+
+    /// <summary>An entry of the history that nobody signed, such as a block that a rule caused.</summary>
+    public const string Change = "change";
+
+    /// <summary>A fault of a node.</summary>
+    public const string Fault = "fault";
+
+    /// <summary>What a core or a console says about access to it.</summary>
+    public const string Audit = "audit";
+
+    /// <summary>Lists the leaves whose bodies are erased.</summary>
+    public const string Erase = "erase";
+
+    /// <summary>Gets all kinds.</summary>
+    public static IReadOnlyList<string> All { get; } = [Alarm, Audit, Change, Decision, Epoch, Erase, Event, Fault, Restart, Seal];
+}
+
+/// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>
+/// <param name="Kind">One of <see cref="LeafKind"/>.</param>
+/// <param name="Time">Agreed time, in nanoseconds since 1970 UTC.</param>
+/// <param name="Position">The last position of the feed at that moment. It never decreases from leaf to leaf.</param>
+/// <param name="Fields">Words that depend on the kind.</param>
+/// <param name="Commitment">SHA-256 of salt and body; null if it has no body.</param>
+public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<string> Fields, Digest? Commitment)
+{
+    /// <summary>The kind of decisions that erase bodies and manage legal holds.</summary>
+    public const string LedgerDecision = "ledger";
+
+    private const string NoBody = "-";
+
+    /// <summary>Gets the agreed time.</summary>
+    public DateTimeOffset When => DateTimeOffset.UnixEpoch.AddTicks(Time / 100);
+
+    /// <summary>Gets the channel of an event; null for other kinds.</summary>
+    public string? Channel => Kind == LeafKind.Event && Fields is [var channel, ..] ? channel : null;
+
+    /// <summary>Gets whether an erasure applies to it. What establishes trust, or explains an erasure, cannot be erased.</summary>
+    public bool IsErasable => Commitment is not null && Kind is not (LeafKind.Seal or LeafKind.Epoch)
+        && !(Kind == LeafKind.Decision && Fields is [DecisionKind.Domain or LedgerDecision, ..]);
+
+    /// <summary>Gets the indexes that it erases.</summary>
+    public IEnumerable<long> Erases => Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count).Select(NumberAt) : [];
+
+    /// <summary>Reads a leaf.</summary>
+    /// <exception cref="FormatException">The bytes are not a leaf of a Massif ledger.</exception>
+    public static Leaf Parse(ReadOnlySpan<byte> bytes) =>
+        bytes is [.. var line, (byte)'\n']
+        && Encoding.ASCII.GetString(line).Split(' ') is [var kind, var when, var at, .. var fields, var last]
+        && Rfc3339.TryParse(when, out var time) && ulong.TryParse(at, NumberStyles.None, CultureInfo.InvariantCulture, out var position)
+        && Base64Text.ToDigest(last) is var commitment && (commitment is not null || last == NoBody)
+            ? new(kind, time, position, fields, commitment)
+            : throw new FormatException("the leaf is malformed");
+
+    /// <summary>Returns whether the bytes of a leaf are of a kind, without parsing the rest.</summary>
+    public static bool IsOf(ReadOnlySpan<byte> bytes, string kind) => Ascii.Equals(bytes[..Math.Max(0, bytes.IndexOf((byte)' '))], kind);
+
+    /// <summary>Returns a field that is a number; -1 if it is something else.</summary>
+    public long NumberAt(int field) =>
+        long.TryParse(Fields.ElementAtOrDefault(field), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
+
+    /// <summary>Returns the bytes that are hashed into the tree.</summary>
+    public byte[] ToBytes() => Encoding.ASCII.GetBytes(string.Create(
+        CultureInfo.InvariantCulture,
+        $"{Kind} {Rfc3339.ToString(Time)} {Position} "
+        + $"{string.Join(' ', [.. Fields, Commitment is { } hash ? Base64Text.Of(hash) : NoBody])}\n"));
+}
