@@ -45,6 +45,10 @@ public enum OperatorRole : byte
     /// <summary>Nothing alone: it signs for people, and each decision needs the role of that person.</summary>
     [JsonStringEnumMemberName("console")]
     Console,
+
+    /// <summary>No decisions: it keeps a copy of the ledger and endorses its checkpoints. Requires feature level 2.</summary>
+    [JsonStringEnumMemberName("holder")]
+    Holder,
 }
 
 /// <summary>A person or program whose signature counts in the domain.</summary>
@@ -85,6 +89,9 @@ public sealed record DomainChannel(string Name, StreamClass Class, ChannelPaths 
 {
     /// <summary>Gets <c>deadline_ms</c>; null for the default of its class. Requires feature level 2.</summary>
     public int? DeadlineMilliseconds { get; init; }
+
+    /// <summary>Gets <c>ledger</c>: whether each of its events has a ledger entry of its own. Requires feature level 2.</summary>
+    public bool Ledger { get; init; }
 
     /// <summary>Gets the time in which its events should reach the cores, in milliseconds.</summary>
     public int Deadline => DeadlineMilliseconds ?? (Class == StreamClass.Urgent ? 500 : 2_000);
@@ -312,6 +319,7 @@ public sealed class DomainDescription
         foreach (var channel in Channels) Line(text, $"channel {channel.Name} {channel.Class} {channel.Paths}");
         foreach (var channel in Channels.Where(channel => channel.DeadlineMilliseconds is not null))
             Line(text, $"deadline {channel.Name} {channel.Deadline}");
+        foreach (var channel in Channels.Where(channel => channel.Ledger)) Line(text, $"ledger {channel.Name}");
         foreach (var constant in ProtocolConstants.All) Line(text, $"{constant.Key} {constant.Get(Protocol)}");
         return text.ToString();
     }

@@ -104,7 +104,10 @@ internal static partial class DomainReader
             var channels = ChannelNames(item);
             if (channels.Length > 0 && level < FeatureLevels.Level2)
                 item.Error("channels", "requires feature level 2; run: massif domain upgrade");
-            else if (channels.Length > 0 && role != OperatorRole.Analyst) item.Error("channels", "applies only to the role analyst");
+            else if (channels.Length > 0 && role is not (OperatorRole.Analyst or OperatorRole.Holder))
+                item.Error("channels", "applies only to the role analyst or holder");
+            if (role == OperatorRole.Holder && level < FeatureLevels.Level2)
+                item.Error("role", "holder requires feature level 2; run: massif domain upgrade");
             item.End();
             operators.Add(new(id, role, key!) { Channels = channels }); // A description with errors is not used.
         }
@@ -131,10 +134,12 @@ internal static partial class DomainReader
             var channel = new DomainChannel(name, item.Enum<StreamClass>("class"), item.Enum<ChannelPaths>("paths"))
             {
                 DeadlineMilliseconds = item.Integer("deadline_ms", 100, 3_600_000, 0) is > 0 and var deadline ? (int)deadline : null,
+                Ledger = item.Flag("ledger", false),
             };
             const string NeedsLevel2 = "requires feature level 2. Run: massif domain upgrade";
             if (level < FeatureLevels.Level2 && channel.Paths > ChannelPaths.Copies) item.Error("paths", NeedsLevel2);
             if (level < FeatureLevels.Level2 && channel.DeadlineMilliseconds is not null) item.Error("deadline_ms", NeedsLevel2);
+            if (level < FeatureLevels.Level2 && channel.Ledger) item.Error("ledger", NeedsLevel2);
             channels.Add(channel);
             item.End();
         }

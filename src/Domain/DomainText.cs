@@ -39,7 +39,8 @@ public static class DomainText
         {
             var (streamClass, paths) = (YamlMap.Word(channel.Class), YamlMap.Word(channel.Paths));
             var deadline = channel.DeadlineMilliseconds is { } ms ? FormattableString.Invariant($", deadline_ms: {ms}") : "";
-            text.Add($"  - {{name: {channel.Name}, class: {streamClass}, paths: {paths}{deadline}}}");
+            var ledger = channel.Ledger ? ", ledger: true" : "";
+            text.Add($"  - {{name: {channel.Name}, class: {streamClass}, paths: {paths}{deadline}{ledger}}}");
         }
 
         AddNodes(text, domain);

@@ -12,8 +12,14 @@ internal static class ChannelChange
 
     /// <summary>Adds channels.</summary>
     public static async Task<int> AddAsync(
-        DomainSession session, IReadOnlyList<string> names, StreamClass streamClass, bool yes, CancellationToken cancel)
+        DomainSession session, IReadOnlyList<string> names, StreamClass streamClass, bool ledger, bool yes, CancellationToken cancel)
     {
+        if (ledger && session.Domain.FeatureLevel < FeatureLevels.Level2)
+        {
+            session.Say("--ledger requires feature level 2. Run: massif domain upgrade");
+            return ExitCodes.Usage;
+        }
+
         if (names.FirstOrDefault(name => session.Domain.Channels.Any(one => one.Name == name)) is { } known)
         {
             session.Say($"The domain already has the channel {known}.");
@@ -22,7 +28,7 @@ internal static class ChannelChange
 
         // As the channel beside which its events travel.
         var beside = session.Domain.Channels.FirstOrDefault(one => one.Class == streamClass) ?? new("", streamClass, ChannelPaths.Copies);
-        var added = names.Distinct().Select(name => beside with { Name = name });
+        var added = names.Distinct().Select(name => beside with { Name = name, Ledger = ledger });
         var next = DomainEdit.Next(session.Domain, [.. session.Domain.Channels, .. added]);
         return await new DomainChange(session, yes).RunAsync(
             next, [], $"Route events to it with a step in an edge's pipeline: channel: {names[0]}", cancel);

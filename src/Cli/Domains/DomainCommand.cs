@@ -105,12 +105,13 @@ internal static class DomainCommand
         var rights = new Option<string?>("--role")
         {
             Description = "Role of an operator. An admin can sign any change and approve proposals; an analyst manages rules and alarms " +
-                "and proposes commands.",
+                "and proposes commands; a holder can only read and endorse the ledger.",
         };
-        rights.AcceptOnlyFromAmong("admin", "analyst");
+        rights.AcceptOnlyFromAmong("admin", "analyst", "holder");
         var channels = new Option<string[]>("--channel")
         {
-            Description = "Restrict an analyst to reading this channel. The cores enforce it, and the operator is read-only. Repeatable.",
+            Description = "Restrict an analyst or holder to reading this channel. The cores enforce it, and the operator is read-only. " +
+                "Repeatable.",
             HelpName = "NAME",
         };
         var address = new Option<string[]>("--address")
@@ -120,6 +121,10 @@ internal static class DomainCommand
             HelpName = "[ID=]HOST",
         };
         var spare = new Option<bool>("--spare") { Description = "Add a member that stores nothing and is used only under high load." };
+        var ledger = new Option<bool>("--ledger")
+        {
+            Description = "Give each event of a channel a ledger entry of its own, which can be proved and erased individually.",
+        };
         var command = new Command(
             "add",
             "Add nodes, operators, consoles, or channels. The command returns when the new epoch has started and DIR/nodes/ID is " +
@@ -129,17 +134,18 @@ internal static class DomainCommand
             "By default, each listener gets the next unused port after those that the domain already uses for the same purpose. With " +
             "several IDs, a port option applies to the first, and the others count up from it as in \"massif init\".")
         {
-            role, ids, address, spare, streamClass, rights, channels, domain, yes,
+            role, ids, address, spare, streamClass, ledger, rights, channels, domain, yes,
         };
         var ports = new PortOptions();
         ports.AddTo(command, role);
         command.Validators.Add(result =>
         {
-            if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) != "analyst")
-                result.AddError("--channel applies only to an operator with --role analyst.");
+            if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) is not ("analyst" or "holder"))
+                result.AddError("--channel applies only to an operator with --role analyst or --role holder.");
+            if (result.GetValue(ledger) && result.GetValue(role) != "channel") result.AddError("--ledger applies only to channels.");
             if (result.GetValue(spare) && result.GetValue(role) != "member") result.AddError("--spare applies only to members.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
-            result.AddError("An operator needs --role admin or --role analyst; --role applies only to operators.");
+            result.AddError("An operator needs --role admin, analyst or holder; --role applies only to operators.");
         });
         command.SetAction(async (parse, cancel) =>
         {
@@ -155,7 +161,7 @@ internal static class DomainCommand
             if (parse.GetValue(role) == "channel")
             {
                 return await ChannelChange.AddAsync(
-                    session, parse.GetValue(ids)!, parse.GetValue(streamClass), parse.GetValue(yes), cancel);
+                    session, parse.GetValue(ids)!, parse.GetValue(streamClass), parse.GetValue(ledger), parse.GetValue(yes), cancel);
             }
 
             if (parse.GetValue(role) == "partner") return PartnerChange.Add(session, names, hosts, requested);

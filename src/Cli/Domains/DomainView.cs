@@ -32,13 +32,14 @@ internal static class DomainView
 
         nodes.Print(parse);
         output.WriteLine();
-        var channels = new TextTable("CHANNEL", "CLASS", "PATHS", "DEADLINE");
+        var channels = new TextTable("CHANNEL", "CLASS", "PATHS", "DEADLINE", "LEDGER");
         foreach (var one in domain.Channels)
         {
             var deadline = domain.FeatureLevel < FeatureLevels.Level2
                 ? "-"
                 : FormattableString.Invariant($"{domain.DeadlineOf(one.Class)} ms");
-            channels.Row(one.Name, YamlMap.Word(one.Class), YamlMap.Word(one.Paths), deadline);
+            var ledger = domain.FeatureLevel < FeatureLevels.Level2 ? "-" : one.Ledger ? "each event" : "batches";
+            channels.Row(one.Name, YamlMap.Word(one.Class), YamlMap.Word(one.Paths), deadline, ledger);
         }
 
         channels.Print(parse);

@@ -19,7 +19,8 @@ public static class ChangeWording
     private static string? OfHistory(Change c) => c.Code switch
     {
         "domain.restarted" => "the domain was restarted because its cores could not reach consensus",
-        "channel.added" or "channel.changed" when c["deadline_ms"] is { } ms => $"{ReleasedWording.Of(c)}, deadline_ms: {ms}",
+        "channel.added" or "channel.changed" => ReleasedWording.Of(c)
+            + (c["deadline_ms"] is { } ms ? $", deadline_ms: {ms}" : "") + (c["ledger"] is { } ledger ? $", ledger: {ledger}" : ""),
         "channels.reordered" => "channels reordered",
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",

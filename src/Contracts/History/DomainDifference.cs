@@ -71,7 +71,8 @@ public static class DomainDifference
             yield return Change.Of(
                 known is null ? "channel.added" : "channel.changed",
                 ("channel", one.Name), ("class", YamlMap.Word(one.Class)), ("paths", YamlMap.Word(one.Paths)),
-                ("deadline_ms", (one.DeadlineMilliseconds ?? known?.DeadlineMilliseconds) is null ? null : one.Deadline));
+                ("deadline_ms", (one.DeadlineMilliseconds ?? known?.DeadlineMilliseconds) is null ? null : one.Deadline),
+                ("ledger", one.Ledger ? "true" : known?.Ledger == true ? "false" : null));
         }
 
         foreach (var gone in before.Where(one => !after.Any(other => other.Name == one.Name)))
