@@ -8,6 +8,7 @@ using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Handlers;
+using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Rules;
@@ -27,12 +28,15 @@ public sealed class ReplicatedState
     /// <param name="rules">The rules until an operator decides others.</param>
     /// <param name="feed">The feed, which stores its entries on this replica.</param>
     /// <param name="counters">The metrics.</param>
-    public ReplicatedState(DomainDescription domain, RuleSet rules, AgreedFeed feed, Counters counters)
+    /// <param name="ledger">Stores the leaves of the ledger on this replica; null to keep none.</param>
+    public ReplicatedState(DomainDescription domain, RuleSet rules, AgreedFeed feed, Counters counters, ILedgerStore? ledger = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(feed);
         (_domain, Feed, feed.FeatureLevel) = (domain, feed, domain.FeatureLevel);
         feed.Late = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, counters) : null;
+        Ledger = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, () => feed.Position, ledger) : null;
+        feed.Ledger = Ledger is null ? null : new(domain, Ledger);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters, domain);
@@ -42,6 +46,7 @@ public sealed class ReplicatedState
         Outages = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, Correlation) : null;
         DecisionHandler[] handlers =
         [
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new LedgerHandler(Ledger)],
             new DomainHandler(domain),
             new RulesHandler(domain, Correlation, EarlierRules, History),
             new OutputsHandler(domain, feed),
@@ -54,7 +59,7 @@ public sealed class ReplicatedState
         // This order is part of the checkpoint format. The feed is last, because it collects what the others produce in a cut.
         IOrderedApplication?[] applications =
         [
-            Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages,
+            Ledger, Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages,
             .. handlers.Select(handler => handler.State),
             feed,
         ];
@@ -81,6 +86,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets which nodes are agreed to be down; null at feature level 1.</summary>
     public OutageAlarms? Outages { get; }
+
+    /// <summary>Gets the transparency log; null at feature level 1.</summary>
+    public AgreedLedger? Ledger { get; }
 
     /// <summary>Gets the history of decisions.</summary>
     public DecisionHistory History { get; }

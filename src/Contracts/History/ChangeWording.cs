@@ -21,6 +21,7 @@ public static class ChangeWording
         "domain.restarted" => "the domain was restarted because its cores could not reach consensus",
         "channel.added" or "channel.changed" => ReleasedWording.Of(c)
             + (c["deadline_ms"] is { } ms ? $", deadline_ms: {ms}" : "") + (c["ledger"] is { } ledger ? $", ledger: {ledger}" : ""),
+        "ledger.erased" => $"ledger entries erased: {c["entries"]}",
         "channels.reordered" => "channels reordered",
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",

@@ -104,6 +104,13 @@ public sealed record ChannelContent(string Channel, int Events, IReadOnlyList<Ba
 /// <summary>Takes batches apart into <see cref="ChannelContent"/>. Not thread-safe.</summary>
 public sealed class ContentSplitter
 {
+    /// <summary>Stands for all channels of a batch with too many or invalid names, which only a faulty edge sends.</summary>
+    public const string AllChannels = "*";
+
+    private const int ChannelsMax = 32;
+
+    private static readonly SearchValues<char> InNames = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-");
+
     private readonly List<ushort> _numbers = [];
     private BatchBuilder? _builder;
 
@@ -123,6 +130,8 @@ public sealed class ContentSplitter
             AddChannels(batch, channels);
         }
 
+        if (channels.Count > ChannelsMax || channels.Any(name => name.Length is 0 or > 64 || name.AsSpan().ContainsAnyExcept(InNames)))
+            return [new(AllChannels, events, valid)];
         if (channels.Count == 1 && valid is [{ Numbers.IsEmpty: true }]) return [new(channels.Min!, events, valid)];
         return [.. channels.Select(channel => Copy(channel, valid))];
     }

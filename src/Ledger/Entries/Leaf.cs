@@ -33,14 +33,11 @@ public static class LeafKind
     /// <summary>A fault of a node.</summary>
     public const string Fault = "fault";
 
-    /// <summary>What a core or a console says about access to it.</summary>
-    public const string Audit = "audit";
-
     /// <summary>Lists the leaves whose bodies are erased.</summary>
     public const string Erase = "erase";
 
     /// <summary>Gets all kinds.</summary>
-    public static IReadOnlyList<string> All { get; } = [Alarm, Audit, Change, Decision, Epoch, Erase, Event, Fault, Restart, Seal];
+    public static IReadOnlyList<string> All { get; } = [Alarm, Change, Decision, Epoch, Erase, Event, Fault, Restart, Seal];
 }
 
 /// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>
@@ -51,7 +48,7 @@ public static class LeafKind
 /// <param name="Commitment">SHA-256 of salt and body; null if it has no body.</param>
 public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<string> Fields, Digest? Commitment)
 {
-    /// <summary>The kind of decisions that erase bodies and manage legal holds.</summary>
+    /// <summary>The kind of decisions that erase bodies.</summary>
     public const string LedgerDecision = "ledger";
 
     private const string NoBody = "-";

@@ -61,21 +61,21 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     {
         var epoch = decision.Epoch + (decision.Kind == DecisionKind.Domain ? 1u : 0u);
         var entry = new PastDecision(0, TimeOf(time), decision.Time, decision.Operator, decision.Kind, epoch, default);
-        return Add(entry with { Proof = decision.Proof }, changes);
+        return Add(entry with { Proof = decision.Proof }, changes, decision);
     }
 
     /// <summary>Records a command that a rule or an edge caused (docs/internals/protocols/commands.md).</summary>
     internal void RecordAutomatic(string who, long time, IReadOnlyList<Change> changes) =>
         Add(new(0, TimeOf(time), TimeOf(time), who, DecisionKind.Commands, domain.Epoch, default), changes);
 
-    private PastDecision Add(PastDecision entry, IReadOnlyList<Change> changes)
+    private PastDecision Add(PastDecision entry, IReadOnlyList<Change> changes, SignedText? text = null)
     {
         var details = changes.Count <= LinesMax ? changes : [.. changes.Take(LinesMax), Change.Of("truncated")];
         entry = (entry with { Number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1, Details = details }).Rendered();
         if (domain.FeatureLevel == FeatureLevels.Level1) entry = entry with { Details = null, Proof = null };
         _decisions = _decisions.Add(entry);
         if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
-        feed.Add(entry);
+        feed.Add(entry, text);
         return entry;
     }
 

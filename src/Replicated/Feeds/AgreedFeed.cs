@@ -8,6 +8,7 @@ using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Ledgers;
 
 namespace Massif.Replicated.Feeds;
 
@@ -34,6 +35,12 @@ public abstract class AgreedFeed : IOrderedApplication
 
     /// <summary>Gets or sets the deadlines, and the count of events that miss them; null at feature level 1.</summary>
     internal LateEvents? Late { get; set; }
+
+    /// <summary>Gets or sets what records each entry in the ledger; null at feature level 1.</summary>
+    internal LedgerWriter? Ledger { get; set; }
+
+    /// <summary>Gets the position of the last entry, including those of the cut under way.</summary>
+    internal ulong Position => Head + (ulong)_cut.Count;
 
     /// <summary>Gets the position of the last entry; 0 if there is none.</summary>
     public ulong Head => _state.Next - 1;
@@ -90,6 +97,7 @@ public abstract class AgreedFeed : IOrderedApplication
         payload = PackedBatch.ReadableAt(FeatureLevel, payload, header.UnpackedLength);
         Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
+        Ledger?.Add(Position, head, payload.Span);
     }
 
     /// <summary>Takes an alarm that correlation raised in this cut.</summary>
@@ -97,13 +105,16 @@ public abstract class AgreedFeed : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(alarm);
         Add(OutputItemKind.Alarm, alarm.ToBytes(isDescribed: true)); // Gateways do not know the rules.
+        Ledger?.Add(alarm);
     }
 
-    /// <summary>Takes a decision that was ordered in this cut.</summary>
-    public void Add(PastDecision decision)
+    /// <summary>Takes a decision that was ordered in this cut, with its signed text if it has one.</summary>
+    public void Add(PastDecision decision, SignedText? text = null)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        Add(OutputItemKind.Decision, decision.Stored().ToJson());
+        var json = decision.Stored().ToJson();
+        Add(OutputItemKind.Decision, json);
+        Ledger?.Add(decision.Kind, text, json);
     }
 
     /// <inheritdoc />
@@ -111,6 +122,7 @@ public abstract class AgreedFeed : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(fault);
         Add(OutputItemKind.Fault, fault.ToJson());
+        Ledger?.Add(fault);
     }
 
     /// <summary>Replaces the outputs. New ones that begin now start behind the entries of this cut.</summary>
@@ -127,7 +139,7 @@ public abstract class AgreedFeed : IOrderedApplication
             }
             else
             {
-                var start = output.From == OutputStart.Now ? Head + (ulong)_cut.Count : 0;
+                var start = output.From == OutputStart.Now ? Position : 0;
                 named.Add(new(output.Name, _state.NumberNext++, 1, start));
             }
         }

@@ -1,0 +1,36 @@
+using System.Globalization;
+using Massif.Configuration;
+
+namespace Massif.Contracts;
+
+/// <summary>The decision to erase the bodies of ledger entries.</summary>
+/// <param name="Indexes">The indexes of the entries.</param>
+public sealed record Erasure(IReadOnlyList<long> Indexes)
+{
+    /// <summary>The most entries in one decision.</summary>
+    public const int IndexesMax = 1_000;
+
+    /// <summary>Gets the indexes, separated by commas.</summary>
+    public string List => string.Join(", ", Indexes.Select(index => index.ToString(CultureInfo.InvariantCulture)));
+
+    /// <summary>Reads the text of the decision. Returns null if it has errors.</summary>
+    public static Erasure? Parse(string text, ConfigErrors errors)
+    {
+        ArgumentNullException.ThrowIfNull(errors);
+        if (YamlDocument.Parse("ledger", text, errors) is not { } map) return null;
+        var indexes = new List<long>();
+        foreach (var item in map.List("erase", 1, IndexesMax))
+        {
+            if (long.TryParse((item as YamlScalar)?.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
+                indexes.Add(index);
+            else
+                map.Error(item, "is not the index of an entry", "a whole number");
+        }
+
+        map.End();
+        return errors.None ? new(indexes) : null;
+    }
+
+    /// <summary>Returns the text of the decision.</summary>
+    public override string ToString() => $"erase: [{List}]\n";
+}

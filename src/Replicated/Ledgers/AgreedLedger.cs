@@ -1,0 +1,195 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using static System.FormattableString;
+
+namespace Massif.Replicated.Ledgers;
+
+/// <summary>The transparency log: appends leaves in the total order, and closes each block with a seal (docs/internals/ledger.md).</summary>
+/// <remarks>It must be the first ordered application, so that a new origin begins before any other adds a leaf.</remarks>
+/// <param name="domain">The domain in its current epoch.</param>
+/// <param name="position">Returns the last position of the feed, including the cut under way.</param>
+/// <param name="store">Stores the leaves on this replica; null to keep none.</param>
+public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position, ILedgerStore? store) : IOrderedApplication
+{
+    /// <summary>How long a block stays open, in nanoseconds of agreed time.</summary>
+    public const long BlockNanoseconds = 2_000_000_000;
+
+    /// <summary>The most batches under one seal.</summary>
+    public const int BatchesMax = 1_024;
+
+    private readonly ArrayBufferWriter<byte> _salted = new();
+    private LedgerSnapshot _state = new();
+    private TreeEdge _edge = new();
+    private SaltSource _salts = new(default);
+
+    /// <summary>Gets the origin; null before the first cut.</summary>
+    public string? Origin => _state.Origin;
+
+    /// <summary>Gets the number of leaves.</summary>
+    public long Size => _edge.Size;
+
+    /// <summary>Gets the smallest size of a checkpoint that covers everything that has been ordered.</summary>
+    public long CoveringSize => Size + (_state.ClosesAt is null ? 0 : 1);
+
+    /// <inheritdoc />
+    public string Name => "ledger";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public bool IsStoredWhenEmpty => false;
+
+    /// <inheritdoc />
+    public long? Deadline => _state.ClosesAt;
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        _state.Time = time;
+        if (_state.Epoch != domain.Epoch) BeginEpoch();
+        if (time >= _state.ClosesAt) Close();
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        Span<byte> bytes = stackalloc byte[BatchHeader.Length];
+        header.Write(bytes);
+        _salts.Mix(bytes);
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        if (Origin is null) return;
+        var edge = new ArrayBufferWriter<byte>();
+        _edge.Write(edge);
+        (_state.Edge, _state.Salts) = (edge.WrittenMemory, Base64Text.Of(_salts.State));
+        using var json = new Utf8JsonWriter(destination);
+        JsonSerializer.Serialize(json, _state, LedgerJsonContext.Default.LedgerSnapshot);
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        const string Unreadable = "The state of the ledger cannot be read.";
+        if (state.IsEmpty)
+        {
+            (_state, _edge, _salts) = (new(), new(), new(default));
+            return;
+        }
+
+        try
+        {
+            var read = JsonSerializer.Deserialize(state, LedgerJsonContext.Default.LedgerSnapshot);
+            if (read?.Origin is null || Base64Text.ToDigest(read.Salts) is not { } salts) throw new FormatException(Unreadable);
+            (_edge, _state, _salts) = (TreeEdge.Read(read.Edge.Span), read, new(salts));
+            store?.Begin(read.Origin, read.SealedSize, _edge);
+        }
+        catch (JsonException wrong)
+        {
+            throw new FormatException(Unreadable, wrong);
+        }
+    }
+
+    /// <summary>Appends a leaf that commits to a body.</summary>
+    internal void Add(string kind, IReadOnlyList<string> fields, ReadOnlySpan<byte> body)
+    {
+        _salted.ResetWrittenCount();
+        _salts.Next(_salted.GetSpan(Body.SaltLength));
+        _salted.Advance(Body.SaltLength);
+        _salted.Write(body);
+        Append(kind, fields, _salted.WrittenSpan);
+    }
+
+    /// <summary>Appends the leaf that erases the bodies of others.</summary>
+    internal void Erase(IEnumerable<long> indexes) => Append(LeafKind.Erase, [.. indexes.Select(index => Invariant($"{index}"))], []);
+
+    /// <summary>Puts a batch under the next seal.</summary>
+    internal void Add(SealedBatch batch, IReadOnlyList<ChannelContent> contents)
+    {
+        var salt = new byte[Body.SaltLength];
+        _salts.Next(salt);
+        batch = batch with { Salt = salt };
+        _state.Batches.Add((batch with { Channels = [.. contents.Select(batch.Commit)] }).Line);
+        _state.ClosesAt ??= _state.Time + BlockNanoseconds;
+        if (_state.Batches.Count == BatchesMax) Close();
+    }
+
+    private void BeginEpoch()
+    {
+        var (record, previous) = (EpochRecord.Of(domain).ToBytes(), Origin);
+        _state.Epoch = domain.Epoch;
+        if (previous is null) _state.First = position() + 1;
+        // A disaster recovery can drop leaves that were signed. Their indexes are used again, so the log needs a new identity.
+        if (previous is null || domain.RestartState is not null)
+        {
+            var seed = Digest.Of([.. record, .. Encoding.ASCII.GetBytes(Invariant($"{domain.RestartState} {_state.Time}"))]);
+            (_state.Origin, _state.SealedSize) = (Invariant($"massif/{domain.Name}/{seed.A:x16}"), 0);
+            store?.Begin(_state.Origin, 0, _edge);
+            if (previous is not null) Append(LeafKind.Restart, [previous, Invariant($"{Size}"), Base64Text.Of(_edge.ComputeRoot())], []);
+        }
+
+        Add(LeafKind.Epoch, [Invariant($"{domain.Epoch}")], record);
+    }
+
+    private void Close()
+    {
+        var body = Encoding.ASCII.GetBytes(string.Concat(_state.Batches));
+        Add(LeafKind.Seal, Seal.FieldsOf(_state.First, body), body);
+        (_state.First, _state.SealedSize, _state.ClosesAt) = (position() + 1, Size, null);
+        _state.Batches.Clear();
+        if (store?.NeedsBegin == true) store.Begin(Origin!, _state.SealedSize, _edge);
+    }
+
+    private void Append(string kind, IReadOnlyList<string> fields, ReadOnlySpan<byte> salted)
+    {
+        var leaf = new Leaf(kind, _state.Time, position(), fields, salted.IsEmpty ? null : Digest.Of(salted)).ToBytes();
+        store?.Add(Size, leaf, salted);
+        _edge.Add(leaf);
+        _state.ClosesAt ??= _state.Time + BlockNanoseconds;
+    }
+}
+
+/// <summary>The state of the ledger, equal at all correct replicas. Times are agreed time in nanoseconds since 1970 UTC.</summary>
+internal sealed class LedgerSnapshot
+{
+    public string? Origin { get; set; }
+
+    public uint Epoch { get; set; }
+
+    public long Time { get; set; }
+
+    public long SealedSize { get; set; }
+
+    public ulong First { get; set; } // The first position of the open block.
+
+    public long? ClosesAt { get; set; } // Null while the open block is empty.
+
+    public List<string> Batches { get; set; } = [];
+
+    public ReadOnlyMemory<byte> Edge { get; set; } // Like the salts, only set for a snapshot.
+
+    public string Salts { get; set; } = "";
+}
+
+/// <summary>Writes and reads the state of the ledger as JSON.</summary>
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(LedgerSnapshot))]
+internal sealed partial class LedgerJsonContext : JsonSerializerContext;
