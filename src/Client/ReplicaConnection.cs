@@ -162,6 +162,29 @@ internal sealed class ReplicaConnection : IDisposable
         }
     }
 
+    /// <summary>Gets a response that is not JSON. On failure the bytes are null, and the error says why.</summary>
+    public async Task<BinaryResponse> GetBytesAsync(string path, CancellationToken cancel)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(_options.LongestTimeout);
+        try
+        {
+            using var request = CreateGet(path);
+            using var response = await _http.SendAsync(request, timeout.Token);
+            return response.IsSuccessStatusCode
+                ? new(await response.Content.ReadAsByteArrayAsync(timeout.Token), null)
+                : new(null, await RefusalAsync(response, timeout.Token), response.StatusCode == HttpStatusCode.NotFound);
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            return new(null, "no response");
+        }
+        catch (Exception exception) when (exception is HttpRequestException or IOException)
+        {
+            return new(null, TroubleOf(exception));
+        }
+    }
+
     private HttpRequestMessage CreateGet(string path)
     {
         var request = new HttpRequestMessage(HttpMethod.Get, new Uri(path, UriKind.Relative));

@@ -45,6 +45,9 @@ public sealed class VotingClient : IDisposable
     /// <summary>Gets the options that the client was created with.</summary>
     public ClientOptions Options => _options;
 
+    /// <summary>Gets the connections to the cores.</summary>
+    internal IReadOnlyList<ReplicaConnection> Connections => _replicas;
+
     /// <summary>Returns a view of this client to which the cores apply the read limits of a console user. It needs no disposal.</summary>
     public VotingClient For(string user) => new(this, user);
 

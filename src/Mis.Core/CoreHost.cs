@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Ledgers;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
@@ -12,6 +13,7 @@ using Massif.Replicated.Alarms;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Ledgers;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Users;
@@ -54,14 +56,16 @@ public sealed class CoreHost
     private readonly ReplicaParts _parts;
     private readonly Replica _replica;
     private readonly EdgeStatuses _edges;
+    private readonly LedgerStaging? _staging;
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <param name="parts">Links, disk, keys and the other parts.</param>
     /// <param name="rules">The correlation rules.</param>
     /// <param name="now">The time.</param>
     /// <param name="hasArchive">Whether an archive reads the feed and reports its progress to <see cref="Pacer"/>.</param>
+    /// <param name="ledger">Stores the leaves of the ledger; null to keep none.</param>
     /// <exception cref="StorageFormatException">The journal has another format version.</exception>
-    public CoreHost(ReplicaParts parts, RuleSet rules, in ClockReading now, bool hasArchive = false)
+    public CoreHost(ReplicaParts parts, RuleSet rules, in ClockReading now, bool hasArchive = false, ILedgerStore? ledger = null)
     {
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(rules);
@@ -70,7 +74,8 @@ public sealed class CoreHost
         Deliveries = new(parts.Domain);
         var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
         Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch);
-        State = new(parts.Domain, rules, Feed, parts.Counters);
+        State = new(parts.Domain, rules, Feed, parts.Counters, ledger);
+        _staging = ledger as LedgerStaging;
         _replica = new(parts, Deliveries, State, Feed, now);
         Deliveries.Delivered += _edges.Take;
         if (hasArchive) Pacer = new(_replica, Feed, feedLimit);
@@ -136,6 +141,12 @@ public sealed class CoreHost
     public void EndTurn(in ClockReading now)
     {
         _replica.Kernel.EndTurn(now);
+        if (_staging?.EndTurn() == true)
+        {
+            _replica.Kernel.Journal.RequestSync();
+            _replica.Kernel.EndTurn(now);
+        }
+
         Pacer?.EndTurn();
     }
 

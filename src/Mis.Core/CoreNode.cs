@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Ledgers;
 using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Search;
 using Massif.Reb.Kernel;
@@ -26,6 +27,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly ILogger _logger;
     private readonly OperatorCertificates _operators;
     private readonly NodeMembers _members;
+    private readonly CoreLedger? _ledger;
     private CoreApi? _api;
     private ArchiveKeeper? _archive;
     private VoterState _said = VoterState.Starting;
@@ -49,7 +51,9 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             options.StopAtFreePercent,
             Nonces.Next,
             _runtime.Counters);
-        _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null);
+        var staging = config.Domain.FeatureLevel >= FeatureLevels.Level2 ? new LedgerStaging(parts.Disk) : null;
+        _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null, staging);
+        _ledger = staging is null ? null : new(config, staging, logger);
         _runtime.OnShown = shown => _ = _runtime.AskAsync(HostInput.OfRequest(new ShownNext(shown)), default).AsTask();
         var memberFile = Path.Combine(Path.GetDirectoryName(config.Options.File)!, MemberList.FileName);
         _members = new(memberFile, config.Options.Id, () => config.Identity.Certificate, CoreMember.Build, logger);
@@ -103,6 +107,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                 node._runtime.Start(new("archive", archive.RunAsync) { ShowsInHealth = false });
             }
 
+            foreach (var service in node._ledger?.Services ?? []) node._runtime.Start(service);
             node._runtime.Start(node._members.Service);
             var trust = new DomainTrust(config.Domain, config.Identity.Authority);
             node._runtime.Start(await Service.OpenServerAsync(
@@ -113,7 +118,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                     trust,
                     model,
                     operators: node._operators,
-                    archive: node._archive is { } keeper ? () => keeper.Archive : null)));
+                    archive: node._archive is { } keeper ? () => keeper.Archive : null,
+                    ledger: node._ledger)));
             return node;
         }
         catch
@@ -127,6 +133,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     public async ValueTask DisposeAsync()
     {
         await _runtime.DisposeAsync();
+        _ledger?.Dispose();
         _keys.Dispose();
     }
 
@@ -183,6 +190,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         Metric.By("reason", "massif_api_refused_total", _api?.Refused ?? NoRefusals),
         _operators.ToMetric(),
         .. _members.Metrics(),
+        .. _ledger?.Metrics() ?? [],
         .. _archive?.Metrics() ?? [],
         .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],
     ];

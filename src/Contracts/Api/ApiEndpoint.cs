@@ -2,7 +2,7 @@ namespace Massif.Contracts;
 
 /// <summary>One operation of the core API. The server, the client and the OpenAPI document are all derived from it.</summary>
 /// <param name="Id">The operation ID in the OpenAPI document.</param>
-/// <param name="Path">The path template, such as <c>/v1/alarms/{id}</c>.</param>
+/// <param name="Path">The path template, such as <c>/v1/alarms/{id}</c>. A final <c>{path}</c> can contain slashes.</param>
 /// <param name="Summary">What it does, in a few words.</param>
 public abstract record ApiEndpoint(string Id, string Path, string Summary)
 {

@@ -64,7 +64,7 @@ internal sealed class ApiRouter(
         where TResponse : class
     {
         _endpoints.Add(endpoint);
-        web.MapMethods(endpoint.Path, [endpoint.Method], async context =>
+        web.MapMethods(endpoint.Path.Replace("{path}", "{**path}", StringComparison.Ordinal), [endpoint.Method], async context =>
         {
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
             timeout.CancelAfter(limits.AnswerTimeout);

@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
@@ -12,7 +13,8 @@ internal static class ApiRoutes
     /// <param name="web">The web server.</param>
     /// <param name="api">The router.</param>
     /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
-    public static void Map(WebApplication web, ApiRouter api, Func<EventArchive?>? archive)
+    /// <param name="ledger">The ledger; null at feature level 1.</param>
+    public static void Map(WebApplication web, ApiRouter api, Func<EventArchive?>? archive, CoreLedger? ledger)
     {
         web.Use((context, next) => ReportFailures(context, next, api.CountRejection));
         api.Map(FeedApi.Page, new FeedPages(api.Model, api.Responses).AnswerAsync);
@@ -20,6 +22,7 @@ internal static class ApiRoutes
         api.Map(FeedApi.Batches, new BatchExport(api.Model, api.Limits).AnswerAsync);
         EventRoutes.Map(api);
         new SearchRoutes(archive, api.Responses, api.Limits, api.CountRejection).Map(api);
+        new LedgerRoutes(api, ledger).Map();
         StatusRoutes.Map(api);
         AlarmRoutes.Map(api);
         CommandRoutes.Map(api);

@@ -8,6 +8,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -67,6 +68,7 @@ public sealed class CoreApi : IAsyncDisposable
     /// <param name="limits">Limits; null for the defaults.</param>
     /// <param name="operators">Notes when the certificates of operators end; null if nobody asks for it.</param>
     /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
+    /// <param name="ledger">The ledger; null at feature level 1.</param>
     /// <param name="cancel">Ends the attempt.</param>
     /// <exception cref="IOException">The address cannot be used, for example because another program uses the port.</exception>
     public static async Task<CoreApi> StartAsync(
@@ -77,6 +79,7 @@ public sealed class CoreApi : IAsyncDisposable
         CoreApiLimits? limits = null,
         OperatorCertificates? operators = null,
         Func<EventArchive?>? archive = null,
+        CoreLedger? ledger = null,
         CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(identity);
@@ -101,7 +104,7 @@ public sealed class CoreApi : IAsyncDisposable
         });
         api._web = builder.Build();
         var router = new ApiRouter(api._web, model, trust, limits, api.Refuse);
-        ApiRoutes.Map(api._web, router, archive);
+        ApiRoutes.Map(api._web, router, archive, ledger);
         api.Endpoints = router.Endpoints;
         try
         {

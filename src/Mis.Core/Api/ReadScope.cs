@@ -39,6 +39,9 @@ internal sealed class ReadScope
     /// <summary>Returns whether an event is readable.</summary>
     public bool Allows(in EventView view) => _filter?.Holds(view) != false;
 
+    /// <summary>Returns whether the events of a channel are readable.</summary>
+    public bool AllowsChannel(string channel) => _channels?.Contains(channel) != false;
+
     /// <summary>Returns whether all events of an alarm are readable.</summary>
     public bool Allows(Alarm alarm) => _channels is null || alarm.Channels.All(_channels.Contains);
 

@@ -26,7 +26,19 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
     /// <param name="context">The request.</param>
     /// <param name="write">Writes the answer. It should stop when <see cref="IsFull"/> returns true.</param>
     /// <param name="cancel">Ends the wait for a free place.</param>
-    public async Task AnswerAsync(HttpContext context, Func<Utf8JsonWriter, ValueTask> write, CancellationToken cancel)
+    public Task AnswerAsync(HttpContext context, Func<Utf8JsonWriter, ValueTask> write, CancellationToken cancel) => AnswerBytesAsync(
+        context,
+        "application/json; charset=utf-8",
+        async body =>
+        {
+            await using var json = new Utf8JsonWriter(body, ApiAnswers.Readable);
+            await write(json);
+        },
+        cancel);
+
+    /// <summary>Builds and sends a response of any media type, within the same limits.</summary>
+    public async Task AnswerBytesAsync(
+        HttpContext context, string mediaType, Func<IBufferWriter<byte>, ValueTask> write, CancellationToken cancel)
     {
         // First among those of its own client: however many one asks for, they keep only one another waiting.
         var client = ApiClients.Of(context);
@@ -39,8 +51,7 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
             if (!await IsTurnAsync(context, _making, "answers_at_once", all, cancel)) return;
             try
             {
-                await using var json = new Utf8JsonWriter(body, ApiAnswers.Readable);
-                await write(json);
+                await write(body);
             }
             finally
             {
@@ -52,7 +63,7 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
             client.Making.Release();
         }
 
-        await SendAsync(context, client, body.WrittenMemory);
+        await SendAsync(context, client, mediaType, body.WrittenMemory);
     }
 
     /// <inheritdoc cref="AnswerAsync(HttpContext, Func{Utf8JsonWriter, ValueTask}, CancellationToken)"/>
@@ -84,7 +95,7 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
         }
     }
 
-    private async Task SendAsync(HttpContext context, ApiClient client, ReadOnlyMemory<byte> body)
+    private async Task SendAsync(HttpContext context, ApiClient client, string mediaType, ReadOnlyMemory<byte> body)
     {
         var counted = body.Length > SmallBytes ? body.Length : 0;
         if (!client.WaitingBytes.TryTake(counted))
@@ -95,7 +106,7 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
 
         try
         {
-            if (_waitingBytes.TryTake(counted)) await WriteAsync(context, body, counted);
+            if (_waitingBytes.TryTake(counted)) await WriteAsync(context, mediaType, body, counted);
             else await RefuseAsync(context, "answers_waiting", "too many unread responses");
         }
         finally
@@ -104,11 +115,11 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
         }
     }
 
-    private async Task WriteAsync(HttpContext context, ReadOnlyMemory<byte> body, int counted)
+    private async Task WriteAsync(HttpContext context, string mediaType, ReadOnlyMemory<byte> body, int counted)
     {
         try
         {
-            context.Response.ContentType = "application/json; charset=utf-8";
+            context.Response.ContentType = mediaType;
             context.Response.ContentLength = body.Length;
             await SlowClient.WriteAsync(context.Response, body, limits.ReadTimeout);
         }

@@ -31,6 +31,7 @@ public sealed class Journal
     private readonly long _limitBytes;
     private readonly int _stopAtFreePercent;
     private long _ticket;
+    private bool _isSyncRequested;
     private long _synced;
     private long _unsyncedBytes;
     private long _turnBytes;
@@ -152,13 +153,17 @@ public sealed class Journal
         _damage.Value = _log.Damage.Count;
     }
 
+    /// <summary>Syncs the disk at the end of this turn even if the journal has no new record, for another log on the same disk.</summary>
+    public void RequestSync() => _isSyncRequested = true;
+
     /// <summary>
     /// Requests one sync of everything appended in the turn. Returns the ticket for which its frames wait; 0 if there is none.
     /// </summary>
     internal long EndTurn()
     {
-        if (_turnBytes > 0)
+        if (_turnBytes > 0 || _isSyncRequested)
         {
+            _isSyncRequested = false;
             _disk.Sync(++_ticket);
             _tickets.Enqueue((_ticket, LastRecord, _turnBytes));
             _unsyncedBytes += _turnBytes;

@@ -1,0 +1,22 @@
+using Massif.Contracts;
+using Massif.Ledger;
+
+namespace Massif.Client;
+
+/// <summary>The response to a request for something other than JSON.</summary>
+/// <param name="Bytes">The content; null on failure.</param>
+/// <param name="Error">Why the request failed.</param>
+/// <param name="IsAbsent">Whether the status was 404.</param>
+internal sealed record BinaryResponse(byte[]? Bytes, string? Error, bool IsAbsent = false);
+
+/// <summary>Reads tiles and bodies from one core.</summary>
+internal sealed class CoreLedgerSource(ReplicaConnection core) : ILedgerSource
+{
+    public string Name => core.Address.Id;
+
+    public async Task<byte[]?> GetTileAsync(Tile tile, CancellationToken cancel) =>
+        (await core.GetBytesAsync($"{LedgerApi.Status.Path}/{tile.Path}", cancel)).Bytes;
+
+    public async Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel) =>
+        Body.ReadAll((await core.GetBytesAsync(LedgerApi.Bodies.PathFor(new(first, ofSeals ? "seals" : "entries")), cancel)).Bytes) ?? [];
+}

@@ -1,0 +1,163 @@
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+
+namespace Massif.Client;
+
+/// <summary>Reads the ledger of a domain. It trusts only checkpoints that f + 1 cores have cosigned, and what they prove.</summary>
+/// <param name="client">The connections to the cores.</param>
+/// <param name="domain">The description with the keys of the cores.</param>
+/// <remarks>The methods throw <see cref="LedgerGapException"/> with the reason if the cores cannot provide something.</remarks>
+public sealed class LedgerClient(VotingClient client, DomainDescription domain)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100), SealTimeout = TimeSpan.FromSeconds(20);
+
+    /// <summary>Gets the cores as sources of tiles and bodies.</summary>
+    public IReadOnlyList<ILedgerSource> Cores { get; } = [.. client.Connections.Select(core => new CoreLedgerSource(core))];
+
+    /// <summary>Gets a callback for the name of a core that returned false data, and what the data was.</summary>
+    public Action<string, string>? OnFalseData { get; init; }
+
+    /// <summary>Returns what each core says about its copy; null for a core that did not respond.</summary>
+    public async Task<IReadOnlyList<(string Core, LedgerReport? Report)>> GetReportsAsync(CancellationToken cancel)
+    {
+        if (domain.FeatureLevel < FeatureLevels.Level2) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
+        return [.. (await AskAllAsync(LedgerApi.Status.Path, cancel)).Select(one =>
+            (one.Core, one.Response.Bytes is { } json ? ApiJson.TryRead<LedgerReport>(json) : null))];
+    }
+
+    /// <summary>Returns the newest checkpoint. It waits for the open block, so that everything ordered before the call is covered.</summary>
+    public async Task<Checkpoint> GetCheckpointAsync(CancellationToken cancel)
+    {
+        var (began, covering) = (TimeProvider.System.GetTimestamp(), (long?)null);
+        while (true)
+        {
+            var reports = (await GetReportsAsync(cancel)).Select(one => one.Report).OfType<LedgerReport>().ToList();
+            if (reports.Count <= client.Options.Faults)
+                throw new LedgerGapException("fewer than f + 1 cores responded; see: massif status");
+            // The f largest numbers may be lies.
+            covering ??= Math.Max(1, reports.Select(one => one.CoveringSize).OrderDescending().ElementAt(client.Options.Faults));
+            foreach (var size in reports.Select(one => one.Size).OrderDescending().Skip(client.Options.Faults).Distinct())
+                if (size >= covering && await CollectAsync(size, cancel) is { } checkpoint) return checkpoint;
+            if (TimeProvider.System.GetElapsedTime(began) > SealTimeout)
+                throw new LedgerGapException("no current checkpoint has the cosignatures of f + 1 cores; see: massif status");
+            await Task.Delay(Pause, cancel);
+        }
+    }
+
+    /// <summary>Returns whether a core cosigns a checkpoint. It gets some time, because it may be just behind the others.</summary>
+    public async Task<bool> CosignsAsync(string core, TreeHead head, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(head);
+        var (connection, began) = (client.Connections.First(one => one.Address.Id == core), TimeProvider.System.GetTimestamp());
+        while (true)
+        {
+            var response = await connection.GetBytesAsync(LedgerApi.Checkpoint.PathFor(new(head.Size)), cancel);
+            if (response.Bytes is { } note)
+                return Checkpoint.Parse(Encoding.UTF8.GetString(note)) is { } one && one.Head == head && IsSignedBy(core, one);
+            if (!response.IsAbsent || TimeProvider.System.GetElapsedTime(began) > client.Options.Timeout) return false;
+            await Task.Delay(Pause, cancel);
+        }
+    }
+
+    /// <summary>Returns a reader of the tree that a checkpoint states.</summary>
+    public async Task<LedgerReader> OpenAsync(Checkpoint checkpoint, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(checkpoint);
+        var sources = new LedgerSources(Cores) { OnFalseData = OnFalseData };
+        return new(await sources.OpenAsync(checkpoint.Head, cancel), sources);
+    }
+
+    /// <summary>Returns a verified proof of an event, or of the newest revision of an alarm.</summary>
+    public async Task<(Proof Proof, ProvenEntry Entry)> ProveAsync(string id, CancellationToken cancel)
+    {
+        var checkpoint = await GetCheckpointAsync(cancel);
+        var (policy, proofs) = (DomainPolicy.OfCores(domain, checkpoint.Head.Origin), new List<(Proof Proof, ProvenEntry Entry)>());
+        var responses = await AskAllAsync(LedgerApi.Proof.PathFor(new(id, checkpoint.Head.Size)), cancel);
+        foreach (var (core, response) in responses.Where(one => one.Response.Bytes is not null))
+        {
+            try
+            {
+                var proof = (Proof.Parse(Encoding.UTF8.GetString(response.Bytes!)) with { Checkpoint = checkpoint }).WithChecksum();
+                var entry = ProofVerifier.Verify(proof, policy);
+                if (entry.Id == id) proofs.Add((proof, entry));
+                else OnFalseData?.Invoke(core, "the proof of something else");
+            }
+            catch (FormatException invalid)
+            {
+                OnFalseData?.Invoke(core, $"a proof in which {invalid.Message}");
+            }
+        }
+
+        // An entry of its own discloses less than a seal.
+        if (proofs.Count > 0) return proofs.MaxBy(one => (one.Proof.Data.Sealed is null, one.Proof.Index));
+        var reason = responses.Where(one => one.Response.IsAbsent).GroupBy(one => one.Response.Error)
+            .FirstOrDefault(alike => alike.Count() > client.Options.Faults)?.Key;
+        throw new LedgerGapException(reason?.Split(": ", 2)[^1] ?? "no core returned a valid proof; see: massif ledger status");
+    }
+
+    /// <summary>Returns the indexes of all entries of an alarm or an event whose bodies are not erased.</summary>
+    public async Task<IReadOnlyList<long>> FindEntriesAsync(LedgerReader reader, string id, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(reader);
+        var named = (await AskAllAsync(LedgerApi.Entries.PathFor(new(id)), cancel))
+            .SelectMany(one => (one.Response.Bytes is { } json ? ApiJson.TryRead<LedgerEntries>(json) : null)?.Indexes ?? []);
+        var found = new List<long>();
+        foreach (var index in named.Where(index => index >= 0 && index < reader.Tree.Head.Size).Distinct().Order())
+        {
+            if (await reader.ReadAsync(index, cancel) is { Leaf.Kind: LeafKind.Alarm or LeafKind.Event, Body: { } body }
+                && Subject.Of(body.Data.Span) == id)
+            {
+                found.Add(index);
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>Returns the checkpoint of a size with the signatures of all cores that agree; null if they are fewer than f + 1.</summary>
+    private async Task<Checkpoint?> CollectAsync(long size, CancellationToken cancel)
+    {
+        var signed = new List<Checkpoint>();
+        foreach (var (core, response) in await AskAllAsync(LedgerApi.Checkpoint.PathFor(new(size)), cancel))
+        {
+            if (response.Bytes is not { } note) continue;
+            if (Checkpoint.Parse(Encoding.UTF8.GetString(note)) is { } one && one.Head.Size == size && IsSignedBy(core, one))
+                signed.Add(one);
+            else
+                OnFalseData?.Invoke(core, "a checkpoint");
+        }
+
+        return signed.GroupBy(one => one.Head).Where(alike => alike.Count() > client.Options.Faults)
+            .Select(alike => new Checkpoint(alike.Key, [.. alike.SelectMany(one => one.Signatures)])).FirstOrDefault();
+    }
+
+    private bool IsSignedBy(string core, Checkpoint checkpoint) =>
+        domain.Find(core)?.EndToEndKeys.Signature is { } key && checkpoint is (var head, [var log, var cosignature])
+        && new NoteKey(head.Origin, NoteKeyType.Log, key).Verifies(log, head)
+        && DomainPolicy.CosignerKey(domain, core, key).Verifies(cosignature, head);
+
+    /// <summary>Asks all cores. The last f get only a short time after the others have responded.</summary>
+    private async Task<IReadOnlyList<(string Core, BinaryResponse Response)>> AskAllAsync(string path, CancellationToken cancel)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var requests = client.Connections.Select(AskAsync).ToList();
+        for (var open = requests; open.Count > client.Options.Faults; open = [.. open.Where(request => !request.IsCompleted)])
+            await Task.WhenAny(open);
+        end.CancelAfter(client.Options.Timeout);
+        return await Task.WhenAll(requests);
+
+        async Task<(string, BinaryResponse)> AskAsync(ReplicaConnection core)
+        {
+            try
+            {
+                return (core.Address.Id, await core.GetBytesAsync(path, end.Token));
+            }
+            catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+            {
+                return (core.Address.Id, new(null, "no response"));
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace Massif.Contracts;
+
+/// <summary>The operations that read the ledger. At feature level 1 they return status 404.</summary>
+public static class LedgerApi
+{
+    /// <summary>Why a domain at feature level 1 has no ledger.</summary>
+    public const string NeedsUpgrade = "the ledger requires feature level 2; run: massif domain upgrade";
+
+    private const string Binary = "application/octet-stream", Text = "text/plain; charset=utf-8";
+
+    /// <summary>Gets <c>GET /v1/ledger</c>.</summary>
+    public static ApiEndpoint<Empty, LedgerReport> Status { get; } =
+        new("getLedger", "/v1/ledger", "Get the status of this core's copy of the ledger")
+        {
+            Errors = [404],
+            AllowsRestrictedReaders = true,
+        };
+
+    /// <summary>Gets <c>GET /v1/ledger/checkpoint</c>.</summary>
+    public static ApiEndpoint<CheckpointRequest, Empty> Checkpoint { get; } =
+        new("getCheckpoint", "/v1/ledger/checkpoint", "Get a checkpoint of the ledger")
+        {
+            Description = "A signed note (c2sp.org/tlog-checkpoint) with this core's log signature and cosignature. Do not trust it "
+                + "until f + 1 cores have cosigned the same size and root.",
+            MediaType = Text,
+            Errors = [400, 404],
+            AllowsRestrictedReaders = true,
+        };
+
+    /// <summary>Gets <c>GET /v1/ledger/tile/{path}</c>.</summary>
+    public static ApiEndpoint<TileRequest, Empty> Tile { get; } =
+        new("getTile", "/v1/ledger/tile/{path}", "Get a tile or an entry bundle of the ledger")
+        {
+            Description = "The paths and contents are those of c2sp.org/tlog-tiles. Leaves contain no personal data.",
+            MediaType = Binary,
+            Errors = [400, 404],
+            AllowsRestrictedReaders = true,
+        };
+
+    /// <summary>Gets <c>GET /v1/ledger/bodies</c>.</summary>
+    public static ApiEndpoint<LedgerBodiesRequest, Empty> Bodies { get; } =
+        new("getLedgerBodies", "/v1/ledger/bodies", "Get the bodies of ledger entries")
+        {
+            Description = "Each body consists of the index of its leaf (8 bytes), the length of the rest (4 bytes), both little-endian, "
+                + "a salt of 16 bytes, and the data. The response ends with the entry bundle, or at about 2 MiB. A reader who is "
+                + "restricted to channels gets only the events of those channels.",
+            MediaType = Binary,
+            Errors = [400, 404],
+            AllowsRestrictedReaders = true,
+        };
+
+    /// <summary>Gets <c>GET /v1/ledger/proof</c>.</summary>
+    public static ApiEndpoint<ProofRequest, Empty> Proof { get; } =
+        new("getProof", "/v1/ledger/proof", "Get the proof of an alarm or an event")
+        {
+            Description = "A proof (c2sp.org/tlog-proof) whose checkpoint has only this core's signatures. Append those of other cores.",
+            MediaType = Text,
+            Errors = [400, 404],
+            AllowsRestrictedReaders = true,
+        };
+
+    /// <summary>Gets <c>GET /v1/ledger/entries</c>.</summary>
+    public static ApiEndpoint<LedgerEntriesRequest, LedgerEntries> Entries { get; } =
+        new("findLedgerEntries", "/v1/ledger/entries", "Find the ledger entries of an alarm or an event") { Errors = [400, 404] };
+}
+
+/// <summary>The status of one core's copy of the ledger.</summary>
+/// <param name="Origin">The identity of the log; absent while the ledger is empty.</param>
+/// <param name="Size">The size of the newest checkpoint that the core can sign.</param>
+/// <param name="CoveringSize">The smallest size of a checkpoint that covers everything that the core has ordered.</param>
+/// <param name="CorruptFiles">Corrupt files that the core has found since it started or the epoch began.</param>
+/// <param name="RestoredFiles">Files that it has completed or replaced in that time.</param>
+/// <param name="IncompleteFiles">Files that its last check could not restore.</param>
+public sealed record LedgerReport(
+    string? Origin = null, long Size = 0, long CoveringSize = 0, long CorruptFiles = 0, long RestoredFiles = 0, long IncompleteFiles = 0);
+
+/// <summary>Selects a checkpoint.</summary>
+/// <param name="Size">A tree size whose last leaf is a seal. The default is the newest.</param>
+public sealed record CheckpointRequest(long? Size = null);
+
+/// <summary>Selects a tile.</summary>
+/// <param name="Path">The level and index, such as <c>0/x001/234</c> or <c>entries/000.p/17</c>.</param>
+public sealed record TileRequest([MaxLength(64)] string Path);
+
+/// <summary>Selects bodies.</summary>
+/// <param name="First">The index of the first leaf.</param>
+/// <param name="What">The bodies of the seals, or those of all other leaves.</param>
+public sealed record LedgerBodiesRequest(long First = 0, [AllowedValues("entries", "seals")] string What = "entries");
+
+/// <summary>Selects a proof.</summary>
+/// <param name="Id">The full ID of an alarm or an event.</param>
+/// <param name="Size">The size of the checkpoint. The default is the newest.</param>
+public sealed record ProofRequest([MaxLength(160)] string Id, long? Size = null);
+
+/// <summary>Selects entries.</summary>
+/// <param name="Id">The full ID of an alarm or an event.</param>
+public sealed record LedgerEntriesRequest([MaxLength(160)] string Id);
+
+/// <summary>The entries of an alarm or an event.</summary>
+/// <param name="Indexes">Their indexes, newest first.</param>
+public sealed record LedgerEntries(IReadOnlyList<long> Indexes);

@@ -1,0 +1,67 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using Massif.Contracts;
+using Massif.Ledger;
+using Massif.Mis.Core.Ledgers;
+using Microsoft.AspNetCore.Http;
+
+namespace Massif.Mis.Core.Api;
+
+/// <summary>Serves <see cref="LedgerApi"/>. Everything is verified against the core's own tree before it is sent.</summary>
+/// <param name="api">The router.</param>
+/// <param name="ledger">The ledger; null at feature level 1.</param>
+internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
+{
+    private CoreLedger Ledger => ledger ?? throw new LedgerGapException(LedgerApi.NeedsUpgrade);
+
+    public void Map()
+    {
+        api.MapJson(LedgerApi.Status, async call =>
+            ledger?.Report(await api.Model.QueryAsync(state => state.Ledger!.CoveringSize, call.Cancel)));
+        Map(LedgerApi.Checkpoint, async call => Encoding.UTF8.GetBytes($"{await Ledger.SignAsync(call.Request.Size, call.Cancel)}"));
+        Map(LedgerApi.Tile, async call =>
+            (Tile.Parse($"tile/{call.Request.Path}") is { } tile ? await Ledger.Current.Reader.Tree.ReadAsync(tile, call.Cancel) : null)
+            ?? throw new LedgerGapException("no such tile"));
+        Map(LedgerApi.Bodies, ReadBodiesAsync);
+        Map(LedgerApi.Proof, async call => Encoding.UTF8.GetBytes(
+            $"{await new LedgerLookup(Ledger, api.Model, call.Scope).ProveAsync(call.Request.Id, call.Request.Size, call.Cancel)}"));
+        Map(LedgerApi.Entries, async call => JsonSerializer.SerializeToUtf8Bytes(
+            new LedgerEntries(await new LedgerLookup(Ledger, api.Model, call.Scope).FindEntriesAsync(call.Request.Id, call.Cancel)),
+            ApiJson.Options));
+    }
+
+    private void Map<TRequest, TResponse>(ApiEndpoint<TRequest, TResponse> endpoint, Func<ApiCall<TRequest>, Task<byte[]>> read)
+        where TRequest : class
+        where TResponse : class => api.Map(endpoint, async call =>
+        {
+            try
+            {
+                await api.Responses.AnswerBytesAsync(
+                    call.Context, endpoint.MediaType!, async body => body.Write(await read(call)), call.Cancel);
+            }
+            catch (LedgerGapException missing)
+            {
+                await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status404NotFound, missing.Message);
+            }
+        });
+
+    private async Task<byte[]> ReadBodiesAsync(ApiCall<LedgerBodiesRequest> call)
+    {
+        var (bundle, ofSeals) = (call.Request.First / Tile.FullWidth, call.Request.What == "seals");
+        var leaves = await Ledger.Current.Reader.Tree.ReadBundleAsync(bundle, call.Cancel);
+        var bytes = new ArrayBufferWriter<byte>();
+        var bodies = Ledger.Scrubber.Files.ReadBodies(bundle, ofSeals, Ledger.Scrubber.RequestPass).Where(IsServed);
+        foreach (var body in LedgerFiles.FirstOf(bodies, call.Request.First)) body.Write(bytes);
+        return bytes.WrittenSpan.ToArray();
+
+        bool IsServed(Body body)
+        {
+            if (body.Index - (bundle * Tile.FullWidth) is var slot && (slot < 0 || slot >= leaves.Count)) return false;
+            var leaf = Leaf.Parse(leaves[(int)slot]);
+            if (body.Matches(leaf)) return !call.Scope.IsRestricted || (leaf.Channel is { } channel && call.Scope.AllowsChannel(channel));
+            Ledger.Scrubber.RequestPass();
+            return false;
+        }
+    }
+}

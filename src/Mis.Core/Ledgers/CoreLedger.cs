@@ -1,0 +1,72 @@
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Hosting;
+using Massif.Ledger;
+using Massif.Telemetry;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Mis.Core.Ledgers;
+
+/// <summary>The copy of the ledger on a core, with the services that maintain it and the key that signs it.</summary>
+public sealed class CoreLedger : IDisposable
+{
+    private const int SealDaysDefault = 30;
+
+    private readonly NodeConfig _config;
+    private readonly LedgerStaging _staging;
+    private readonly VotingClient _client;
+    private readonly LedgerKeeper _keeper;
+
+    internal CoreLedger(NodeConfig config, LedgerStaging staging, ILogger logger)
+    {
+        (_config, _staging) = (config, staging);
+        _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate));
+        var archive = config.Options.Core!.Archive;
+        var days = archive?.Channels.Select(channel => channel.Days).Append(archive.Days).Max() ?? SealDaysDefault;
+        var peers = new LedgerClient(_client, config.Domain).Cores.Where(core => core.Name != config.Self.Id);
+        Scrubber = new(new(Path.Combine(config.Options.DataDirectory, "ledger")), [.. peers], TimeSpan.FromDays(days), logger);
+        _keeper = new(staging, Scrubber);
+    }
+
+    /// <summary>Gets the services to run. Ordering does not depend on them.</summary>
+    internal IEnumerable<Service> Services =>
+        [new("ledger", _keeper.RunAsync) { ShowsInHealth = false }, new("ledger-scrub", Scrubber.RunAsync) { ShowsInHealth = false }];
+
+    /// <summary>Gets what verifies and repairs the copy.</summary>
+    internal LedgerScrubber Scrubber { get; }
+
+    /// <summary>Gets the ledger as this core can serve it.</summary>
+    /// <exception cref="LedgerGapException">It has none yet.</exception>
+    internal PublishedLedger Current => _keeper.Published ?? throw new LedgerGapException("the ledger is still empty on this core");
+
+    /// <inheritdoc />
+    public void Dispose() => _client.Dispose();
+
+    /// <summary>Returns the status of the copy.</summary>
+    internal LedgerReport Report(long coveringSize) => new(
+        _keeper.Published?.Reader.Tree.Head.Origin, _keeper.Published?.SealedSize ?? 0, coveringSize,
+        Scrubber.Corrupt, Scrubber.Restored, Scrubber.Incomplete);
+
+    /// <summary>Signs the tree as it was at a seal. The timestamp is the agreed time of that seal.</summary>
+    /// <exception cref="LedgerGapException">No seal of this copy ends at this size.</exception>
+    internal async Task<Checkpoint> SignAsync(long? size, CancellationToken cancel)
+    {
+        var (reader, newest) = Current;
+        var end = size ?? newest;
+        if (end < 1 || end > newest || await reader.ReadLeafAsync(end - 1, cancel) is not { Kind: LeafKind.Seal } seal)
+            throw new LedgerGapException("this core has no checkpoint of that size");
+        var head = reader.Tree.Head with { Size = end, Root = await reader.Tree.HashAsync(new(0, end), cancel) };
+        return DomainPolicy.Sign(_config.Domain, _config.Self.Id, _config.Keys.Signature, head, seal.When);
+    }
+
+    /// <summary>Returns the metrics.</summary>
+    internal IEnumerable<Metric> Metrics() =>
+    [
+        Metric.Of("massif_ledger_entries", _keeper.Published?.SealedSize ?? 0),
+        Metric.Of("massif_ledger_staged_bytes", _staging.Bytes),
+        Metric.Of("massif_ledger_corrupt_files_total", Scrubber.Corrupt),
+        Metric.Of("massif_ledger_restored_files_total", Scrubber.Restored),
+        Metric.Of("massif_ledger_incomplete_files", Scrubber.Incomplete),
+    ];
+}
