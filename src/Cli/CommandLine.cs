@@ -47,6 +47,8 @@ internal static class CommandLine
         root.Add(ConsoleCommand.Create());
         root.Add(DomainCommand.Create());
         root.Add(HistoryCommand.Create());
+        root.Add(LedgerCommand.Create());
+        root.Add(VerifyCommand.Create());
         root.Add(PeopleCommand.Create());
         root.Add(RulesCommand.Create());
         root.Add(OutputCommand.Create());

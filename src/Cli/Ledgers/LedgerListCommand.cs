@@ -1,0 +1,65 @@
+using System.CommandLine;
+using System.Text;
+using System.Text.Json.Nodes;
+using Massif.Admin;
+using Massif.Events;
+using Massif.Ledger;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif ledger ls</c>: lists verified entries.</summary>
+internal static class LedgerListCommand
+{
+    /// <summary>Creates the command.</summary>
+    public static Command Create()
+    {
+        var kind = new Option<string?>("--kind") { Description = "Show only entries of this kind. Default: all except seals." };
+        kind.AcceptOnlyFromAmong([.. LeafKind.All]);
+        var from = new Option<long>("--from") { Description = "Start at this index. Default: 0.", HelpName = "INDEX" };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per entry, with its body." };
+        var command = new Command("ls", "List the entries of the ledger, oldest first. Each is verified against the newest checkpoint.")
+        {
+            kind, from, json,
+        };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(from)?.Tokens is [{ Value: ['-', ..] }]) result.AddError("--from must not be negative.");
+        });
+        return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
+        {
+            var reader = await ledger.Ledger.OpenAsync(await ledger.Ledger.GetCheckpointAsync(cancel), cancel);
+            var (first, wanted) = (parse.GetValue(from), parse.GetValue(kind));
+            var erased = await reader.ReadErasedAsync(first, cancel);
+            var entries = reader.ReadAsync(first, leaf => wanted is null ? leaf.Kind != LeafKind.Seal : leaf.Kind == wanted, cancel);
+            await foreach (var entry in entries)
+            {
+                var isErased = entry.Leaf.IsErasable && erased.Contains(entry.Index);
+                var missing = isErased ? "erased" : entry is { Body: null, Leaf.Commitment: not null } ? "unavailable" : null;
+                var shown = isErased ? entry with { Body = null } : entry;
+                if (parse.GetValue(json)) Output.PrintJson(parse, ToJson(shown, missing));
+                else await ledger.Session.Output.WriteLineAsync(Output.Printable(ToLine(shown, missing)));
+            }
+
+            return ExitCodes.Ok;
+        }).WithExamples("massif ledger ls --kind decision", "massif ledger ls --kind alarm --json | jq -r .body");
+    }
+
+    private static string? IdOf(LedgerEntry entry) =>
+        entry is { Leaf.Kind: LeafKind.Alarm or LeafKind.Event, Body: { } body } ? Subject.Of(body.Data.Span) : null;
+
+    private static string ToLine(LedgerEntry entry, string? missing) => (
+        Invariant($"{entry.Index,8}  {entry.Leaf.When:yyyy-MM-dd'T'HH:mm:ss'Z'}  {entry.Leaf.Kind,-8}  ")
+        + $"{IdOf(entry) ?? string.Join(' ', entry.Leaf.Fields)}{(missing is null ? "" : $" (body {missing})")}").TrimEnd();
+
+    private static JsonObject ToJson(LedgerEntry entry, string? missing) => new()
+    {
+        ["index"] = entry.Index,
+        ["time"] = Rfc3339.ToString(entry.Leaf.Time),
+        ["kind"] = entry.Leaf.Kind,
+        ["fields"] = new JsonArray([.. entry.Leaf.Fields.Select(field => JsonValue.Create(field))]),
+        ["id"] = IdOf(entry),
+        ["body"] = entry.Body is { } body ? Encoding.UTF8.GetString(body.Data.Span) : null,
+        ["missing"] = missing,
+    };
+}
