@@ -129,7 +129,13 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
         lock (Gate)
         {
             KeepBodies(bundle, ofSeals: false, body => !indexes.Contains(body.Index));
+            Delete(SubjectsOf(bundle));
             Delete($"{Damaged}/{NameOf(bundle, ofSeals: false)}");
+            if (!Directory.Exists(PathOf(Damaged))) return;
+            // The damage may be that a file had the contents of another.
+            var names = Directory.GetFiles(PathOf(Damaged), "*", SearchOption.AllDirectories)
+                .Select(path => Path.GetRelativePath(directory, path));
+            foreach (var name in names.Where(name => HasAnyBody(name, indexes))) Delete(name);
         }
     }
 
@@ -166,6 +172,10 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <inheritdoc />
     public Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel) =>
         Task.FromResult(FirstOf(ReadBodies(first / Tile.FullWidth, ofSeals), first));
+
+    /// <summary>Returns whether a file of any kind has a readable body of one of some leaves.</summary>
+    internal bool HasAnyBody(string name, IReadOnlySet<long> indexes) =>
+        BodyFile.Read(PathOf(name)).Any(body => indexes.Contains(body.Index));
 
     private void Replace(string name, Action<FileStream> write)
     {

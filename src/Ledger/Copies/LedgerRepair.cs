@@ -38,9 +38,8 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
             if (own is not null && isValid(own)) return own;
             if (own is not null)
             {
-                files.SetAside(name);
+                SetAside(name);
                 File.Delete(files.PathOf(name));
-                report(RepairStep.Corrupt, name);
             }
         }
 
@@ -151,17 +150,15 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
             cancel.ThrowIfCancellationRequested();
             var lacking = leaves.Where(one => one.Value.Commitment is not null && one.Value.Kind == LeafKind.Seal == ofSeals
                 && !_erased.Contains(one.Key) && Keeps(one.Value)).ToDictionary();
-            var (isCorrupt, surplus) = (false, new HashSet<long>());
+            var (isCorrupt, hasSurplus) = (false, false);
             foreach (var body in files.ReadBodies(bundle, ofSeals, () => isCorrupt = true).Where(body => !IsNewer(body)))
             {
                 if (!IsValid(body)) isCorrupt = true;
-                else if (!lacking.Remove(body.Index)) surplus.Add(body.Index);
+                else if (!lacking.Remove(body.Index)) hasSurplus = true;
             }
 
-            if (!isCorrupt && surplus.Count == 0) return lacking;
-            var name = LedgerFiles.NameOf(bundle, ofSeals);
-            if (isCorrupt && !surplus.Overlaps(_erased)) files.SetAside(name);
-            if (isCorrupt) report(RepairStep.Corrupt, name);
+            if (!isCorrupt && !hasSurplus) return lacking;
+            if (isCorrupt) SetAside(LedgerFiles.NameOf(bundle, ofSeals));
             var seen = new HashSet<long>();
             files.KeepBodies(bundle, ofSeals, body => IsNewer(body)
                 || (IsValid(body) && !_erased.Contains(body.Index) && Keeps(leaves[body.Index]) && seen.Add(body.Index)));
@@ -170,6 +167,14 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
 
         bool IsNewer(Body body) => body.Index >= size && body.Bundle == bundle;
 
-        bool IsValid(Body body) => leaves.TryGetValue(body.Index, out var leaf) && body.Matches(leaf);
+        bool IsValid(Body body) =>
+            leaves.TryGetValue(body.Index, out var leaf) && leaf.Kind == LeafKind.Seal == ofSeals && body.Matches(leaf);
+    }
+
+    /// <summary>Reports a corrupt file, and keeps a copy of it unless that would preserve an erased body.</summary>
+    private void SetAside(string name)
+    {
+        if (!files.HasAnyBody(name, _erased)) files.SetAside(name);
+        report(RepairStep.Corrupt, name);
     }
 }

@@ -33,18 +33,24 @@ public sealed class SubjectIndex(LedgerFiles files)
     public string Summarize(long bundle)
     {
         var name = LedgerFiles.SubjectsOf(bundle);
-        if (files.Read(name) is { Length: >= Digest.Length } stored && Digest.Read(stored) == Digest.Of(stored.AsSpan(Digest.Length)))
+        if (files.Read(name) is { Length: >= Digest.Length } stored
+            && Digest.Read(stored) == ChecksumOf(name, stored.AsSpan(Digest.Length)))
+        {
             return Encoding.UTF8.GetString(stored.AsSpan(Digest.Length));
+        }
+
         lock (files.Gate)
         {
             var summary = string.Concat(KeysOf(bundle).GroupBy(one => one.Key.Name, one => one.Key.Seq)
                 .Select(seqs => FormattableString.Invariant($"\n{seqs.Key} {seqs.Min()} {seqs.Max()}")));
             var bytes = Encoding.UTF8.GetBytes(summary);
-            byte[] file = [.. Tile.Write([Digest.Of(bytes)]), .. bytes];
+            byte[] file = [.. Tile.Write([ChecksumOf(name, bytes)]), .. bytes];
             files.Write(name, file);
             return summary;
         }
     }
+
+    private static Digest ChecksumOf(string name, ReadOnlySpan<byte> summary) => Digest.Of([.. Encoding.UTF8.GetBytes(name), .. summary]);
 
     private static bool Covers(string summary, Key key)
     {
