@@ -1,0 +1,187 @@
+using System.Buffers;
+using System.Text;
+using Massif.Events;
+
+namespace Massif.Ledger.Tests;
+
+public sealed class ProofTests
+{
+    private static readonly TestDomain Ours = new();
+    private static readonly byte[] Single = TestLedger.Batch(("events", "first"), ("events", "second"));
+    private static readonly byte[] Mixed =
+        TestLedger.Batch(("payments", "secret card"), ("events", "public one"), ("payments", "secret pin"), ("events", "public two"));
+
+    private readonly TestLedger _ledger = new();
+    private readonly long _alarm;
+    private readonly long _seal;
+    private readonly Checkpoint _checkpoint;
+
+    public ProofTests()
+    {
+        _ledger.Add(LeafKind.Epoch, EpochRecord.Of(Ours.Description).ToBytes());
+        _alarm = _ledger.AddAlarm("alarm-1");
+        _seal = _ledger.AddSeal(20, Single, Mixed, Single);
+        _checkpoint = Ours.Sign(_ledger.Tree.Head, "core1", "core2", "core3");
+    }
+
+    [Theory]
+    [InlineData("\n")]
+    [InlineData("\r\n")]
+    public async Task A_proof_of_an_entry_establishes_its_body(string ending)
+    {
+        var proven = Verify((await AlarmAsync()).ToString().ReplaceLineEndings(ending));
+        Assert.Equal((LeafKind.Alarm, TestLedger.Time + 1, "alarm-1", 0), (proven.Kind, proven.Time, proven.Id, proven.OtherEvents));
+        Assert.Equal("""{"id":"alarm-1","user":"mallory"}""", Encoding.UTF8.GetString(proven.Content.Span));
+    }
+
+    [Fact]
+    public async Task A_proof_of_an_epoch_establishes_its_members()
+    {
+        var record = EpochRecord.Read(Verify((await _ledger.ProveAsync(0, _checkpoint)).ToString()).Content.Span);
+        Assert.Equal(("test", 1u, 1), (record.Domain, record.Epoch, record.F));
+        Assert.Equal("core core core core admin holder holder holder", string.Join(' ', record.Members.Select(one => one.Role)));
+    }
+
+    [Theory]
+    [InlineData(0, "events", 0)]
+    [InlineData(2, "events", 1)]
+    [InlineData(1, "payments", 0)]
+    [InlineData(1, "events", 1)]
+    [InlineData(1, "payments", 2)]
+    [InlineData(1, "events", 3)]
+    public async Task A_proof_of_a_sealed_event_establishes_the_event_of_the_ordered_batch(int item, string channel, int number)
+    {
+        var (bytes, id) = (item == 1 ? Mixed : Single, new EventId("edge1", 7, 20 + (ulong)item, number));
+        var proven = Verify((await _ledger.ProveEventAsync(_seal, item, bytes, channel, number, _checkpoint)).ToString());
+        Assert.Equal((LeafKind.Event, TestLedger.Time, id.ToString(), 1), (proven.Kind, proven.Time, proven.Id, proven.OtherEvents));
+        Assert.Equal(JsonOf(bytes, id), Encoding.UTF8.GetString(proven.Content.Span));
+    }
+
+    [Fact]
+    public async Task A_proof_from_a_mixed_batch_has_neither_the_text_nor_the_salt_of_other_channels()
+    {
+        var data = Proof.Parse((await EventAsync()).ToString()).Data;
+        var (body, json) = (Encoding.Latin1.GetString(data.Body.Span), Encoding.UTF8.GetString(data.ToBytes()));
+        Assert.Contains("public one", body, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", body + json, StringComparison.Ordinal);
+        var salt = Seal.BatchesOf(_ledger.Bodies[_seal].Data.Span)[1].Salt.ToArray();
+        foreach (var hidden in new[] { salt, ChannelContent.SaltOf(salt, "payments") })
+            Assert.DoesNotContain(Convert.ToBase64String(hidden), json, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_content_of_a_channel_does_not_depend_on_how_a_mixed_batch_was_split()
+    {
+        var (batch, splitter) = (Seal.BatchesOf(_ledger.Bodies[_seal].Data.Span)[1], new ContentSplitter());
+        var (one, two) = (TestLedger.Batch(("events", "public one")), TestLedger.Batch(("events", "public two")));
+        Assert.True(batch.Matches(Assert.Single(splitter.Split(new(one, new ushort[] { 1 }), new(two, new ushort[] { 3 })))));
+        Assert.False(batch.Matches(Assert.Single(splitter.Split(new(one, new ushort[] { 1 }), new(two, new ushort[] { 2 })))));
+    }
+
+    [Fact]
+    public Task A_change_of_any_byte_is_rejected() =>
+        RejectChangesAsync(old => [old ^ 1, old ^ 0x80, '\n', char.IsAsciiDigit((char)old) ? '\r' : old ^ 0x20]);
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
+    public Task A_change_of_any_byte_to_any_value_is_rejected() => RejectChangesAsync(_ => Enumerable.Range(0, 256));
+
+    [Fact]
+    public async Task A_truncated_proof_is_rejected_even_if_it_has_enough_signatures()
+    {
+        var text = (await AlarmAsync()).ToString().TrimEnd('\n');
+        for (var length = 0; length < text.Length; length++) Assert.Throws<FormatException>(() => Verify(text[..length]));
+    }
+
+    [Fact]
+    public async Task A_cosignature_can_be_appended()
+    {
+        var more = Ours.Sign(_checkpoint.Head, "holder1").Signatures[1];
+        Assert.Equal("alarm-1", Verify($"{await AlarmAsync()}{more}\n").Id);
+    }
+
+    [Fact]
+    public async Task The_policy_of_another_domain_with_the_same_name_rejects_a_proof()
+    {
+        var proof = await AlarmAsync();
+        var error = Assert.Throws<FormatException>(() => ProofVerifier.Verify(proof, new TestDomain("theirs").Policy));
+        Assert.Equal("the checkpoint has no signature by a log key of this policy", error.Message);
+    }
+
+    [Fact]
+    public async Task A_forged_entry_is_rejected_although_its_checksum_is_right()
+    {
+        var proof = await AlarmAsync();
+        var (data, salted) = (proof.Data, _ledger.Bodies[_alarm].Salted);
+        Rejects("1 of the 2 required", proof with { Checkpoint = Ours.Sign(_checkpoint.Head, "core1") });
+        Rejects("not in the signed tree", proof with { Index = 0 });
+        Rejects("not in the signed tree", proof with { Path = [.. proof.Path.Reverse()] });
+        Rejects("not in the signed tree", proof with { Data = data with { Leaf = "event" + data.Leaf[5..] } });
+        Rejects("not what the leaf commits to", proof with { Data = data with { Body = data.Body[1..] } });
+        Rejects("the salt has the wrong length", proof with { Data = data with { Salt = salted[..17], Body = salted[17..] } });
+    }
+
+    [Fact]
+    public async Task A_forged_event_is_rejected_although_its_checksum_is_right()
+    {
+        var proof = await EventAsync();
+        var (data, way) = (proof.Data, proof.Data.Sealed!);
+        var other = new ContentSplitter().Split(new BatchPart(Single, default))[0].ToBytes();
+        Rejects("not those of the batch", proof with { Data = data with { Body = other } });
+        Rejects("not those of the batch", With(way with { Channel = "payments" }));
+        Rejects("not under the seal", With(way with { Index = 0 }));
+        Rejects("not under the seal", With(way with { Item = way.Item.Replace("edge1", "edge2", StringComparison.Ordinal) }));
+        Rejects("a hash of the path is malformed", With(way with { Path = [null!] }));
+        foreach (var number in new[] { -1, 0, 4, 65_536 + 3 }) Rejects("no such event", With(way with { Event = number }));
+
+        Proof With(SealedEvent changed) => proof with { Data = data with { Sealed = changed } };
+    }
+
+    [Fact]
+    public async Task Only_a_seal_proves_batches()
+    {
+        var body = _ledger.Bodies[_seal].Data.ToArray();
+        var audit = _ledger.Add(LeafKind.Audit, body, Seal.FieldsOf(1, body));
+        var checkpoint = Ours.Sign(_ledger.Tree.Head, "core1", "core2");
+        Rejects("not under the seal", await _ledger.ProveEventAsync(audit, 0, Single, "events", 0, checkpoint));
+    }
+
+    private static ProvenEntry Verify(string text) => ProofVerifier.Verify(Proof.Parse(text), Ours.Policy);
+
+    private static void Rejects(string error, Proof proof) => Assert.Contains(
+        error, Assert.Throws<FormatException>(() => Verify(proof.WithChecksum().ToString())).Message, StringComparison.Ordinal);
+
+    private static string JsonOf(byte[] bytes, EventId id)
+    {
+        Assert.True(BatchReader.TryOpen(bytes, out var batch, out _));
+        var json = new ArrayBufferWriter<byte>();
+        new EventJsonWriter().Write(json, batch[id.Index], id);
+        return Encoding.UTF8.GetString(json.WrittenSpan);
+    }
+
+    private Task<Proof> AlarmAsync() => _ledger.ProveAsync(_alarm, _checkpoint);
+
+    private Task<Proof> EventAsync() =>
+        _ledger.ProveEventAsync(_seal, 1, Mixed, "events", 3, Ours.Sign(_checkpoint.Head, "core1", "core2"));
+
+    private async Task RejectChangesAsync(Func<int, IEnumerable<int>> valuesFor)
+    {
+        foreach (var text in new[] { (await AlarmAsync()).ToString(), (await EventAsync()).ToString() })
+        {
+            Verify(text);
+            var bytes = Encoding.UTF8.GetBytes(text);
+            for (var at = 0; at < bytes.Length; at++)
+            {
+                var old = bytes[at];
+                foreach (var value in valuesFor(old).Where(value => value != old))
+                {
+                    bytes[at] = (byte)value;
+                    var error = Record.Exception(() => Verify(Encoding.UTF8.GetString(bytes)));
+                    if (error is not FormatException) Assert.Fail($"byte {at} set to {value}: {error?.ToString() ?? "valid"}");
+                }
+
+                bytes[at] = old;
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using System.Security.Cryptography;
+using System.Text;
+using Massif.Domain;
+using Massif.Reb.Protocol;
+using NSec.Cryptography;
+
+namespace Massif.Ledger.Tests;
+
+/// <summary>A domain with four cores, f = 1 and three holders. Its keys derive from a seed and the IDs.</summary>
+internal sealed class TestDomain
+{
+    public const string Origin = "massif/test/1";
+
+    public static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1_795_177_800);
+
+    private readonly string _seed;
+
+    public TestDomain(string seed = "ours")
+    {
+        _seed = seed;
+        var cores = Enumerable.Range(0, 4).Select(i => new DomainNode(
+            new((ushort)i), $"core{i + 1}", NodeRole.Core, [], null, default, new(null!, PublicKeyOf($"core{i + 1}"))));
+        Description = new("test", 1, 0, 0, 1, false, [.. cores], [new("events", StreamClass.Bulk, ChannelPaths.One)], new())
+        {
+            Operators =
+            [
+                new("admin", OperatorRole.Admin, PublicKeyOf("admin")),
+                .. Enumerable.Range(1, 3).Select(i => new DomainOperator($"holder{i}", OperatorRole.Holder, PublicKeyOf($"holder{i}"))),
+            ],
+        };
+        Policy = DomainPolicy.OfCores(Description, Origin);
+    }
+
+    public DomainDescription Description { get; }
+
+    public Policy Policy { get; }
+
+    public NoteKey LogKeyOf(string id) => new(Origin, NoteKeyType.Log, PublicKeyOf(id));
+
+    public NoteKey CosignerKeyOf(string id) => DomainPolicy.CosignerKey(Description, id, PublicKeyOf(id));
+
+    /// <summary>Returns a checkpoint with the log signature of the first signer, followed by the cosignatures of all.</summary>
+    public Checkpoint Sign(TreeHead head, params string[] signers)
+    {
+        var all = signers.Select(id =>
+        {
+            using var key = KeyOf(id);
+            return DomainPolicy.Sign(Description, id, key, head, Now).Signatures;
+        }).ToList();
+        return new(head, [all[0][0], .. all.Select(own => own[1])]);
+    }
+
+    private Key KeyOf(string id) =>
+        Key.Import(SignatureAlgorithm.Ed25519, SHA256.HashData(Encoding.UTF8.GetBytes($"{_seed} {id}")), KeyBlobFormat.RawPrivateKey);
+
+    private PublicKey PublicKeyOf(string id)
+    {
+        using var key = KeyOf(id);
+        return key.PublicKey;
+    }
+}
