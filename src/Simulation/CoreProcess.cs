@@ -76,7 +76,8 @@ internal class CoreProcess : SimulatedNode
             5,
             NextNonce,
             new Counters());
-        Host = new(parts, World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules, now, hasArchive: World.Plan.HasOverload);
+        var (rules, ledger) = (World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules, World.Checker.Forks.Watch(Domain[Node].Id));
+        Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload, this is ByzantineReplica ? null : ledger);
         World.Timeliness?.Watch(this);
         Started();
     }

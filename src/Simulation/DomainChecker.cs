@@ -34,6 +34,9 @@ internal sealed class DomainChecker(DomainWorld world)
     /// <summary>Gets the comparison of the cores' replicated state.</summary>
     public StateChecker States { get; } = new();
 
+    /// <summary>Gets the comparison of the cores' ledgers.</summary>
+    public ForkChecker Forks { get; } = new();
+
     /// <summary>Gets what was sent to the edges.</summary>
     public LineLedger Lines { get; } = new(world.Plan.HasLines);
 

@@ -324,6 +324,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Checker.CheckEnd();
         Outputs.CheckEnd();
         Checker.States.CheckEnd();
+        Checker.Forks.CheckEnd();
         Timeliness?.CheckEnd();
     }
 
