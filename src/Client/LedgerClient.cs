@@ -5,6 +5,16 @@ using Massif.Ledger;
 
 namespace Massif.Client;
 
+/// <summary>The copy of the ledger on one core.</summary>
+/// <param name="Core">The ID of the core.</param>
+/// <param name="Cosigns">Whether it cosigns the checkpoint in question.</param>
+/// <param name="Report">What it says about its copy; null if it did not respond.</param>
+public sealed record CoreCopy(string Core, bool Cosigns, LedgerReport? Report)
+{
+    /// <summary>Gets whether it has reached the checkpoint, and has checked its copy.</summary>
+    public bool IsCurrent => Cosigns && Report?.IncompleteFiles is not null;
+}
+
 /// <summary>Reads the ledger of a domain. It trusts only checkpoints that f + 1 cores have cosigned, and what they prove.</summary>
 /// <param name="client">The connections to the cores.</param>
 /// <param name="domain">The description with the keys of the cores.</param>
@@ -19,21 +29,15 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
     /// <summary>Gets a callback for the name of a core that returned false data, and what the data was.</summary>
     public Action<string, string>? OnFalseData { get; init; }
 
-    /// <summary>Returns what each core says about its copy; null for a core that did not respond.</summary>
-    public async Task<IReadOnlyList<(string Core, LedgerReport? Report)>> GetReportsAsync(CancellationToken cancel)
-    {
-        if (domain.FeatureLevel < FeatureLevels.Level2) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
-        return [.. (await AskAllAsync(LedgerApi.Status.Path, cancel)).Select(one =>
-            (one.Core, one.Response.Bytes is { } json ? ApiJson.TryRead<LedgerReport>(json) : null))];
-    }
-
-    /// <summary>Returns the newest checkpoint. It waits for the open block, so that everything ordered before the call is covered.</summary>
+    /// <summary>Returns the newest checkpoint. It waits for the open block, to cover everything ordered before the call.</summary>
     public async Task<Checkpoint> GetCheckpointAsync(CancellationToken cancel)
     {
+        if (domain.FeatureLevel < FeatureLevels.Level2) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
         var (began, covering) = (TimeProvider.System.GetTimestamp(), (long?)null);
         while (true)
         {
-            var reports = (await GetReportsAsync(cancel)).Select(one => one.Report).OfType<LedgerReport>().ToList();
+            var reports = (await AskAllAsync(LedgerApi.Status.Path, cancel))
+                .Select(one => ReportOf(one.Response)).OfType<LedgerReport>().ToList();
             if (reports.Count <= client.Options.Faults)
                 throw new LedgerGapException("fewer than f + 1 cores responded; see: massif status");
             // The f largest numbers may be lies.
@@ -41,24 +45,33 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             foreach (var size in reports.Select(one => one.Size).OrderDescending().Skip(client.Options.Faults).Distinct())
                 if (size >= covering && await CollectAsync(size, cancel) is { } checkpoint) return checkpoint;
             if (TimeProvider.System.GetElapsedTime(began) > SealTimeout)
-                throw new LedgerGapException("no current checkpoint has the cosignatures of f + 1 cores; see: massif status");
+            {
+                throw new LedgerGapException(reports.TrueForAll(one => one.Origin is null)
+                    ? "the ledger is empty, because the cores have not ordered anything yet; see: massif status"
+                    : "no current checkpoint has the cosignatures of f + 1 cores; see: massif status");
+            }
+
             await Task.Delay(Pause, cancel);
         }
     }
 
-    /// <summary>Returns whether a core cosigns a checkpoint. It gets some time, because it may be just behind the others.</summary>
-    public async Task<bool> CosignsAsync(string core, TreeHead head, CancellationToken cancel)
+    /// <summary>Returns for each core whether it cosigns a checkpoint, and its report. A core that is behind gets some time.</summary>
+    public async Task<IReadOnlyList<CoreCopy>> GetCopiesAsync(TreeHead head, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(head);
-        var (connection, began) = (client.Connections.First(one => one.Address.Id == core), TimeProvider.System.GetTimestamp());
-        while (true)
+        var began = TimeProvider.System.GetTimestamp();
+        return await Task.WhenAll(client.Connections.Select(async core =>
         {
-            var response = await connection.GetBytesAsync(LedgerApi.Checkpoint.PathFor(new(head.Size)), cancel);
-            if (response.Bytes is { } note)
-                return Checkpoint.Parse(Encoding.UTF8.GetString(note)) is { } one && one.Head == head && IsSignedBy(core, one);
-            if (!response.IsAbsent || TimeProvider.System.GetElapsedTime(began) > client.Options.Timeout) return false;
-            await Task.Delay(Pause, cancel);
-        }
+            while (true)
+            {
+                var (id, response) = (core.Address.Id, await core.GetBytesAsync(LedgerApi.Checkpoint.PathFor(new(head.Size)), cancel));
+                if (response is { Bytes: null, IsAbsent: false }) return new CoreCopy(id, false, null);
+                var cosigns = response.Bytes is { } note && Checkpoint.Parse(Encoding.UTF8.GetString(note)) is { } one
+                    && one.Head == head && IsSignedBy(id, one);
+                var copy = new CoreCopy(id, cosigns, ReportOf(await core.GetBytesAsync(LedgerApi.Status.Path, cancel)));
+                if (copy.IsCurrent || TimeProvider.System.GetElapsedTime(began) > client.Options.LongestTimeout) return copy;
+                await Task.Delay(Pause, cancel);
+            }
+        }));
     }
 
     /// <summary>Returns a reader of the tree that a checkpoint states.</summary>
@@ -130,8 +143,12 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         }
 
         return signed.GroupBy(one => one.Head).Where(alike => alike.Count() > client.Options.Faults)
-            .Select(alike => new Checkpoint(alike.Key, [.. alike.SelectMany(one => one.Signatures)])).FirstOrDefault();
+            .Select(alike => new Checkpoint(alike.Key, [alike.First().Signatures[0], .. alike.Select(one => one.Signatures[1])]))
+            .FirstOrDefault(); // One log signature suffices, and other verifiers limit the number of lines.
     }
+
+    private static LedgerReport? ReportOf(BinaryResponse response) =>
+        response.Bytes is { } json ? ApiJson.TryRead<LedgerReport>(json) : null;
 
     private bool IsSignedBy(string core, Checkpoint checkpoint) =>
         domain.Find(core)?.EndToEndKeys.Signature is { } key && checkpoint is (var head, [var log, var cosignature])

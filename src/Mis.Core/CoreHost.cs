@@ -141,9 +141,9 @@ public sealed class CoreHost
     public void EndTurn(in ClockReading now)
     {
         _replica.Kernel.EndTurn(now);
-        if (_staging?.EndTurn() == true)
+        if (_staging?.EndTurn() is > 0 and var staged)
         {
-            _replica.Kernel.Journal.RequestSync();
+            _replica.Kernel.Journal.CountAppended(staged);
             _replica.Kernel.EndTurn(now);
         }
 

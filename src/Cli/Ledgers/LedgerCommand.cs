@@ -16,25 +16,23 @@ internal static class LedgerCommand
     }.WithExamples("massif ledger status", "massif ledger prove 3fa85f64 --out alarm.tlog-proof");
 
     private static Command Status() => LedgerSession.Bind(
-        new("status", "Show the newest checkpoint and each core's copy. Exits with 1 if a core has not cosigned or its copy is incomplete."),
+        new("status", "Show the newest checkpoint and each core's copy. Exits with 1 unless all cosign and have complete copies."),
         async (parse, ledger, cancel) =>
         {
-            var checkpoint = await ledger.Ledger.GetCheckpointAsync(cancel);
-            var (head, output) = (checkpoint.Head, ledger.Session.Output);
-            var signers = DomainPolicy.OfCores(ledger.Session.Domain, head.Origin).WitnessesOf(checkpoint).ToList();
-            await output.WriteLineAsync(Invariant($"origin   {head.Origin}\nentries  {head.Size}\nroot     {Base64Text.Of(head.Root)}\n"));
-            var (table, isHealthy) = (new TextTable("CORE", "COSIGNED", "ENTRIES", "CORRUPT FILES", "RESTORED", "INCOMPLETE"), true);
-            foreach (var (core, report) in await ledger.Ledger.GetReportsAsync(cancel))
+            var head = (await ledger.Ledger.GetCheckpointAsync(cancel)).Head;
+            await ledger.Session.Output.WriteLineAsync(
+                Invariant($"origin   {head.Origin}\nentries  {head.Size}\nroot     {Base64Text.Of(head.Root)}\n"));
+            var table = new TextTable("CORE", "COSIGNED", "ENTRIES", "CORRUPT FILES", "RESTORED", "INCOMPLETE");
+            var copies = await ledger.Ledger.GetCopiesAsync(head, cancel);
+            foreach (var (core, cosigns, report) in copies)
             {
-                var hasSigned = signers.Contains(core) || await ledger.Ledger.CosignsAsync(core, head, cancel);
-                isHealthy &= hasSigned && report?.IncompleteFiles == 0;
                 table.Row(
-                    core, hasSigned ? "yes" : "no", Text(report?.Size), Text(report?.CorruptFiles), Text(report?.RestoredFiles),
-                    Text(report?.IncompleteFiles));
+                    core, cosigns ? "yes" : "no", Text(report?.Size), Text(report?.CorruptFiles), Text(report?.RestoredFiles),
+                    report is { IncompleteFiles: null } ? "checking" : Text(report?.IncompleteFiles));
             }
 
             table.Print(parse);
-            return isHealthy ? ExitCodes.Ok : ExitCodes.Failed;
+            return copies.All(copy => copy is { Cosigns: true, Report.IncompleteFiles: 0 }) ? ExitCodes.Ok : ExitCodes.Failed;
 
             static string Text(long? number) => number is null ? "-" : Invariant($"{number}");
         }).WithExamples("massif ledger status");

@@ -43,8 +43,12 @@ internal static class LedgerEraseCommand
                 if (code != ExitCodes.Ok) return code;
             }
 
-            await ledger.Ledger.GetCheckpointAsync(cancel); // A core signs it only after it has deleted the bodies.
+            // A core signs the next checkpoint only after it has deleted the bodies, or while it is checking its copy.
+            var copies = await ledger.Ledger.GetCopiesAsync((await ledger.Ledger.GetCheckpointAsync(cancel)).Head, cancel);
             await ledger.Session.Output.WriteLineAsync(Invariant($"Entries erased: {indexes.Count}."));
+            foreach (var copy in copies.Where(copy => !copy.IsCurrent))
+                ledger.Session.Say($"WARNING: {copy.Core} has not confirmed the erasure. It deletes its copies when it has caught up.");
+            ledger.Session.Say("Later revisions of an alarm, and commands that it caused, have their own entries. See: massif ledger ls");
             return ExitCodes.Ok;
         }).WithExamples("massif ledger erase 3fa85f64", "massif ledger erase --entry 1207 --yes");
     }

@@ -33,7 +33,8 @@ public static class LedgerApi
     public static ApiEndpoint<TileRequest, Empty> Tile { get; } =
         new("getTile", "/v1/ledger/tile/{path}", "Get a tile or an entry bundle of the ledger")
         {
-            Description = "The paths and contents are those of c2sp.org/tlog-tiles. Leaves contain no personal data.",
+            Description = "The paths and contents are those of c2sp.org/tlog-tiles. Leaves contain no personal data. A tile is "
+                + "immutable only within one origin.",
             MediaType = Binary,
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
@@ -72,9 +73,10 @@ public static class LedgerApi
 /// <param name="CoveringSize">The smallest size of a checkpoint that covers everything that the core has ordered.</param>
 /// <param name="CorruptFiles">Corrupt files that the core has found since it started or the epoch began.</param>
 /// <param name="RestoredFiles">Files that it has completed or replaced in that time.</param>
-/// <param name="IncompleteFiles">Files that its last check could not restore.</param>
+/// <param name="IncompleteFiles">Files that its last check could not restore; absent until the first check has ended.</param>
 public sealed record LedgerReport(
-    string? Origin = null, long Size = 0, long CoveringSize = 0, long CorruptFiles = 0, long RestoredFiles = 0, long IncompleteFiles = 0);
+    string? Origin = null, long Size = 0, long CoveringSize = 0, long CorruptFiles = 0, long RestoredFiles = 0,
+    long? IncompleteFiles = null);
 
 /// <summary>Selects a checkpoint.</summary>
 /// <param name="Size">A tree size whose last leaf is a seal. The default is the newest.</param>

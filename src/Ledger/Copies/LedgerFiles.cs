@@ -16,6 +16,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     private const string Damaged = "damaged";
 
     private readonly HashSet<string> _unsynced = [];
+    private readonly Lock _syncing = new();
 
     /// <summary>Gets the lock that all writes take. A caller holds it to combine several steps.</summary>
     public Lock Gate { get; } = new();
@@ -142,13 +143,29 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <summary>Makes everything durable that was written or deleted.</summary>
     public void Sync()
     {
-        string[] paths;
-        lock (Gate)
+        lock (_syncing) // A second caller must not return while the first is still syncing its files.
         {
-            paths = [.. _unsynced];
-            _unsynced.Clear();
-        }
+            string[] paths;
+            lock (Gate)
+            {
+                paths = [.. _unsynced];
+                _unsynced.Clear();
+            }
 
+            try
+            {
+                SyncFiles(paths);
+            }
+            catch
+            {
+                lock (Gate) _unsynced.UnionWith(paths);
+                throw;
+            }
+        }
+    }
+
+    private void SyncFiles(string[] paths)
+    {
         var folders = new HashSet<string>();
         foreach (var path in paths)
         {

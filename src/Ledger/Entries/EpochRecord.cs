@@ -41,6 +41,6 @@ public sealed record EpochRecord(string Domain, uint Epoch, int F, IReadOnlyList
     /// <summary>Returns the body.</summary>
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, Json);
 
-    private static EpochMember Member(string id, string role, PublicKey key) =>
-        new(id, role, Convert.ToBase64String(key.Export(KeyBlobFormat.RawPublicKey)));
+    private static EpochMember Member(string id, string role, PublicKey? key) =>
+        new(id, role, Convert.ToBase64String(key?.Export(KeyBlobFormat.RawPublicKey) ?? []));
 }

@@ -34,14 +34,15 @@ public static class DomainPolicy
     public static string TextOf(DomainDescription domain, string origin)
     {
         ArgumentNullException.ThrowIfNull(domain);
+        static string NameOf(DomainNode core) => core.Id == "none" ? "None" : core.Id; // The format reserves this name.
         string[] lines =
         [
             Invariant($"# Ledger of the Massif domain {domain.Name}, with the cores of epoch {domain.Epoch}."),
             .. domain.Replicas.Select(core => $"log {new NoteKey(origin, NoteKeyType.Log, core.EndToEndKeys.Signature)}"),
             "",
-            .. domain.Replicas.Select(core => $"witness {core.Id} {CosignerKey(domain, core.Id, core.EndToEndKeys.Signature)}"),
+            .. domain.Replicas.Select(core => $"witness {NameOf(core)} {CosignerKey(domain, core.Id, core.EndToEndKeys.Signature)}"),
             // The group's name is capitalized, so that it cannot collide with an ID.
-            Invariant($"group Cores {domain.Quorums.OneCorrect} {string.Join(' ', domain.Replicas.Select(core => core.Id))}"),
+            Invariant($"group Cores {domain.Quorums.OneCorrect} {string.Join(' ', domain.Replicas.Select(NameOf))}"),
             "",
             "quorum Cores",
         ];

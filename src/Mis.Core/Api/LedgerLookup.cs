@@ -13,9 +13,11 @@ namespace Massif.Mis.Core.Api;
 /// <remarks>The methods throw <see cref="LedgerGapException"/> with the reason if they find nothing.</remarks>
 internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, ReadScope scope)
 {
-    private const string Absent = "the ledger has no alarm or event with this ID; it may have been erased, or be older than the ledger";
-
     private readonly LedgerReader _reader = ledger.Current.Reader;
+
+    private string Absent => ledger.Scrubber is { IsChecked: true, Incomplete: 0 }
+        ? "the ledger has no alarm or event with this ID; it may have been erased, or be older than the ledger"
+        : "the ID was not found, but the cores' copies are incomplete or still being checked; see: massif ledger status";
 
     /// <summary>Returns the indexes of the entries that may be about an alarm or an event, newest first.</summary>
     public async Task<IReadOnlyList<long>> FindEntriesAsync(string id, CancellationToken cancel)
@@ -28,6 +30,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
     /// <summary>Returns the proof for the newest revision of an alarm, or for an event.</summary>
     public async Task<Proof> ProveAsync(string id, long? size, CancellationToken cancel)
     {
+        if (ledger.Scrubber.MayKeepErased) throw new LedgerGapException(Absent);
         var checkpoint = await ledger.SignAsync(size, cancel);
         var candidates = Candidates(id, checkpoint.Head.Size, cancel);
         var (entry, data) = EventId.TryParse(id, out var wanted)
@@ -73,6 +76,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
         var content = new ContentSplitter().Split(new BatchPart(stored.Batch.Unpack().Bytes, default))
             .FirstOrDefault(one => one.JsonOf(id, batch.Cutoff) is not null);
         if (content is null || !scope.AllowsChannel(content.Channel)) throw new LedgerGapException(Absent);
+        if (!batch.Matches(content)) throw new LedgerGapException("the batch in the journal is not the one that was sealed");
         var hashes = Seal.HashesOf(lines.Span);
         var path = Merkle.InclusionRanges(item, hashes.Length)
             .Select(range => Base64Text.Of(Merkle.Root(hashes.AsSpan((int)range.First..(int)range.End))));

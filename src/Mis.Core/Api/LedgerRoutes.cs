@@ -21,8 +21,10 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
             ledger?.Report(await api.Model.QueryAsync(state => state.Ledger!.CoveringSize, call.Cancel)));
         Map(LedgerApi.Checkpoint, async call => Encoding.UTF8.GetBytes($"{await Ledger.SignAsync(call.Request.Size, call.Cancel)}"));
         Map(LedgerApi.Tile, async call =>
-            (Tile.Parse($"tile/{call.Request.Path}") is { } tile ? await Ledger.Current.Reader.Tree.ReadAsync(tile, call.Cancel) : null)
-            ?? throw new LedgerGapException("no such tile"));
+            Tile.Parse($"tile/{Uri.UnescapeDataString(call.Request.Path)}") is { } tile // Generated clients escape the slashes.
+            && await Ledger.Current.Reader.Tree.ReadAsync(tile, call.Cancel) is { } bytes
+                ? bytes
+                : throw new LedgerGapException("no such tile"));
         Map(LedgerApi.Bodies, ReadBodiesAsync);
         Map(LedgerApi.Proof, async call => Encoding.UTF8.GetBytes(
             $"{await new LedgerLookup(Ledger, api.Model, call.Scope).ProveAsync(call.Request.Id, call.Request.Size, call.Cancel)}"));
@@ -35,6 +37,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         where TRequest : class
         where TResponse : class => api.Map(endpoint, async call =>
         {
+            call.Context.Response.Headers.CacheControl = "no-store"; // Even a tile changes after a disaster recovery.
             try
             {
                 await api.Responses.AnswerBytesAsync(
@@ -48,6 +51,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
 
     private async Task<byte[]> ReadBodiesAsync(ApiCall<LedgerBodiesRequest> call)
     {
+        if (Ledger.Scrubber.MayKeepErased) throw new LedgerGapException("this core is checking its copy");
         var (bundle, ofSeals) = (call.Request.First / Tile.FullWidth, call.Request.What == "seals");
         var leaves = await Ledger.Current.Reader.Tree.ReadBundleAsync(bundle, call.Cancel);
         var bytes = new ArrayBufferWriter<byte>();

@@ -29,9 +29,9 @@ public sealed class CoreLedger : IDisposable
         _keeper = new(staging, Scrubber);
     }
 
-    /// <summary>Gets the services to run. Ordering does not depend on them.</summary>
+    /// <summary>Gets the services to run. While the keeper fails, the staging log grows, so it counts for the node's health.</summary>
     internal IEnumerable<Service> Services =>
-        [new("ledger", _keeper.RunAsync) { ShowsInHealth = false }, new("ledger-scrub", Scrubber.RunAsync) { ShowsInHealth = false }];
+        [new("ledger", _keeper.RunAsync), new("ledger-scrub", Scrubber.RunAsync) { ShowsInHealth = false }];
 
     /// <summary>Gets what verifies and repairs the copy.</summary>
     internal LedgerScrubber Scrubber { get; }
@@ -46,7 +46,7 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Returns the status of the copy.</summary>
     internal LedgerReport Report(long coveringSize) => new(
         _keeper.Published?.Reader.Tree.Head.Origin, _keeper.Published?.SealedSize ?? 0, coveringSize,
-        Scrubber.Corrupt, Scrubber.Restored, Scrubber.Incomplete);
+        Scrubber.Corrupt, Scrubber.Restored, Scrubber.IsChecked ? Scrubber.Incomplete : null);
 
     /// <summary>Signs the tree as it was at a seal. The timestamp is the agreed time of that seal.</summary>
     /// <exception cref="LedgerGapException">No seal of this copy ends at this size.</exception>

@@ -10,14 +10,14 @@ namespace Massif.Mis.Core.Ledgers;
 /// <param name="logger">The log of the node.</param>
 internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<ILedgerSource> peers, TimeSpan sealLifetime, ILogger logger)
 {
-    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1), ShortPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), ShortPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LongPause = TimeSpan.FromMinutes(10);
 
     private readonly Lock _gate = new();
     private LedgerRepair? _repair;
     private TileTree? _tree;
     private Action? _abortPass;
-    private volatile bool _isNeeded;
+    private volatile bool _isNeeded, _isChecked, _mayKeepErased;
     private long _corrupt, _restored, _incomplete;
 
     /// <summary>Gets the copy.</summary>
@@ -32,13 +32,20 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     /// <summary>Gets the number of files that the last pass could not complete.</summary>
     public long Incomplete => Interlocked.Read(ref _incomplete);
 
-    /// <summary>Forgets the tree, because the log has jumped or has a new origin. A pass under way changes nothing after this.</summary>
-    public void Reset()
+    /// <summary>Gets whether a pass has ended since the start or the last jump. Before, nothing is known about the copy.</summary>
+    public bool IsChecked => _isChecked;
+
+    /// <summary>Gets whether the copy may have bodies that are erased, because it has skipped leaves. None is served then.</summary>
+    public bool MayKeepErased => _mayKeepErased;
+
+    /// <summary>Forgets the tree, at the start or after a jump. A pass under way changes nothing after this.</summary>
+    /// <param name="hasSkipped">Whether the log continues after leaves that this core has not seen.</param>
+    public void Reset(bool hasSkipped)
     {
         lock (_gate)
         {
             _abortPass?.Invoke();
-            (_tree, _isNeeded) = (null, true);
+            (_tree, _isChecked, _mayKeepErased) = (null, false, _mayKeepErased || hasSkipped);
             _repair = new(files, new(peers) { OnFalseData = (peer, what) => LogFalseData(logger, peer, what) }, Report) { Keeps = Keeps };
         }
     }
@@ -70,7 +77,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         }
         catch (LedgerGapException)
         {
-            RequestPass();
+            Reset(hasSkipped: true);
         }
     }
 
@@ -82,7 +89,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         while (true)
         {
             await Task.Delay(Tick, cancel);
-            if (clock.GetElapsedTime(ended) < (_isNeeded || Incomplete > 0 ? shortPause : longPause)) continue;
+            if (_isChecked && clock.GetElapsedTime(ended) < (_isNeeded || Incomplete > 0 ? shortPause : longPause)) continue;
             var began = clock.GetTimestamp();
             if (!await TryPassAsync(cancel)) continue;
             var took = clock.GetElapsedTime(began);
@@ -105,6 +112,12 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         {
             var incomplete = await repair.CheckAsync(tree, 0, abort.Token);
             if (Interlocked.Exchange(ref _incomplete, incomplete) == 0 && incomplete > 0) LogIncomplete(logger, incomplete);
+            lock (_gate)
+            {
+                abort.Token.ThrowIfCancellationRequested();
+                (_isChecked, _mayKeepErased) = (true, false);
+            }
+
             var index = new SubjectIndex(files);
             for (var bundle = 0L; bundle < tree.Head.Size / Tile.FullWidth && !abort.IsCancellationRequested; bundle++)
                 index.Summarize(bundle);

@@ -25,7 +25,7 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
 
     private readonly ArrayBufferWriter<byte> _record = new();
     private RecordAddress? _unannounced;
-    private long _keptFrom, _oldest, _bytes;
+    private long _keptFrom, _oldest, _bytes, _appended;
     private int _seals;
     private bool _hasErased;
 
@@ -66,16 +66,16 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
         if (Leaf.IsOf(leaf, LeafKind.Seal)) (_unannounced, _seals) = (end, _seals + 1);
     }
 
-    /// <summary>Ends a turn of the host. Returns whether the disk must be synced, which is when records become readable.</summary>
-    internal bool EndTurn()
+    /// <summary>Ends a turn. Returns the bytes that need a sync, before which they are neither readable nor deleted.</summary>
+    internal long EndTurn()
     {
-        var (files, end) = (_log.Files, _unannounced);
+        var (files, end, appended) = (_log.Files, _unannounced, _appended);
         _log.DropBefore(Volatile.Read(ref _keptFrom));
         Volatile.Write(ref _oldest, _log.OldestFile);
         Volatile.Write(ref _bytes, _log.TotalBytes);
-        _unannounced = null;
+        (_unannounced, _appended) = (null, 0);
         if (end is { } address) _ends.Writer.TryWrite(address);
-        return end is not null || _log.Files < files;
+        return appended + (files - _log.Files);
     }
 
     /// <summary>Allows the files before an index to be deleted. Thread-safe.</summary>
@@ -94,6 +94,7 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
     private RecordAddress Append(StagedKind kind)
     {
         var rest = _record.WrittenSpan;
+        _appended += rest.Length;
         for (; rest.Length > SegmentLog.BodyBytesMax; rest = rest[SegmentLog.BodyBytesMax..])
             _log.Append((byte)StagedKind.Part, rest[..SegmentLog.BodyBytesMax].ToArray());
         return SegmentLog.After(_log.Append((byte)kind, rest.ToArray()), rest.Length);

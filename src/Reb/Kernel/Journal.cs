@@ -31,7 +31,6 @@ public sealed class Journal
     private readonly long _limitBytes;
     private readonly int _stopAtFreePercent;
     private long _ticket;
-    private bool _isSyncRequested;
     private long _synced;
     private long _unsyncedBytes;
     private long _turnBytes;
@@ -153,17 +152,16 @@ public sealed class Journal
         _damage.Value = _log.Damage.Count;
     }
 
-    /// <summary>Syncs the disk at the end of this turn even if the journal has no new record, for another log on the same disk.</summary>
-    public void RequestSync() => _isSyncRequested = true;
+    /// <summary>Counts bytes that another log on the same disk has appended, so that they are synced and cause backpressure.</summary>
+    public void CountAppended(long bytes) => _turnBytes += bytes;
 
     /// <summary>
     /// Requests one sync of everything appended in the turn. Returns the ticket for which its frames wait; 0 if there is none.
     /// </summary>
     internal long EndTurn()
     {
-        if (_turnBytes > 0 || _isSyncRequested)
+        if (_turnBytes > 0)
         {
-            _isSyncRequested = false;
             _disk.Sync(++_ticket);
             _tickets.Enqueue((_ticket, LastRecord, _turnBytes));
             _unsyncedBytes += _turnBytes;

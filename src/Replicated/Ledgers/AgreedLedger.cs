@@ -11,7 +11,7 @@ using static System.FormattableString;
 
 namespace Massif.Replicated.Ledgers;
 
-/// <summary>The transparency log: appends leaves in the total order, and closes each block with a seal (docs/internals/ledger.md).</summary>
+/// <summary>The transparency log: appends leaves in the total order, and seals each block (docs/internals/ledger.md).</summary>
 /// <remarks>It must be the first ordered application, so that a new origin begins before any other adds a leaf.</remarks>
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="position">Returns the last position of the feed, including the cut under way.</param>
@@ -36,7 +36,7 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     public long Size => _edge.Size;
 
     /// <summary>Gets the smallest size of a checkpoint that covers everything that has been ordered.</summary>
-    public long CoveringSize => Size + (_state.ClosesAt is null ? 0 : 1);
+    public long CoveringSize => Size + (IsEpochPending ? 2 : _state.ClosesAt is null ? 0 : 1);
 
     /// <inheritdoc />
     public string Name => "ledger";
@@ -51,13 +51,16 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     public bool IsStoredWhenEmpty => false;
 
     /// <inheritdoc />
-    public long? Deadline => _state.ClosesAt;
+    /// <remarks>After an upgrade or a recovery, the new origin must not wait for the next event.</remarks>
+    public long? Deadline => IsEpochPending && domain.Epoch > 1 ? _state.Time + 1 : _state.ClosesAt;
+
+    private bool IsEpochPending => _state.Epoch != domain.Epoch;
 
     /// <inheritdoc />
     public void BeginCut(long time)
     {
         _state.Time = time;
-        if (_state.Epoch != domain.Epoch) BeginEpoch();
+        if (IsEpochPending) BeginEpoch();
         if (time >= _state.ClosesAt) Close();
     }
 
@@ -155,12 +158,12 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
         Add(LeafKind.Seal, Seal.FieldsOf(_state.First, body), body);
         (_state.First, _state.SealedSize, _state.ClosesAt) = (position() + 1, Size, null);
         _state.Batches.Clear();
-        if (store?.NeedsBegin == true) store.Begin(Origin!, _state.SealedSize, _edge);
     }
 
     private void Append(string kind, IReadOnlyList<string> fields, ReadOnlySpan<byte> salted)
     {
         var leaf = new Leaf(kind, _state.Time, position(), fields, salted.IsEmpty ? null : Digest.Of(salted)).ToBytes();
+        if (store?.NeedsBegin == true) store.Begin(Origin!, _state.SealedSize, _edge);
         store?.Add(Size, leaf, salted);
         _edge.Add(leaf);
         _state.ClosesAt ??= _state.Time + BlockNanoseconds;

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Domain;
@@ -15,8 +14,6 @@ namespace Massif.Replicated.Ledgers;
 /// <param name="ledger">The log.</param>
 internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger)
 {
-    private static readonly JsonWriterOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
     private readonly HashSet<string> _individual = [.. domain.Channels.Where(channel => channel.Ledger).Select(channel => channel.Name)];
     private readonly BatchUnpacker _unpacker = new();
     private readonly ContentSplitter _splitter = new();
@@ -40,7 +37,8 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
     public void Add(Alarm alarm)
     {
         _json.ResetWrittenCount();
-        using (var json = new Utf8JsonWriter(_json, Readable)) AlarmJson.Write(json, alarm);
+        // The default escaping, because the relaxed one depends on the Unicode version of the runtime.
+        using (var json = new Utf8JsonWriter(_json)) AlarmJson.Write(json, alarm);
         ledger.Add(LeafKind.Alarm, [], _json.WrittenSpan);
     }
 
