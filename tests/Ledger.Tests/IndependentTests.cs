@@ -21,7 +21,7 @@ public sealed class IndependentTests : IDisposable
         var source = Path.Combine(AppContext.BaseDirectory, "Independent", "verify.go");
         Assert.Equal((0, ""), await RunAsync("go", "build", "-o", "verify", source));
         var ledger = new TestLedger();
-        for (var index = 0; index < 70_000; index++) ledger.Add(LeafKind.Audit, index % 256 is 0 or 111 or 255 ? [1] : null);
+        for (var index = 0; index < 70_000; index++) ledger.Add(LeafKind.Fault, index % 256 is 0 or 111 or 255 ? [1] : null);
         await _copy.FillAsync(ledger);
         var checkpoint = _domain.Sign(ledger.Tree.Head, "core1", "core2");
         Write("log/checkpoint", checkpoint);

@@ -68,8 +68,10 @@ public sealed class PolicyTests
     [InlineData("core1 core2 holder1 holder2 holder3", "the checkpoint has 0 of the 1 required cosignatures of Witnesses")]
     public void A_policy_can_also_require_a_majority_of_the_holders_and_all_witnesses(string signers, string? error)
     {
-        var holders = DomainPolicy.HoldersOf(Ours.Description);
-        var policy = Policy.Parse(DomainPolicy.TextOf(Ours.Description, TestDomain.Origin, holders, [Ours.CosignerKeyOf("outside")]));
+        var others = string.Concat("holder1 holder2 holder3 outside".Split(' ').Select(id => $"witness {id} {Ours.CosignerKeyOf(id)}\n"));
+        var groups = "group Holders 2 holder1 holder2 holder3\ngroup Witnesses 1 outside\ngroup All all Cores Holders Witnesses\n";
+        var policy = Policy.Parse(DomainPolicy.TextOf(Ours.Description, TestDomain.Origin)
+            .Replace("quorum Cores", $"{others}{groups}quorum All", StringComparison.Ordinal));
         Assert.Equal(error, policy.Check(Ours.Sign(Head, signers.Split(' '))));
     }
 

@@ -141,7 +141,7 @@ public sealed class ProofTests
     public async Task Only_a_seal_proves_batches()
     {
         var body = _ledger.Bodies[_seal].Data.ToArray();
-        var audit = _ledger.Add(LeafKind.Audit, body, Seal.FieldsOf(1, body));
+        var audit = _ledger.Add(LeafKind.Fault, body, Seal.FieldsOf(1, body));
         var checkpoint = Ours.Sign(_ledger.Tree.Head, "core1", "core2");
         Rejects("not under the seal", await _ledger.ProveEventAsync(audit, 0, Single, "events", 0, checkpoint));
     }

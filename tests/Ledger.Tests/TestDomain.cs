@@ -25,7 +25,6 @@ internal sealed class TestDomain
             Operators =
             [
                 new("admin", OperatorRole.Admin, PublicKeyOf("admin")),
-                .. Enumerable.Range(1, 3).Select(i => new DomainOperator($"holder{i}", OperatorRole.Holder, PublicKeyOf($"holder{i}"))),
             ],
         };
         Policy = DomainPolicy.OfCores(Description, Origin);

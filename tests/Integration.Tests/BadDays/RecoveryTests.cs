@@ -91,9 +91,12 @@ public sealed class RecoveryTests : IAsyncLifetime
     [Fact]
     public async Task What_only_one_core_has_is_left_out_if_the_operator_says_so_and_its_edge_reports_the_gap()
     {
+        var origin = await LedgerOriginAsync();
         await LoseAllButOneCopyAsync();
         await RecoveredAsync("--state", "core2");
         await GoesOnAsync("core2");
+        Assert.NotEqual(origin, await LedgerOriginAsync());
+        Assert.Contains(origin, (await CommandLineTests.Run(["ledger", "ls", "--domain", It.Home])).Output, StringComparison.Ordinal);
         Assert.Matches(@"edge1: \d+ batch(es)? left out, because core2.* did not have them", await HistoryAsync());
         var lost = await LostAsync();
         Assert.True(lost > 0);
@@ -211,6 +214,13 @@ public sealed class RecoveryTests : IAsyncLifetime
     }
 
     /// <summary>New events are delivered. The core is one that has all batches from before the restart.</summary>
+    private async Task<string> LedgerOriginAsync()
+    {
+        var (code, policy, error) = await CommandLineTests.Run(["ledger", "policy", "--domain", It.Home]);
+        Assert.True(code == 0, error);
+        return policy.Split("\nlog ")[1].Split('+')[0];
+    }
+
     private async Task GoesOnAsync(string core)
     {
         await It.ReadyAsync(It.Cores);

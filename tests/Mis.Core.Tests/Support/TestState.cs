@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Domain;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;
+using Massif.Replicated.Ledgers;
 using Massif.Telemetry;
 
 namespace Massif.Tests.Support;
@@ -10,7 +11,8 @@ namespace Massif.Tests.Support;
 /// <summary>The replicated applications without protocols or disk. Signatures are not verified. Times are seconds of agreed time.</summary>
 internal sealed class TestState
 {
-    public TestState(DomainDescription domain, RuleSet? rules = null) => State = new(domain, rules ?? RuleSet.Empty, Feed, Counters);
+    public TestState(DomainDescription domain, RuleSet? rules = null, ILedgerStore? ledger = null) =>
+        State = new(domain, rules ?? RuleSet.Empty, Feed, Counters, ledger);
 
     public ReplicatedState State { get; }
 

@@ -1,0 +1,144 @@
+using System.Text.Json;
+using Massif.Integration.Tests.Cli;
+
+namespace Massif.Integration.Tests.BadDays;
+
+/// <summary>The ledger of a running domain, used through the command line.</summary>
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+public sealed class LedgerTests : IAsyncLifetime
+{
+    private const int Payments = 600; // More than two full entry bundles.
+
+    private LiveDomain It { get; } = new();
+
+    public async Task InitializeAsync()
+    {
+        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
+        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
+    }
+
+    public async Task DisposeAsync() => await It.DisposeAsync();
+
+    [Fact]
+    public async Task An_alarm_and_its_event_verify_offline_and_an_erasure_leaves_other_proofs_valid()
+    {
+        await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
+        var alarm = (await EntriesAsync("alarm", 1))[0];
+        var (id, body) = (IdOf(alarm), JsonSerializer.Deserialize<JsonElement>(alarm.GetProperty("body").GetString()!));
+        var eventId = body.GetProperty("events")[0].GetString()!;
+        await RunAsync("ledger", "policy", "--out", It.At("policy"));
+        Assert.Contains("ssh-bruteforce", await ProveAsync(id[..8]), StringComparison.Ordinal);
+        Assert.Contains("Failed password for root from 203.0.113.9", await ProveAsync(eventId), StringComparison.Ordinal);
+
+        var proof = await File.ReadAllBytesAsync(It.At("proof"));
+        proof[proof.Length / 3] ^= 1;
+        await File.WriteAllBytesAsync(It.At("changed"), proof);
+        var (code, output, error) = await VerifyAsync("changed");
+        Assert.Equal((1, ""), (code, output));
+        Assert.StartsWith("NOT VERIFIED: ", error, StringComparison.Ordinal);
+
+        await Wait.UntilAsync( // The alarm's last revision counts all six logins.
+            async () => (await EntriesAsync("alarm", 1))[^1].GetProperty("body").GetString()!
+                .Contains("\"count\":6", StringComparison.Ordinal),
+            () => "the last revision is missing");
+        await RunAsync("ledger", "erase", id, "--yes");
+        Assert.All(await EntriesAsync("alarm", 1), entry => Assert.Equal("erased", entry.GetProperty("missing").GetString()));
+        Assert.Equal(1, (await TryAsync("ledger", "prove", id)).Code);
+        Assert.Equal(0, (await VerifyAsync("proof")).Code);
+        Assert.Contains(eventId, await ProveAsync(eventId), StringComparison.Ordinal);
+        Assert.Contains("cannot be erased", (await TryAsync("ledger", "erase", "--entry", "0", "--yes")).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_damaged_core_and_a_replaced_one_restore_their_copies_and_serve_proofs_without_the_others()
+    {
+        await AddLedgerChannelAsync();
+        var first = IdOf((await EntriesAsync("event", Payments))[0]);
+
+        await It.StopHereAsync("core1");
+        var tile = Path.Combine(It.DataOf("core1"), "ledger", "log", "tile", "entries", "000");
+        var good = await File.ReadAllBytesAsync(tile);
+        await File.WriteAllBytesAsync(tile, [.. good[..^2], (byte)(good[^2] ^ 1), good[^1]]);
+        await It.StartHereAsync("core1");
+        await It.ReadyAsync("core1");
+        await It.StopHereAsync("core2");
+        await RunAsync("domain", "replace", "core2", "--yes");
+        It.ReadDescription();
+        await It.StartHereAsync("core2");
+        await It.InEpochAsync();
+        await Wait.UntilAsync(async () => (await TryAsync("ledger", "status")).Code == 0, () => "a copy is incomplete");
+        Assert.Equal(good, await File.ReadAllBytesAsync(tile));
+        Assert.Equal(good, await File.ReadAllBytesAsync(tile.Replace("core1", "core2", StringComparison.Ordinal)));
+
+        await It.StopHereAsync("core3");
+        await RunAsync("ledger", "policy", "--out", It.At("policy"));
+        Assert.Contains("payment", await ProveAsync(first), StringComparison.Ordinal);
+        Assert.Equal(1, (await TryAsync("ledger", "status")).Code);
+    }
+
+    [Fact]
+    public async Task A_restricted_operator_proves_only_its_channels_and_an_erased_event_is_not_proved_through_its_seal()
+    {
+        await AddLedgerChannelAsync();
+        var ids = (await EntriesAsync("event", Payments)).ConvertAll(IdOf);
+        foreach (var channel in new[] { "payments", "events" })
+            await RunAsync("domain", "add", "operator", $"reads-{channel}", "--role", "analyst", "--channel", channel, "--yes");
+        It.ReadDescription();
+        await It.InEpochAsync();
+        foreach (var (channel, mayRead) in new[] { ("payments", true), ("events", false) })
+        {
+            var home = Path.Combine(It.Home, "clients", $"reads-{channel}");
+            Assert.Equal(mayRead ? 0 : 1, (await CommandLineTests.Run(["ledger", "prove", ids[0], "--domain", home])).Code);
+            var (code, listed, _) = await CommandLineTests.Run(["ledger", "ls", "--json", "--domain", home]);
+            Assert.Equal((0, mayRead), (code, listed.Contains(ids[0], StringComparison.Ordinal)));
+        }
+
+        await RunAsync("ledger", "erase", ids[0], "--yes");
+        Assert.Contains("has been erased", (await TryAsync("ledger", "prove", ids[0])).Error, StringComparison.Ordinal);
+        Assert.Equal((0, ""), await TryAsync("ledger", "prove", ids[1]) is var other ? (other.Code, other.Error) : default);
+    }
+
+    private static string IdOf(JsonElement entry) => entry.GetProperty("id").GetString()!;
+
+    private async Task AddLedgerChannelAsync()
+    {
+        await RunAsync("domain", "add", "channel", "payments", "--ledger", "--yes");
+        It.ReadDescription();
+        await It.InEpochAsync();
+        await It.StopHereAsync("edge1");
+        await File.AppendAllTextAsync(It.NodeFile("edge1"), "  pipeline: [{channel: payments, if: message contains payment}]\n");
+        await It.StartHereAsync("edge1");
+        await It.ReadyAsync("edge1");
+        await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.Numbered("payment", Payments));
+    }
+
+    private async Task<List<JsonElement>> EntriesAsync(string kind, int count)
+    {
+        string[] lines = [];
+        await Wait.UntilAsync(
+            async () => (lines = (await TryAsync("ledger", "ls", "--kind", kind, "--json")).Output.Split('\n')[..^1]).Length >= count,
+            () => $"the ledger has {lines.Length} entries of the kind {kind}");
+        return [.. lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line))];
+    }
+
+    private async Task<string> ProveAsync(string id)
+    {
+        await RunAsync("ledger", "prove", id, "--out", It.At("proof"));
+        var (code, output, error) = await VerifyAsync("proof");
+        Assert.True(code == 0, error);
+        return output;
+    }
+
+    private Task<(int Code, string Output, string Error)> VerifyAsync(string file) =>
+        CommandLineTests.Run(["verify", It.At(file), "--policy", It.At("policy")]);
+
+    private Task<(int Code, string Output, string Error)> TryAsync(params string[] arguments) =>
+        CommandLineTests.Run([.. arguments, "--domain", It.Home]);
+
+    private async Task RunAsync(params string[] arguments)
+    {
+        var (code, output, error) = await TryAsync(arguments);
+        Assert.True(code == 0, output + error);
+    }
+}
