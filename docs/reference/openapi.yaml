@@ -346,6 +346,181 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/ledger:
+    get:
+      operationId: getLedger
+      summary: Get the status of this core's copy of the ledger
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LedgerReport'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/checkpoint:
+    get:
+      operationId: getCheckpoint
+      summary: Get a checkpoint of the ledger
+      description: A signed note (c2sp.org/tlog-checkpoint) with this core's log signature and cosignature. Do not trust it
+        until f + 1 cores have cosigned the same size and root.
+      parameters:
+      - name: size
+        in: query
+        required: false
+        description: A tree size whose last leaf is a seal. The default is the newest.
+        schema:
+          type: integer
+          minimum: 0
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            text/plain; charset=utf-8: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/tile/{path}:
+    get:
+      operationId: getTile
+      summary: Get a tile or an entry bundle of the ledger
+      description: The paths and contents are those of c2sp.org/tlog-tiles. Leaves contain no personal data. A tile is immutable
+        only within one origin.
+      parameters:
+      - name: path
+        in: path
+        required: true
+        description: The level and index, such as `0/x001/234` or `entries/000.p/17`.
+        schema:
+          type: string
+          maxLength: 64
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/bodies:
+    get:
+      operationId: getLedgerBodies
+      summary: Get the bodies of ledger entries
+      description: Each body consists of the index of its leaf (8 bytes), the length of the rest (4 bytes), both little-endian,
+        a salt of 16 bytes, and the data. The response ends with the entry bundle, or at about 2 MiB. A reader who is restricted
+        to channels gets only the events of those channels.
+      parameters:
+      - name: first
+        in: query
+        required: false
+        description: The index of the first leaf.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - name: what
+        in: query
+        required: false
+        description: The bodies of the seals, or those of all other leaves.
+        schema:
+          type: string
+          enum: [entries, seals]
+          default: entries
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/proof:
+    get:
+      operationId: getProof
+      summary: Get the proof of an alarm or an event
+      description: A proof (c2sp.org/tlog-proof) whose checkpoint has only this core's signatures. Append those of other cores.
+      parameters:
+      - name: id
+        in: query
+        required: true
+        description: The full ID of an alarm or an event.
+        schema:
+          type: string
+          maxLength: 160
+      - name: size
+        in: query
+        required: false
+        description: The size of the checkpoint. The default is the newest.
+        schema:
+          type: integer
+          minimum: 0
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            text/plain; charset=utf-8: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/entries:
+    get:
+      operationId: findLedgerEntries
+      summary: Find the ledger entries of an alarm or an event
+      parameters:
+      - name: id
+        in: query
+        required: true
+        description: The full ID of an alarm or an event.
+        schema:
+          type: string
+          maxLength: 160
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LedgerEntries'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/status:
     get:
       operationId: getStatus
@@ -1690,6 +1865,39 @@ components:
         count:
           type: integer
           description: Number of events.
+    LedgerEntries:
+      type: object
+      description: The entries of an alarm or an event.
+      required: [indexes]
+      properties:
+        indexes:
+          type: array
+          items:
+            type: integer
+          description: Their indexes, newest first.
+    LedgerReport:
+      type: object
+      description: The status of one core's copy of the ledger.
+      required: [size, covering_size, corrupt_files, restored_files]
+      properties:
+        origin:
+          type: string
+          description: The identity of the log; absent while the ledger is empty.
+        size:
+          type: integer
+          description: The size of the newest checkpoint that the core can sign.
+        covering_size:
+          type: integer
+          description: The smallest size of a checkpoint that covers everything that the core has ordered.
+        corrupt_files:
+          type: integer
+          description: Corrupt files that the core has found since it started or the epoch began.
+        restored_files:
+          type: integer
+          description: Files that it has completed or replaced in that time.
+        incomplete_files:
+          type: integer
+          description: Files that its last check could not restore; absent until the first check has ended.
     ListedAlarm:
       type: object
       description: A revision of an alarm in the list.
