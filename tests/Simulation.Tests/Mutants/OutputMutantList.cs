@@ -54,7 +54,7 @@ public static class OutputMutantList
             Replace: "            if (Has(below)) break;\n",
             Replicas: 4, KilledBy: "NoGap", From: 110, Scenario: Scenario),
         new("An output begins before the cut of its definition", "src/Replicated/Feeds/AgreedFeed.cs",
-            Find: "? Head + (ulong)_cut.Count : 0",
+            Find: "? Position : 0",
             Replace: "? Head : 0",
             Replicas: 4, KilledBy: "BeginsWhereDecided", Scenario: Scenario),
         new("The number of a removed output is used again", "src/Replicated/Feeds/AgreedFeed.cs",
