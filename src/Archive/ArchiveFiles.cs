@@ -31,7 +31,7 @@ internal sealed class ArchiveFiles : IDisposable
         if (_fresh.Count > 0) _fresh[^1].CutIncomplete();
         CutCataloged(packed.Concat(_fresh));
         var unpacked = _fresh.Find(file => file.Blocks.Count > 0)?.First;
-        foreach (var files in packed.GroupBy(file => file.Channel)) Repair(files.Last(), unpacked);
+        foreach (var files in packed.GroupBy(file => file.Channel)) Repair(files.MaxBy(file => file.First)!, unpacked);
         _packed = [.. packed.Concat<ArchiveFile>(Catalog.Files.Values).OrderBy(file => file.First)];
         Remove([.. All.Where(file => file.Blocks.Count == 0)]);
         Open = _fresh.LastOrDefault();
@@ -55,6 +55,9 @@ internal sealed class ArchiveFiles : IDisposable
     /// <summary>Gets the number of fresh files that take no more blocks.</summary>
     public int Closed => _fresh.Count - (Open is null ? 0 : 1);
 
+    /// <summary>Gets whether compaction cannot continue until a block has been replaced.</summary>
+    public bool IsWaitingForRepair => _options.FeatureLevel > 1 && _fresh is [{ IsDamaged: true }, ..];
+
     /// <summary>Gets the files that were removed from members or moved to them, and that running searches may still read.</summary>
     public Queue<ArchiveFile> Retired { get; } = [];
 
@@ -68,10 +71,12 @@ internal sealed class ArchiveFiles : IDisposable
         Open.Append(block);
     }
 
-    /// <summary>Packs the oldest fresh file on the core.</summary>
+    /// <summary>Packs the oldest fresh file on the core. From feature level 2, a damaged one is marked, and waits for its repair.</summary>
     public void Pack()
     {
         var fresh = _fresh[0];
+        foreach (var block in fresh.Blocks.Where(block => _options.FeatureLevel > 1 && !block.IsWhole())) fresh.MarkDamaged(block.Offset);
+        if (IsWaitingForRepair) return;
         AppendPacked(fresh, Compaction.Pack(fresh, _splitter, _packer));
         Remove([fresh]);
     }
@@ -91,6 +96,41 @@ internal sealed class ArchiveFiles : IDisposable
     {
         AppendPacked(file, blocks.Blocks.Select(block => (file.Channel, blocks.BytesOf(block).ToArray())));
         Remove([file]);
+    }
+
+    /// <summary>Adds a packed file at positions that no other file of its channel covers.</summary>
+    public void Insert(string channel, IReadOnlyList<byte[]> blocks)
+    {
+        var name = BlockFile.PatchName(BlockHead.Read(blocks[0])!.First, BlockHead.Read(blocks[^1])!.Last, channel);
+        Insert(BlockFile.Write(Path.Combine(_options.Directory, name), blocks));
+    }
+
+    /// <summary>Replaces one block of a local file. Running searches keep reading the old file.</summary>
+    public void Rewrite(BlockFile file, ArchiveBlock damaged, IReadOnlyList<byte[]> replacement)
+    {
+        var others = file.DamagedBlocks.Where(block => block != damaged).Select(block => block.Head).ToHashSet();
+        var copy = BlockFile.Write(file.Path, file.Blocks.SelectMany(block => block == damaged ? replacement : [Salvage(block)]));
+        foreach (var block in copy.Blocks.Where(block => others.Contains(block.Head))) copy.MarkDamaged(block.Offset);
+        if (file.IsPacked) _packed[_packed.IndexOf(file)] = copy;
+        else _fresh[_fresh.IndexOf(file)] = copy;
+        if (Open == file) Open = copy;
+        file.IsRemoved = true;
+
+        byte[] Salvage(ArchiveBlock block)
+        {
+            var bytes = new byte[block.Head.TotalLength];
+            try
+            {
+                file.Read(block.Offset, bytes);
+            }
+            catch (IOException)
+            {
+                others.Add(block.Head);
+            }
+
+            block.Head.Write(bytes);
+            return bytes;
+        }
     }
 
     /// <summary>Removes files. A search may still read a local one, so it stays open until nobody refers to it.</summary>
@@ -117,19 +157,13 @@ internal sealed class ArchiveFiles : IDisposable
     }
 
     /// <summary>Returns the first position from which the shared channels have no gap before another position.</summary>
-    public ulong FirstOfShared(ulong next)
+    public static ulong FirstOfShared(IEnumerable<ArchiveFile> files, ulong next)
     {
-        var first = next;
-        for (var i = _packed.Count + _fresh.Count - 1; i >= 0; i--)
-        {
-            var file = i < _packed.Count ? _packed[i] : _fresh[i - _packed.Count];
-            if (file.Channel != ChannelSplitter.Others || file.Length == 0) continue;
-            if (file.Last + 1 != first) break;
-            first = file.CompleteFrom;
-            if (first != file.First) break;
-        }
-
-        return first;
+        var firsts = new Dictionary<ulong, ulong>(); // A file that fills a gap can lie between the runs of another.
+        foreach (var (first, last) in files.Where(file => file.Channel == ChannelSplitter.Others).SelectMany(file => file.Runs))
+            firsts[last] = first;
+        while (firsts.Remove(next - 1, out var first)) next = first;
+        return next;
     }
 
     public void Dispose()
@@ -166,7 +200,8 @@ internal sealed class ArchiveFiles : IDisposable
 
     private BlockFile? Preceding(ArchiveFile source, string channel) =>
         _packed.FindLast(file => file.Channel == channel && file.First < source.First) is BlockFile { IsSealed: false } last
-        && last.Length < _options.PackedFileBytes && !_retention.IsLongPacked(last, source.Blocks[0].Head.Ordered) ? last : null;
+        && last.Last < source.First && last.Length < _options.PackedFileBytes
+        && !_retention.IsLongPacked(last, source.Blocks[0].Head.Ordered) ? last : null;
 
     private BlockFile CreatePacked(ulong first, string channel, byte[] block)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.Globalization;
 
@@ -7,13 +8,25 @@ namespace Massif.Archive;
 /// Knows from which position on the archive has everything of the channels that are kept apart. It is in a file, because the files of
 /// events do not show what was deleted before them.
 /// </summary>
-/// <remarks>The file has a line for each channel: its name, <see cref="Start.First"/>, <see cref="Start.Apart"/>.</remarks>
+/// <remarks>
+/// The file has a line for each channel: its name, <see cref="Start.First"/>, <see cref="Start.Apart"/>. From feature level 2, a line that
+/// begins with <c>+</c> has the first and last position of an earlier run at which the channel is complete, so that only gaps are fetched.
+/// </remarks>
 internal sealed class ChannelStarts
 {
     private const string FileName = "channels";
+    private const int RunsMax = 256; // Per channel. Positions of a run that is forgotten are compared with other archives again.
 
     private readonly string _path;
     private readonly SortedDictionary<string, Start> _starts = new(StringComparer.Ordinal);
+
+    /// <summary>Reads the file.</summary>
+    /// <exception cref="IOException">The file cannot be read, or is damaged.</exception>
+    public ChannelStarts(string directory)
+    {
+        _path = Path.Combine(directory, FileName);
+        foreach (var line in File.Exists(_path) ? File.ReadAllLines(_path) : []) Read(line);
+    }
 
     /// <summary>Reads the file, and compares it with the settings.</summary>
     /// <param name="directory">The directory of the archive.</param>
@@ -22,9 +35,8 @@ internal sealed class ChannelStarts
     /// <param name="next">The next position whose events will be kept apart.</param>
     /// <exception cref="IOException">The file cannot be read, or is damaged.</exception>
     public ChannelStarts(string directory, IReadOnlyCollection<string> channels, ulong first, ulong next)
+        : this(directory)
     {
-        _path = Path.Combine(directory, FileName);
-        foreach (var line in File.Exists(_path) ? File.ReadAllLines(_path) : []) Read(line);
         foreach (var (name, start) in _starts.ToList())
         {
             if (channels.Contains(name)) continue;
@@ -52,6 +64,25 @@ internal sealed class ChannelStarts
         return firsts.Count > 0 ? firsts : ReadOnlyDictionary<string, ulong>.Empty;
     }
 
+    /// <summary>Returns the first position from which the archive has all events of a channel that it lists.</summary>
+    public ulong FirstOf(string channel) => _starts[channel].First;
+
+    /// <summary>Returns the position from which no events of a channel that it lists are in the shared files.</summary>
+    public ulong ApartFrom(string channel) => _starts[channel].Apart;
+
+    /// <summary>Returns the runs of positions at which each channel is complete, given the last position of the archive.</summary>
+    public IReadOnlyDictionary<string, List<(ulong First, ulong Last)>> Runs(ulong last) =>
+        _starts.ToDictionary(one => one.Key, one => one.Value.Earlier.Add((one.Value.First, last)).ToList());
+
+    /// <summary>Notes that some positions of a channel are missing.</summary>
+    public void Miss(string channel, ulong first, ulong last) => Change(name => name == channel, start => start.Missing(first, last));
+
+    /// <summary>Notes that a channel is complete at some positions.</summary>
+    public void Complete(string channel, ulong first, ulong last) => Change(name => name == channel, start => start.With(first, last));
+
+    /// <summary>Notes that some positions of all channels are missing, and that earlier ones stay.</summary>
+    public void Miss(ulong first, ulong last) => Change(_ => true, start => start.Missing(first, last));
+
     /// <summary>Notes that the events of a channel up to a position are deleted. To be called before that happens.</summary>
     public void Delete(string channel, ulong last)
     {
@@ -67,7 +98,10 @@ internal sealed class ChannelStarts
 
     /// <summary>Notes that events from a position on are removed, and others will come.</summary>
     public void Rewind(ulong next) => Change(_ => true, start => new(
-        Math.Min(start.First, next), start.Apart == ulong.MaxValue ? start.Apart : Math.Min(start.Apart, next)));
+        Math.Min(start.First, next), start.Apart == ulong.MaxValue ? start.Apart : Math.Min(start.Apart, next))
+    {
+        Earlier = start.Earlier.RemoveAll(run => run.Last >= next),
+    });
 
     private void Change(Func<string, bool> isMeant, Func<Start, Start> change)
     {
@@ -88,28 +122,48 @@ internal sealed class ChannelStarts
             || !ulong.TryParse(words[1], NumberStyles.None, CultureInfo.InvariantCulture, out var first)
             || !ulong.TryParse(words[2], NumberStyles.None, CultureInfo.InvariantCulture, out var apart))
             throw new IOException($"{_path} is damaged.");
-        _starts[words[0]] = new(first, apart);
+        if (words[0] is not ['+', .. var name]) _starts[words[0]] = new(first, apart);
+        else if (_starts.TryGetValue(name, out var start)) _starts[name] = start with { Earlier = start.Earlier.Add((first, apart)) };
     }
 
-    private void Save()
-    {
-        var next = _path + ".next";
-        using (var file = new StreamWriter(next))
-        {
-            foreach (var (name, (first, apart)) in _starts)
-                file.Write(string.Create(CultureInfo.InvariantCulture, $"{name} {first} {apart}\n"));
-            file.Flush();
-            ((FileStream)file.BaseStream).Flush(flushToDisk: true);
-        }
-
-        File.Move(next, _path, overwrite: true);
-    }
+    private void Save() => AtomicFile.Write(_path, string.Concat(_starts.SelectMany(one => one.Value.Earlier
+        .Select(run => string.Create(CultureInfo.InvariantCulture, $"+{one.Key} {run.First} {run.Last}\n"))
+        .Prepend(string.Create(CultureInfo.InvariantCulture, $"{one.Key} {one.Value.First} {one.Value.Apart}\n")))));
 
     /// <summary>Where a channel begins.</summary>
     /// <param name="First">The first position from which the archive has all its events.</param>
     /// <param name="Apart">The position from which its events are in files of its own; the greatest number if they are not now.</param>
     private readonly record struct Start(ulong First, ulong Apart)
     {
-        public Start Without(ulong last) => this with { First = Math.Max(First, last + 1) };
+        /// <summary>Gets the runs before <see cref="First"/> at which the channel is complete, oldest first.</summary>
+        public ImmutableList<(ulong First, ulong Last)> Earlier { get; init; } = [];
+
+        public Start Without(ulong last) => Missing(0, last);
+
+        public Start Missing(ulong first, ulong last)
+        {
+            if (last < First && !Earlier.Exists(run => run.First <= last && run.Last >= first)) return this;
+            return Of(Earlier.Add((First, ulong.MaxValue))
+                .SelectMany(run => new[]
+                {
+                    run with { Last = Math.Min(run.Last, Math.Max(first, 1) - 1) },
+                    run with { First = Math.Max(run.First, last + 1) },
+                })
+                .Where(run => run.First <= run.Last && run.Last > 0));
+        }
+
+        public Start With(ulong first, ulong last) => Of(Earlier.Add((First, ulong.MaxValue)).Add((first, last)));
+
+        private Start Of(IEnumerable<(ulong First, ulong Last)> runs)
+        {
+            var merged = new List<(ulong First, ulong Last)>();
+            foreach (var run in runs.Order())
+            {
+                if (merged is not [.., var before] || Math.Max(run.First, 1) - 1 > before.Last) merged.Add(run);
+                else merged[^1] = (before.First, Math.Max(before.Last, run.Last));
+            }
+
+            return this with { First = merged[^1].First, Earlier = [.. merged.SkipLast(1).TakeLast(RunsMax)] };
+        }
     }
 }

@@ -10,7 +10,8 @@ using Massif.Events;
 namespace Massif.Archive;
 
 /// <summary>
-/// The batches that a replica keeps for search, in blocks in the order of the feed. One thread writes; any thread may search meanwhile.
+/// The batches that a replica keeps for search, in blocks in the order of the feed. One thread adds, another may repair and tidy,
+/// and any thread may search meanwhile.
 /// </summary>
 /// <remarks>
 /// New batches are stored as they were agreed on, which costs hardly more than the write. Later, <see cref="Tidy"/> packs whole files and
@@ -34,7 +35,9 @@ public sealed class EventArchive : IDisposable
     private readonly ChannelStarts _starts;
     private readonly RunningSearches _searches = new();
     private readonly Offloader? _offloader;
-    private volatile State _state = new([], [], new(1, 0, 0, 0), 0);
+    private readonly Lock _gate = new();
+    private volatile ArchiveView _view;
+    private volatile int _closed;
     private ulong _from; // The first position that the next block covers.
 
     /// <summary>Opens an archive, or makes a new one.</summary>
@@ -49,31 +52,46 @@ public sealed class EventArchive : IDisposable
         _files = new(options, _retention);
         _from = Next = _files.All.Select(file => file.Last).DefaultIfEmpty().Max() + 1;
         var unpacked = _files.Fresh is [var oldest, ..] ? oldest.First : Next;
-        _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], _files.FirstOfShared(_from), unpacked);
+        var first = ArchiveFiles.FirstOfShared(_files.All, _from);
+        _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
         if (options is { Members: { } members, FeatureLevel: > 1 }) _offloader = new(options, members, _files, _searches);
-        Publish();
+        Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish));
+        _view = Publish();
     }
+
+    /// <inheritdoc cref="ArchiveOptions.FeatureLevel"/>
+    public int FeatureLevel => _options.FeatureLevel;
 
     /// <summary>Gets the next position of the feed that it needs.</summary>
     public ulong Next { get; private set; }
 
     /// <summary>Gets what it has. For any thread.</summary>
-    public ArchiveRange Range => _state.Range;
+    public ArchiveRange Range => _view.Range;
+
+    /// <summary>Gets its current contents. For any thread.</summary>
+    public ArchiveView View => _view;
+
+    /// <summary>Gets what fills its gaps and replaces damaged blocks. It must not be used at feature level 1.</summary>
+    public ArchiveRepair Repair { get; }
 
     /// <summary>Gets the number of full files that are not compacted yet, or wait to move to or from a member. For any thread.</summary>
-    public int Backlog => _state.Closed + (_offloader?.WaitingMoves ?? 0);
+    public int Backlog => _closed + (_offloader?.WaitingMoves ?? 0);
 
     /// <summary>Gets its blocks in the order of the feed. For any thread.</summary>
-    internal ImmutableArray<ArchiveBlock> Blocks => _state.Blocks;
+    internal ImmutableArray<ArchiveBlock> Blocks => _view.Blocks;
 
     /// <summary>Gets whether <see cref="Tidy"/> has something to pack.</summary>
-    public bool HasFullFile => _files.Closed > 0 && _offloader?.Takes(_files.Fresh[0]) is not true;
+    public bool HasFullFile =>
+        Locked(() => _files is { Closed: > 0, IsWaitingForRepair: false } && _offloader?.Takes(_files.Fresh[0]) is not true);
 
     /// <summary>Gets whether nothing should be added until files have moved from the core's full disk to members.</summary>
     public bool IsOutOfSpace => _retention.IsOutOfSpace;
 
     /// <summary>Gets whether <see cref="Exchange"/> expects a reply from a member.</summary>
-    public bool IsExchanging => _offloader?.IsBusy is true;
+    public bool IsExchanging => Locked(() => _offloader?.IsBusy is true);
+
+    /// <summary>Gets whether a patch could fill the core's disk, which pauses an archive that has files on members.</summary>
+    public bool IsShortOfSpace => Locked(() => Range.MemberBytes > 0 && _offloader is { IsShortOfSpace: true });
 
     /// <summary>
     /// Returns the bytes of the archive that depend on a member. For a leaving one, 0 means that it can be removed. For any thread.
@@ -92,6 +110,7 @@ public sealed class EventArchive : IDisposable
     {
         // At level 1 only a faulty edge sends columns. Without a length, the batch stays unreadable for every version and level.
         var isReadable = !PackedBatch.ReadableAt(_options.FeatureLevel, batch.Batch.Bytes, batch.Batch.UnpackedLength).IsEmpty;
+        using var scope = _gate.EnterScope();
         _block.Add(isReadable ? batch : batch with { Batch = batch.Batch with { UnpackedLength = 0 } });
         if (_block.IsFull || IsUnitFull) WriteBlock(batch.Position);
     }
@@ -101,8 +120,10 @@ public sealed class EventArchive : IDisposable
     public void SkipTo(ulong position)
     {
         if (!_block.IsEmpty) throw new InvalidOperationException("Added batches must be committed first.");
+        using var scope = _gate.EnterScope();
+        if (_options.FeatureLevel > 1) _starts.Miss(Next, position - 1);
+        else _starts.SkipTo(position);
         _from = Next = position;
-        _starts.SkipTo(position);
         Publish();
     }
 
@@ -111,6 +132,7 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="IOException">The disk does not take it.</exception>
     public void Commit(ulong next)
     {
+        using var scope = _gate.EnterScope();
         Next = next;
         if (!_block.IsEmpty) WriteBlock(next - 1);
         Publish();
@@ -123,7 +145,8 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="IOException">The disk cannot be read or written.</exception>
     public void Tidy(DateTimeOffset now, long limitBytes, long localLimitBytes = long.MaxValue)
     {
-        var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
+        using var scope = _gate.EnterScope();
+        var time = Retention.TimeOf(now);
         if (_files.Open is { } open && _retention.IsLongFresh(open, time)) _files.Close();
         while (HasFullFile)
         {
@@ -143,10 +166,11 @@ public sealed class EventArchive : IDisposable
     public bool Exchange(DateTimeOffset now)
     {
         if (_offloader is null) return false;
+        using var scope = _gate.EnterScope();
         var hasMoved = _offloader.Record(now);
         if (hasMoved) Publish();
         _offloader.Start(now);
-        if (_state.Closed != _files.Closed) Publish();
+        if (_closed != _files.Closed) Publish();
         return hasMoved;
     }
 
@@ -157,7 +181,7 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="IOException">The disk cannot be read or written, or the member with that position is unavailable.</exception>
     public long Rewind(uint epoch, ulong position)
     {
-        var (path, known, before) = (Path.Combine(_options.Directory, RestartFile), "0", _state.Range.Events);
+        var (path, known, before) = (Path.Combine(_options.Directory, RestartFile), "0", Range.Events);
         if (File.Exists(path)) known = File.ReadAllText(path);
         _ = uint.TryParse(known, CultureInfo.InvariantCulture, out var knownEpoch); // A crash can leave the file empty.
         if (epoch <= knownEpoch) return 0; // A replica whose state is older than its archive knows only earlier restarts.
@@ -167,7 +191,7 @@ public sealed class EventArchive : IDisposable
         (_from, Next) = (Math.Min(_from, position + 1), Math.Min(Next, position + 1));
         Publish();
         File.WriteAllText(path, epoch.ToString(CultureInfo.InvariantCulture)); // Last: a crash before it only repeats the rest.
-        return before - _state.Range.Events;
+        return before - Range.Events;
     }
 
     /// <summary>Answers a question as a JSON object.</summary>
@@ -189,7 +213,7 @@ public sealed class EventArchive : IDisposable
         var search = _searches.Begin();
         try
         {
-            var state = _state;
+            var state = _view;
             if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
             var blocks = state.Blocks;
             if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, _options.FeatureLevel, isFull, cancel);
@@ -246,20 +270,14 @@ public sealed class EventArchive : IDisposable
     }
 
     // This runs at every commit, so its cost depends on the number of files and not on that of blocks.
-    private void Publish()
+    private ArchiveView Publish()
     {
-        var (first, events, bytes) = (_files.FirstOfShared(_from), 0L, 0L);
-        foreach (var file in _files.All) (events, bytes) = (events + file.Events, bytes + file.Length);
-        _state = new(
-            [.. _files.Packed.Select(file => file.Blocks)],
-            [.. _files.Fresh.Select(file => file.Blocks)],
-            new(first, Next - 1, events, bytes) { Channels = _starts.Firsts(first), MemberBytes = _files.Catalog.Bytes.Values.Sum() },
-            _files.Closed);
+        _closed = _files.Closed;
+        return _view = new(_files.Packed, _files.Fresh, _starts, (_from, Next)) { SingleCoreUntil = Repair.SingleCoreUntil };
     }
 
-    private sealed record State(ImmutableList<ArchiveBlock>[] Packed, ImmutableList<ArchiveBlock>[] Fresh, ArchiveRange Range, int Closed)
+    private bool Locked(Func<bool> read)
     {
-        public ImmutableArray<ArchiveBlock> Blocks =>
-            [.. Packed.SelectMany(blocks => blocks).OrderBy(block => block.Head.First), .. Fresh.SelectMany(blocks => blocks)];
+        lock (_gate) return read();
     }
 }

@@ -52,6 +52,10 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     /// <summary>Gets or sets how many more bytes the core's own disk may take.</summary>
     public long LocalRoom { get; set; }
 
+    /// <summary>Gets whether the core's disk is nearly full while a listed member holds files.</summary>
+    public bool IsShortOfSpace =>
+        LocalRoom < Retention.MarginOf(options) && members.Listed.Any(member => files.Catalog.Bytes.ContainsKey(member.Id));
+
     /// <summary>Returns whether a member is going to pack the oldest closed file.</summary>
     public bool Takes(BlockFile fresh) => files.Closed <= ClosedMax && (IsMoving(_handOvers, fresh) || CanHandOver(fresh));
 

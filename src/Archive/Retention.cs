@@ -9,6 +9,8 @@ internal sealed class Retention(ArchiveOptions options)
     private const long NanosecondsPerDay = 86_400_000_000_000;
     private const int FilesPerAge = 10; // Files are deleted whole. So events may stay a tenth longer than the settings say.
 
+    private readonly Dictionary<string, ulong> _deleted = [];
+    private ulong _deletedOfAll;
     private long? _heldWhenFull; // The bytes on members when the core's disk became nearly full.
 
     /// <summary>Gets whether the core's disk is over its limit, and only giving up the files on members could change that.</summary>
@@ -16,6 +18,15 @@ internal sealed class Retention(ArchiveOptions options)
 
     /// <summary>Returns the space on the core that the files need while they wait for members.</summary>
     public static long MarginOf(ArchiveOptions options) => 4 * options.PackedFileBytes;
+
+    /// <summary>Returns a time in nanoseconds since 1970 UTC.</summary>
+    public static long TimeOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
+
+    /// <summary>Returns the longest time that a packed file of a channel should span, in nanoseconds.</summary>
+    public long FileTimeOf(string channel) => DaysOf(channel) * NanosecondsPerDay / FilesPerAge;
+
+    /// <summary>Returns the last position of a channel that it has deleted since the start. Earlier ones are not fetched again.</summary>
+    public ulong DeletedUpTo(string channel) => Math.Max(_deletedOfAll, _deleted.GetValueOrDefault(channel));
 
     /// <summary>Returns whether a file of new blocks spans so long a time that later events belong in another one.</summary>
     public bool IsLongFresh(ArchiveFile file, long time) =>
@@ -65,6 +76,12 @@ internal sealed class Retention(ArchiveOptions options)
             expired.Add(file);
             if (file is MemberFile) held -= file.Length;
             else local -= file.Length;
+        }
+
+        foreach (var file in expired)
+        {
+            if (file is BlockFile { IsPacked: false }) _deletedOfAll = file.Last;
+            else _deleted[file.Channel] = Math.Max(file.Last, DeletedUpTo(file.Channel));
         }
 
         return expired;

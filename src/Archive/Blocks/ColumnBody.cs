@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using Massif.Events;
 using Massif.Events.Columns;
 
 namespace Massif.Archive.Blocks;
@@ -54,12 +55,16 @@ internal sealed class ColumnBody
     }
 
     /// <summary>Returns all batches with their bytes.</summary>
-    public List<PlacedBatch> Restore()
+    /// <param name="keepsColumns">Whether a batch that is a chunk of its own stays in that encoding.</param>
+    public List<PlacedBatch> Restore(bool keepsColumns = false)
     {
         var reader = new ColumnReader();
         return Batches.ConvertAll(one =>
         {
             if (one.Chunk is null) return one.Placed;
+            var (encoded, length, _) = one.Chunk;
+            if (keepsColumns && length == one.Placed.Batch.UnpackedLength && PackedBatch.IsColumnar(encoded.Span, length))
+                return one.Placed with { Batch = new(encoded, length), LacksBytes = false };
             if (one.Number == 0)
             {
                 one.Chunk.Open(reader);

@@ -29,7 +29,7 @@ public readonly record struct PlacedBatch(ulong Position, long Time, string Edge
     /// <summary>
     /// Gets the number that each event has in the batch as agreed on. Empty if all are here: those of some channels are kept apart.
     /// </summary>
-    internal ReadOnlyMemory<ushort> Numbers { get; init; }
+    public ReadOnlyMemory<ushort> Numbers { get; init; }
 
     /// <summary>Gets whether its bytes were left empty when it was read, because they are stored elsewhere in the block.</summary>
     internal bool LacksBytes { get; init; }

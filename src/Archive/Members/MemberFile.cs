@@ -42,6 +42,8 @@ internal sealed class MemberFile : ArchiveFile, IRemoteFile
         IsPermanent = true,
     };
 
+    public override bool IsPermanent(IOException failure) => failure is MemberException { IsPermanent: true };
+
     public override void Read(long offset, Span<byte> bytes)
     {
         for (var read = 0; read < bytes.Length; read += ReadBytesMax)

@@ -90,7 +90,9 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
 
     private void Compare(HashSet<ulong> held, List<ulong> expected, Func<ulong, bool> isInFlight)
     {
-        var (lost, foreign) = (expected.Count(file => !held.Contains(file) && catalog.Files.ContainsKey(file)), 0);
+        var missing = expected.Where(file => !held.Contains(file) && catalog.Files.ContainsKey(file)).ToList();
+        foreach (var file in missing) catalog.Files[file].MarkDamaged(0);
+        var (lost, foreign) = (missing.Count, 0);
         foreach (var file in held.Where(file => !catalog.Files.ContainsKey(file)))
         {
             if (!catalog.HasIssued(file)) foreign++;

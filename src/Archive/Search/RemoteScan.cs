@@ -72,12 +72,25 @@ internal sealed class RemoteScan
     private byte[] Take(CancellationToken cancel)
     {
         if (_results.Count > 0) return _results.Dequeue();
-        var results = (_request ?? RequestAsync()).WaitAsync(cancel).GetAwaiter().GetResult();
+        var results = Await(_request ?? RequestAsync(), cancel);
         foreach (var result in results) _results.Enqueue(result);
         var mayBeEnough = _question.Result == SearchResult.Events && results.Count < NextCount;
         _received += results.Count;
         _request = _received < _blocks.Count && !mayBeEnough ? RequestAsync() : null;
         return _results.Dequeue();
+    }
+
+    private List<byte[]> Await(Task<List<byte[]>> request, CancellationToken cancel)
+    {
+        try
+        {
+            return request.WaitAsync(cancel).GetAwaiter().GetResult();
+        }
+        catch (IOException failure) when (_blocks[_received].File.IsPermanent(failure))
+        {
+            _blocks[_received].File.MarkDamaged(_blocks[_received].Offset);
+            throw;
+        }
     }
 
     private int NextCount => Math.Min(Math.Clamp(2 * _received, 2, BlocksMax), _blocks.Count - _received);

@@ -40,6 +40,12 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         json.WriteEndObject();
     }
 
+    /// <summary>Writes the JSON of every matching event. The limits of a response do not apply.</summary>
+    public void Export(Action<byte[]> write, CancellationToken cancel)
+    {
+        foreach (var (_, json) in InOrder(_scan.Blocks.Select(block => Events(block, int.MaxValue, long.MaxValue, cancel)))) write(json);
+    }
+
     /// <summary>Searches one block on behalf of a core, which merges the result exactly as if it had read the block itself.</summary>
     /// <returns>The number of events that the result lists.</returns>
     public int WriteResult(BinaryWriter writer, ArchiveBlock block, CancellationToken cancel)
@@ -98,7 +104,10 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         }
     }
 
-    private List<(FeedPlace Place, byte[] Json)> Events(ArchiveBlock block, CancellationToken cancel)
+    private List<(FeedPlace Place, byte[] Json)> Events(ArchiveBlock block, CancellationToken cancel) =>
+        Events(block, question.Limit, BytesPerBlockMax, cancel);
+
+    private List<(FeedPlace Place, byte[] Json)> Events(ArchiveBlock block, int limit, long bytesMax, CancellationToken cancel)
     {
         var (found, buffer, bytes) = (new List<(FeedPlace, byte[])>(), new ArrayBufferWriter<byte>(), 0L);
         bool Take(in EventView view, in PlacedBatch batch, int index)
@@ -110,7 +119,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
                 EventJson.Write(json, view, new(batch.Edge, batch.Incarnation, batch.Seq, index));
             found.Add((place, buffer.WrittenSpan.ToArray()));
             bytes += buffer.WrittenCount;
-            return found.Count <= question.Limit && bytes <= BytesPerBlockMax; // One more, to know where the next page begins.
+            return found.Count <= limit && bytes <= bytesMax; // One more, to know where the next page begins.
         }
 
         _scan.Read(block, Take, cancel);

@@ -38,12 +38,13 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
     }
 
     /// <summary>Reads the batches.</summary>
+    /// <param name="keepsColumns">Whether a batch that is a chunk of its own stays in that encoding.</param>
     /// <exception cref="IOException">The disk cannot be read, or the bytes are not what was written.</exception>
-    public List<PlacedBatch> ReadBatches()
+    public List<PlacedBatch> ReadBatches(bool keepsColumns = false)
     {
         var body = ReadBody(GC.AllocateUninitializedArray<byte>(ContentLength));
         if (Head.UnpackedLength == 0) return PlacedBatch.ReadAll(body, []);
-        if (Head.Version == BlockHead.ColumnVersion) return new ColumnBody(body, Head.UnpackedLength).Restore();
+        if (Head.Version == BlockHead.ColumnVersion) return new ColumnBody(body, Head.UnpackedLength).Restore(keepsColumns);
         var buffer = ArrayPool<byte>.Shared.Rent(Head.UnpackedLength); // New memory of this length takes time each time.
         try
         {

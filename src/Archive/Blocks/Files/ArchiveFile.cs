@@ -6,6 +6,8 @@ namespace Massif.Archive.Blocks;
 /// <param name="channel">The channel whose events it has.</param>
 internal abstract class ArchiveFile(string channel)
 {
+    private ImmutableHashSet<long> _damaged = [];
+
     /// <summary>Gets its location, as error messages name it.</summary>
     public abstract string Path { get; }
 
@@ -30,8 +32,14 @@ internal abstract class ArchiveFile(string channel)
     /// <summary>Gets when the replicas ordered its last batch.</summary>
     public long Ordered { get; private set; }
 
-    /// <summary>Gets the first position from which its blocks have no gap up to the last one.</summary>
-    public ulong CompleteFrom { get; private set; }
+    /// <summary>Gets the runs of consecutive positions that its blocks cover.</summary>
+    public ImmutableList<(ulong First, ulong Last)> Runs { get; private set; } = [];
+
+    /// <summary>Gets whether a block has been found damaged.</summary>
+    public bool IsDamaged => !_damaged.IsEmpty;
+
+    /// <summary>Gets the blocks that have been found damaged.</summary>
+    public IEnumerable<ArchiveBlock> DamagedBlocks => IsDamaged ? Blocks.Where(block => _damaged.Contains(block.Offset)) : [];
 
     /// <summary>Gets or sets whether it has been removed from the archive.</summary>
     public bool IsRemoved { get; set; }
@@ -57,8 +65,19 @@ internal abstract class ArchiveFile(string channel)
         return Task.CompletedTask;
     }
 
-    /// <summary>Returns the error for a block that is not what was written.</summary>
-    public virtual IOException DamagedAt(long offset) => new(FormattableString.Invariant($"{Path} is damaged at byte {offset}."));
+    /// <summary>Records whether the block at an offset is damaged. For any thread.</summary>
+    public void MarkDamaged(long offset, bool isDamaged = true) =>
+        ImmutableInterlocked.Update(ref _damaged, all => isDamaged ? all.Add(offset) : all.Remove(offset));
+
+    /// <summary>Returns whether a failed read means that the data is lost, rather than out of reach.</summary>
+    public virtual bool IsPermanent(IOException failure) => true;
+
+    /// <summary>Marks a block that is not what was written, and returns the error.</summary>
+    public virtual IOException DamagedAt(long offset)
+    {
+        MarkDamaged(offset);
+        return new(FormattableString.Invariant($"{Path} is damaged at byte {offset}."));
+    }
 
     /// <summary>Lists the blocks that lie within a length, up to the first invalid head.</summary>
     protected void ReadHeads(long end)
@@ -74,11 +93,12 @@ internal abstract class ArchiveFile(string channel)
     protected void Add(BlockHead head, uint? indexCheck = null)
     {
         if (Blocks.IsEmpty) First = head.First;
-        if (Blocks.IsEmpty || Last + 1 != head.First) CompleteFrom = head.First;
+        var continues = !Blocks.IsEmpty && Last + 1 == head.First;
+        Runs = continues ? Runs.SetItem(Runs.Count - 1, (Runs[^1].First, head.Last)) : Runs.Add((head.First, head.Last));
         Blocks = Blocks.Add(new(this, Length, head, indexCheck));
         (Length, Events, Last, Ordered) = (Length + head.TotalLength, Events + head.Events, head.Last, head.Ordered);
     }
 
     /// <summary>Empties the list of blocks.</summary>
-    protected void Clear() => (Blocks, Length, Events) = ([], 0, 0);
+    protected void Clear() => (Blocks, Runs, Length, Events, _damaged) = ([], [], 0, 0, []);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Storage;
 using Microsoft.Win32.SafeHandles;
 
 namespace Massif.Archive.Blocks;
@@ -26,14 +27,48 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
 
     /// <summary>Returns the files of a directory, packed ones or new ones, in the order of the first positions.</summary>
     public static IEnumerable<BlockFile> OpenAll(string directory, bool arePacked) =>
-        Directory.EnumerateFiles(directory, $"0*{(arePacked ? Packed : Fresh)}").Order(StringComparer.Ordinal).Select(Open);
+        Directory.EnumerateFiles(directory, $"0*{(arePacked ? Packed : Fresh)}").Order(StringComparer.Ordinal)
+            .Select(path => Open(path, FileAccess.ReadWrite));
+
+    /// <summary>Opens the packed files of a directory for reading only.</summary>
+    public static IEnumerable<BlockFile> ReadAll(string directory) =>
+        Directory.EnumerateFiles(directory, $"0*{Packed}").Select(path => Open(path, FileAccess.Read));
+
+    /// <summary>Creates or replaces a file atomically and durably.</summary>
+    public static BlockFile Write(string path, IEnumerable<byte[]> blocks)
+    {
+        var directory = System.IO.Path.GetDirectoryName(path)!;
+        var temporary = System.IO.Path.Combine(directory, "patch.tmp");
+        try
+        {
+            using (var file = File.Create(temporary))
+            {
+                foreach (var block in blocks) file.Write(block);
+                file.Flush(flushToDisk: true);
+            }
+
+            File.Move(temporary, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(temporary);
+        }
+
+        DirectoryEntries.Sync(directory);
+        return Open(path, FileAccess.ReadWrite);
+    }
+
+    /// <summary>Returns the name of a packed file that fills a gap. With its last position, it differs from that of any other.</summary>
+    public static string PatchName(ulong first, ulong last, string channel) =>
+        string.Create(CultureInfo.InvariantCulture, $"{first:d20}-{last}{ExtensionOf(channel)}");
 
     /// <summary>Creates a file whose first block will begin at a position.</summary>
     public static BlockFile Create(string directory, ulong first) => Create(directory, first, Fresh);
 
     /// <summary>Creates a file for packed blocks with the events of a channel.</summary>
-    public static BlockFile CreatePacked(string directory, ulong first, string channel) =>
-        Create(directory, first, channel == ChannelSplitter.Others ? Packed : $".{channel}{Packed}");
+    public static BlockFile CreatePacked(string directory, ulong first, string channel) => Create(directory, first, ExtensionOf(channel));
+
+    private static string ExtensionOf(string channel) => channel == ChannelSplitter.Others ? Packed : $".{channel}{Packed}";
 
     private static BlockFile Create(string directory, ulong first, string extension)
     {
@@ -91,9 +126,9 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
         RandomAccess.SetLength(_file, Length);
     }
 
-    private static BlockFile Open(string path)
+    private static BlockFile Open(string path, FileAccess access)
     {
-        var handle = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
+        var handle = File.OpenHandle(path, FileMode.Open, access, FileShare.ReadWrite | FileShare.Delete);
         var file = new BlockFile(path, handle);
         file.ReadHeads(RandomAccess.GetLength(handle));
         return file;

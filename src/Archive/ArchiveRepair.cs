@@ -1,0 +1,229 @@
+using System.Globalization;
+using Massif.Archive.Blocks;
+using Massif.Archive.Copies;
+using Massif.Archive.Members;
+
+namespace Massif.Archive;
+
+/// <summary>Finds what an archive lacks, and stores the patches for it. For one thread, which need not be the archive's writer.</summary>
+/// <remarks>
+/// Gaps are filled from their end, so the searchable range grows with each patch. Nothing is removed before its replacement is at hand.
+/// </remarks>
+public sealed class ArchiveRepair
+{
+    /// <summary>Memory for one patch with its packer, and the copies that are compared for it, in bytes.</summary>
+    public const long BytesMax = ArchivePatch.BytesEnough + (12 * BlockBuilder.BytesMax);
+
+    private const string SingleCoreFile = "single-core";
+    private const int IndexesPerStep = 256;
+
+    private static readonly TimeSpan MemberTimeout = TimeSpan.FromMinutes(10);
+
+    private readonly ArchiveOptions _options;
+    private readonly ArchiveFiles _files;
+    private readonly ChannelStarts _starts;
+    private readonly Retention _retention;
+    private readonly Lock _gate;
+    private readonly Func<ArchiveView> _current, _publish;
+    private readonly Dictionary<string, DateTimeOffset> _lastSeen = [];
+
+    internal ArchiveRepair(
+        ArchiveOptions options, ArchiveFiles files, ChannelStarts starts, Retention retention, Lock gate,
+        (Func<ArchiveView> Current, Func<ArchiveView> Publish) views)
+    {
+        (_options, _files, _starts, _retention, _gate, (_current, _publish)) = (options, files, starts, retention, gate, views);
+        SingleCoreUntil = ReadSingleCoreUntil(options.Directory);
+    }
+
+    /// <inheritdoc cref="ArchiveView.SingleCoreUntil"/>
+    public ulong SingleCoreUntil { get; private set; }
+
+    /// <summary>Returns the last missing position of each group of channels that lacks one, unless retention has deleted it.</summary>
+    public IReadOnlyList<(ChannelSelection Channels, ulong Last)> FindGaps()
+    {
+        lock (_gate)
+        {
+            var view = _current();
+            return
+            [
+                .. view.Apart.Keys.Select(name => (Channels: new ChannelSelection(name, []), Last: Math.Max(_starts.FirstOf(name), 1) - 1))
+                    .Prepend((Channels: view.Shared, Last: view.Range.First - 1))
+                    .Where(gap => gap.Last > _retention.DeletedUpTo(gap.Channels.FileChannel) && gap.Last <= view.Range.Last),
+            ];
+        }
+    }
+
+    /// <summary>Starts a patch for the newest gap of some channels; null if there is none, or if it has to wait for compaction.</summary>
+    /// <exception cref="IOException">The disk or a member cannot be read.</exception>
+    public ArchivePatch? BeginGap(ChannelSelection channels, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(channels);
+        while (FindGaps().FirstOrDefault(gap => gap.Channels.Only == channels.Only) is { Last: > 0 } gap)
+        {
+            ArchiveView view;
+            ulong floor, apart;
+            lock (_gate)
+            {
+                // Packed files must precede the fresh ones.
+                if (_files.Open?.First <= gap.Last) _files.Close();
+                if (_files.Fresh is [var oldest, ..] && oldest.First <= gap.Last) return null;
+                (view, floor) = (_current(), _retention.DeletedUpTo(channels.FileChannel));
+                apart = channels.Only is null ? 0 : _starts.ApartFrom(channels.Only);
+            }
+
+            var (first, last) = PreviousRun(view, channels, gap.Last, apart);
+            if (last < gap.Last) return Begin(new(gap.Channels, Math.Max(last, floor) + 1, gap.Last), [], Retention.TimeOf(now));
+            if (channels.Only is not { } name) break;
+            lock (_gate)
+            {
+                _starts.Complete(name, first, gap.Last);
+                _publish();
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Starts a patch for each damaged block, and for each file that a member has lost or that is gone with its member.</summary>
+    public IEnumerable<ArchivePatch> BeginDamaged(DateTimeOffset now) => FindDamaged(now).Select(blocks =>
+    {
+        var channels = StoredSpan.ChannelsOf(blocks[0].File, _current().Shared);
+        return Begin(new(channels, blocks[0].Head.First, blocks[^1].Head.Last), blocks, blocks[^1].Head.Ordered);
+    });
+
+    /// <summary>Returns the number of patches that <see cref="BeginDamaged"/> would start.</summary>
+    public int CountDamaged(DateTimeOffset now) => FindDamaged(now).Count;
+
+    /// <summary>Lists what the archive claims to have, for verification: its blocks, and the spans between those of one channel.</summary>
+    public IReadOnlyList<StoredSpan> ListStored()
+    {
+        lock (_gate)
+        {
+            var view = _current();
+            var (blocks, end) = (view.Blocks, _files.Fresh is [var oldest, ..] ? oldest.First : view.Range.Last + 1);
+            List<StoredSpan> spans = [.. blocks.Select(block => new StoredSpan(block, view.Shared))];
+            foreach (var name in view.Apart.Keys)
+            {
+                var next = Math.Max(_starts.FirstOf(name), _starts.ApartFrom(name));
+                var own = blocks.Where(block => block.File.Channel == name).Select(block => (block.Head.First, block.Head.Last));
+                foreach (var (first, last) in own.Append((end, end)))
+                {
+                    if (first > next) spans.Add(new(new(new(name, []), next, first - 1), OnMissing));
+                    next = Math.Max(next, last + 1);
+                }
+            }
+
+            return spans;
+        }
+    }
+
+    /// <summary>Records durably that the events up to a position come from a single core. To be called before they are stored.</summary>
+    /// <exception cref="IOException">The disk cannot be written.</exception>
+    public void MarkSingleCore(ulong last)
+    {
+        if (last <= SingleCoreUntil) return;
+        AtomicFile.Write(Path.Combine(_options.Directory, SingleCoreFile), last.ToString(CultureInfo.InvariantCulture) + "\n");
+        lock (_gate)
+        {
+            SingleCoreUntil = last;
+            _publish();
+        }
+    }
+
+    /// <summary>Stores a usable patch. Returns false if what it replaces has been moved or deleted meanwhile.</summary>
+    /// <exception cref="IOException">The disk cannot be written.</exception>
+    public bool Store(ArchivePatch patch)
+    {
+        ArgumentNullException.ThrowIfNull(patch);
+        var (channels, _, last) = patch.Span;
+        lock (_gate)
+        {
+            var replaced = patch.Replaces is [var first, ..] ? first.File : null;
+            if (replaced is { IsRemoved: true }) return false;
+            foreach (var name in channels.Except)
+            {
+                // At these positions the channel may have been in the shared files, and the patch does not have it.
+                _starts.Delete(name, 0);
+                if (_starts.ApartFrom(name) is var apart && patch.First < apart) _starts.Miss(name, patch.First, Math.Min(last, apart - 1));
+            }
+
+            if (replaced is BlockFile local) _files.Rewrite(local, patch.Replaces[0], patch.Blocks);
+            else StoreFiles(patch, replaced);
+            _publish();
+            return true;
+        }
+    }
+
+    internal static ulong ReadSingleCoreUntil(string directory)
+    {
+        var path = Path.Combine(directory, SingleCoreFile);
+        return !File.Exists(path) ? 0
+            : ulong.TryParse(File.ReadAllText(path), CultureInfo.InvariantCulture, out var last) ? last
+            : throw new IOException($"{path} is damaged.");
+    }
+
+    /// <summary>Returns the newest run at which some channels are complete, among those that begin up to a position.</summary>
+    /// <remarks>The run can be empty, if it is only the point at which the search has stopped.</remarks>
+    private static (ulong First, ulong Last) PreviousRun(ArchiveView view, ChannelSelection channels, ulong position, ulong apart)
+    {
+        var known = (channels.Only is null ? [] : view.Apart[channels.Only]).Where(run => run.First <= position).DefaultIfEmpty()
+            .MaxBy(run => run.Last);
+        var read = 0;
+        foreach (var block in view.Blocks.Where(block => block.Head.First <= position).OrderByDescending(block => block.Head.Last))
+        {
+            var head = block.Head;
+            if (head.Last <= known.Last) break;
+            if (block.File.Channel == channels.FileChannel) return (head.First, head.Last);
+            if (block.File.Channel != ChannelSplitter.Others || head.First >= apart) continue;
+            if (++read > IndexesPerStep) return (head.Last + 1, head.Last);
+            if (CopyReader.ChannelsOf(block).Contains(channels.Only)) return (head.First, head.Last);
+        }
+
+        return known;
+    }
+
+    private List<IReadOnlyList<ArchiveBlock>> FindDamaged(DateTimeOffset now)
+    {
+        var listed = _options.Members?.Listed ?? [];
+        foreach (var member in listed.Where(member => member.IsAvailable || !_lastSeen.ContainsKey(member.Id))) _lastSeen[member.Id] = now;
+        var alive = listed.Select(member => member.Id).Where(id => now - _lastSeen[id] < MemberTimeout).ToHashSet();
+        var damaged = new List<IReadOnlyList<ArchiveBlock>>();
+        lock (_gate)
+        {
+            foreach (var file in _files.All.Reverse())
+            {
+                if (file is not MemberFile held) damaged.AddRange(file.DamagedBlocks.Select(block => new[] { block }));
+                else if (held.IsDamaged || !alive.Contains(held.Member)) damaged.Add(held.Blocks);
+            }
+        }
+
+        return damaged;
+    }
+
+    private ArchivePatch Begin(ArchiveSpan span, IReadOnlyList<ArchiveBlock> replaces, long ordered) =>
+        new(span, replaces, _retention.FileTimeOf(span.Channels.FileChannel), ordered);
+
+    private void StoreFiles(ArchivePatch patch, ArchiveFile? replaced)
+    {
+        var (channels, _, last) = patch.Span;
+        if (replaced is not null)
+        {
+            // A crash after this leaves a gap, which is filled again. The other order would leave events twice.
+            if (channels.Only is { } name) _starts.Miss(name, patch.First, last);
+            _files.Remove([replaced]);
+        }
+
+        if (channels.Only is null || patch.Events > 0)
+            foreach (var blocks in patch.Files()) _files.Insert(channels.FileChannel, blocks);
+        if (channels.Only is not null) _starts.Complete(channels.Only, patch.First, last);
+    }
+
+    private void OnMissing(ArchiveSpan span)
+    {
+        lock (_gate)
+        {
+            _starts.Miss(span.Channels.Only!, span.First, span.Last);
+            _publish();
+        }
+    }
+}
