@@ -36,6 +36,9 @@ public sealed record SearchScope(ulong First, ulong Last)
     /// <summary>Gets the first position for channels whose events are kept for another time than the others.</summary>
     public ImmutableSortedDictionary<string, ulong> Channels { get; init; } = ImmutableSortedDictionary<string, ulong>.Empty;
 
+    /// <summary>Gets the position up to which a core claims that only one core vouches for the events. Equality ignores it.</summary>
+    internal ulong SingleCoreUntil { get; init; }
+
     /// <summary>Returns the first position for the events of a channel.</summary>
     public ulong FirstOf(string channel) => Channels.GetValueOrDefault(channel, First);
 

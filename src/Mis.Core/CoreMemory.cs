@@ -55,6 +55,7 @@ internal static class CoreMemory
         bound.Add("unread API responses", limits.AnswersWaitingBytesMax);
         bound.Add("searches", limits.SearchesAtOnce, EventArchive.SearchBytesMax);
         bound.Add("new blocks of the archive", 1, EventArchive.WriteBytesMax);
+        bound.Add("blocks that are being back-filled or verified", 1, ArchiveRepair.BytesMax);
         bound.Add("live streams", limits.StreamsMax, FeedReader.PartBytesMax + batch + (2 * JsonOfBatch * batch));
     }
 }

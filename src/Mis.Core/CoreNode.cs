@@ -100,7 +100,9 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                     Members = node._members,
                     OnProgress = model.ReportArchivedAsync,
                     IsLimiting = () => node._host.Pacer!.IsLimiting,
+                    Healing = node._ledger?.CreateHealing(logger),
                 };
+                node._ledger?.Archive = () => archive.Archive;
                 model.Archive = node.ArchiveStatus;
                 model.ArchiveTrouble = () => archive.Trouble;
                 // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
@@ -196,7 +198,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     ];
 
     private ArchiveReport? ArchiveStatus() =>
-        _host.Pacer?.Report(TimeProvider.System.GetUtcNow()) is { } report ? report with { Gaps = _archive?.Gaps ?? [] } : null;
+        _host.Pacer?.Report(TimeProvider.System.GetUtcNow()) is { } report ? _archive?.Complete(report) ?? report : null;
 
     private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)
     {

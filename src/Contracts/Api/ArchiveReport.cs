@@ -17,6 +17,15 @@ public sealed record ArchiveReport
 
     /// <summary>Gets the feed positions that the core no longer had when its archive reached them, oldest first.</summary>
     public IReadOnlyList<ArchiveGap> Gaps { get; init; } = [];
+
+    /// <summary>Gets whether the core is still copying missing events from other cores. Absent at feature level 1.</summary>
+    public bool? Backfilling { get; init; }
+
+    /// <summary>Gets the number of damaged blocks and lost files that the core has not replaced yet. Absent at feature level 1.</summary>
+    public int? Damaged { get; init; }
+
+    /// <summary>Gets why the backup that the core should restore from cannot be used. Absent if it can.</summary>
+    public string? RestoreError { get; init; }
 }
 
 /// <summary>Consecutive feed positions that are missing from an archive.</summary>

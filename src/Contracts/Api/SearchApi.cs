@@ -15,6 +15,17 @@ public static class SearchApi
             AllowsRestrictedReaders = true,
         };
 
+    /// <summary>Gets <c>GET /v1/archive/copy</c>.</summary>
+    public static ApiEndpoint<CopyRequest, Empty> Copy { get; } =
+        new("copyArchive", "/v1/archive/copy", "Copy batches from the archive")
+        {
+            Description = "Returns the newest batches of a range, about 2 MiB at a time, for back-fill and backups "
+                + "(docs/internals/archive-repair.md). Returns 404 if the archive lacks the position `last`, and 503 if it has not "
+                + "reached it yet. Requires feature level 2.",
+            MediaType = "application/octet-stream",
+            Errors = [400, 404, 500],
+        };
+
     /// <summary>Gets <c>GET /v1/search</c>.</summary>
     public static ApiEndpoint<SearchParameters, SearchResponse> Search { get; } =
         new("search", "/v1/search", "Search the archive")
@@ -65,8 +76,21 @@ public sealed record SearchParameters(
 /// <param name="Events">Number of events.</param>
 /// <param name="Bytes">Size on disk.</param>
 /// <param name="Channels">The first position for each channel where it differs from <c>first</c>.</param>
+/// <param name="SingleCoreUntil">The position up to which only one core vouches for the events. Absent if there is none.</param>
 public sealed record ArchiveResponse(
-    ulong First, ulong Last, long Events = 0, long Bytes = 0, IReadOnlyDictionary<string, ulong>? Channels = null);
+    ulong First, ulong Last, long Events = 0, long Bytes = 0, IReadOnlyDictionary<string, ulong>? Channels = null,
+    ulong? SingleCoreUntil = null);
+
+/// <summary>Selects the batches to copy.</summary>
+/// <param name="First">The first position.</param>
+/// <param name="Last">The last position.</param>
+/// <param name="Only">Only the events of this channel.</param>
+/// <param name="Except">All events except those of these channels, separated by commas.</param>
+public sealed record CopyRequest(
+    [Range(1, int.MaxValue)] long First,
+    [Range(1, int.MaxValue)] long Last,
+    [MaxLength(64)] string? Only = null,
+    [MaxLength(16_384)] string? Except = null);
 
 /// <summary>The result of a search. Which fields it has depends on <c>result</c>.</summary>
 /// <param name="Events">The events.</param>

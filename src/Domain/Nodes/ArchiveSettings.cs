@@ -15,6 +15,9 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
     /// <summary>Gets the channels with settings of their own.</summary>
     public IReadOnlyList<ArchiveChannel> Channels { get; init; } = [];
 
+    /// <summary>Gets the full path of a backup from which missing events are restored; null for none.</summary>
+    public string? RestoreFrom { get; init; }
+
     /// <summary>Reads the section. Null if the core keeps no archive.</summary>
     /// <param name="map">The section; null if there is none, which means the defaults.</param>
     /// <param name="data">The directory for all files that the node writes.</param>
@@ -28,7 +31,8 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
             Path.GetFullPath(map.Text("directory", usual.Directory), directory),
             (int)map.Integer("days", 1, DaysMax, usual.Days),
             map.Integer("limit_gib", 1, 1024 * 1024, usual.LimitBytes / Gibibyte) * Gibibyte);
-        settings = settings with { Channels = ReadChannels(map, settings) };
+        var backup = map.Has("restore_from") ? Path.GetFullPath(map.Text("restore_from", ""), directory) : null;
+        settings = settings with { Channels = ReadChannels(map, settings), RestoreFrom = backup };
         map.End();
         return keeps ? settings : null;
     }

@@ -71,12 +71,14 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
 
         var lines = entry.Body!.Value.Data;
         var batch = Seal.BatchesOf(lines.Span)[item];
-        var stored = await model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel)
-            ?? throw new LedgerGapException("the event has no entry of its own, and its batch is no longer in the journal");
-        var content = new ContentSplitter().Split(new BatchPart(stored.Batch.Unpack().Bytes, default))
+        var stored = await model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel);
+        var content = new ContentSplitter()
+            .Split(stored is null ? ReadArchived(batch.Position) : [new(stored.Batch.Unpack().Bytes, default)])
             .FirstOrDefault(one => one.JsonOf(id, batch.Cutoff) is not null);
+        if (content is null && stored is null && id.Index < batch.Channels.Sum(one => one.Events) && !scope.IsRestricted)
+            throw new LedgerGapException("the event has no entry of its own, and is no longer in the journal or the archive");
         if (content is null || !scope.AllowsChannel(content.Channel)) throw new LedgerGapException(Absent);
-        if (!batch.Matches(content)) throw new LedgerGapException("the batch in the journal is not the one that was sealed");
+        if (!batch.Matches(content)) throw new LedgerGapException("the stored batch is not the one that was sealed");
         var hashes = Seal.HashesOf(lines.Span);
         var path = Merkle.InclusionRanges(item, hashes.Length)
             .Select(range => Base64Text.Of(Merkle.Root(hashes.AsSpan((int)range.First..(int)range.End))));
@@ -85,6 +87,18 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
             ChannelContent.SaltOf(batch.Salt.Span, content.Channel),
             content.ToBytes(),
             new(batch.Item, item, [.. path], content.Channel, id.Index)));
+    }
+
+    private BatchPart[] ReadArchived(ulong position)
+    {
+        try
+        {
+            return [.. ledger.Archive()?.View.Read(position).Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers)) ?? []];
+        }
+        catch (IOException)
+        {
+            throw new LedgerGapException("the event's block in the archive cannot be read; see: massif status");
+        }
     }
 
     /// <summary>Returns the event's own entry, even if it is erased; otherwise its seal, with the index of its batch there.</summary>

@@ -6,6 +6,7 @@ using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Contracts;
+using Massif.Mis.Core.Healing;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;
@@ -24,14 +25,46 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
     {
         api.Map(SearchApi.Archive, call => RangeAsync(call.Context));
         api.Map(SearchApi.Search, SearchAsync);
+        api.Map(SearchApi.Copy, CopyAsync);
     }
 
     private async Task RangeAsync(HttpContext context)
     {
-        if (await ArchiveAsync(context) is not { Range: var range }) return;
+        if (await ArchiveAsync(context) is not { View: { Range: var range, SingleCoreUntil: var single } }) return;
         var channels = range.Channels.Count > 0 ? range.Channels : null;
-        var response = new ArchiveResponse(range.First, range.Last, range.Events, range.Bytes, channels);
+        var response = new ArchiveResponse(range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null);
         await desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), context.RequestAborted);
+    }
+
+    private async Task CopyAsync(ApiCall<CopyRequest> call)
+    {
+        var (context, span) = (call.Context, CopySource.SpanOf(call.Request));
+        if (await ArchiveAsync(context) is not { View: var view } archive) return;
+        try
+        {
+            if (archive.FeatureLevel == 1)
+                await FailAsync(StatusCodes.Status404NotFound, "this requires feature level 2; run: massif domain upgrade");
+            else if (span.Last > view.Range.Last)
+                await FailAsync(StatusCodes.Status503ServiceUnavailable, "the archive has not reached this position");
+            else
+                await desk.AnswerBytesAsync(context, SearchApi.Copy.MediaType!, Write, call.Cancel);
+        }
+        catch (MissingRangeException)
+        {
+            await FailAsync(StatusCodes.Status404NotFound, "the archive does not have this position");
+        }
+        catch (IOException damaged) when (!context.Response.HasStarted)
+        {
+            await FailAsync(StatusCodes.Status500InternalServerError, damaged.Message);
+        }
+
+        Task FailAsync(int status, string message) => ApiAnswers.ErrorAsync(context, status, message);
+
+        ValueTask Write(IBufferWriter<byte> body)
+        {
+            (view.Copy(span) ?? throw new MissingRangeException(view.Range)).Write(body);
+            return ValueTask.CompletedTask;
+        }
     }
 
     private async Task SearchAsync(ApiCall<SearchParameters> call)

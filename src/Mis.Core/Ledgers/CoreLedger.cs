@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;
+using Massif.Mis.Core.Healing;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -59,6 +60,17 @@ public sealed class CoreLedger : IDisposable
         var head = reader.Tree.Head with { Size = end, Root = await reader.Tree.HashAsync(new(0, end), cancel) };
         return DomainPolicy.Sign(_config.Domain, _config.Self.Id, _config.Keys.Signature, head, seal.When);
     }
+
+    /// <summary>Gets or sets the function that returns the core's archive, which has the events under older seals.</summary>
+    internal Func<Archive.EventArchive?> Archive { get; set; } = static () => null;
+
+    /// <summary>Creates the service that heals the core's archive, which it verifies against this ledger.</summary>
+    internal HealingService CreateHealing(ILogger logger) => new(
+        _config.Domain,
+        [.. CopySource.OfCores(_client, _config.Domain).Where(core => core.Name != _config.Self.Id)],
+        () => Scrubber.IsChecked ? Current.Reader : throw new LedgerGapException("this core is checking its copy"),
+        _config.Options.Core!.Archive?.RestoreFrom,
+        logger);
 
     /// <summary>Returns the metrics.</summary>
     internal IEnumerable<Metric> Metrics() =>

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Massif.Archive;
 using Massif.Contracts;
 
 namespace Massif.Mis.Core.Search;
 
-/// <summary>The durable list of gaps in an archive, a JSON file in its directory. One thread writes, and any thread may read.</summary>
+/// <summary>The durable list of gaps in an archive, a JSON file in its directory. One writer at a time; any thread may read.</summary>
 internal sealed class ArchiveGaps
 {
     /// <summary>The maximum length of the list. Beyond it, the two oldest gaps are merged into one of unknown size.</summary>
@@ -50,7 +51,7 @@ internal sealed class ArchiveGaps
         if (_all.Exists(gap => gap.Time < before)) Save(_all.RemoveAll(gap => gap.Time < before));
     }
 
-    /// <summary>Removes the positions from this one on, because the archive is storing that position.</summary>
+    /// <summary>Removes the positions from this one on, because the archive has them or is storing them.</summary>
     public void CutFrom(ulong position)
     {
         if (_all is not [.., var last] || last.Last < position) return;
@@ -60,14 +61,7 @@ internal sealed class ArchiveGaps
 
     private void Save(ImmutableList<ArchiveGap> gaps)
     {
-        var next = _path + ".next";
-        using (var file = File.Create(next))
-        {
-            JsonSerializer.Serialize(file, new Stored(gaps), ApiJson.Options);
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(next, _path, overwrite: true);
+        AtomicFile.Write(_path, JsonSerializer.Serialize(new Stored(gaps), ApiJson.Options));
         _all = gaps;
     }
 

@@ -4,6 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Healing;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -33,6 +34,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private static readonly TimeSpan TidyPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MemberPause = TimeSpan.FromSeconds(1); // Members can be added or drained at any time.
 
+    private readonly Lock _gapGate = new(); // A gap is recorded and skipped in one step, so that back-fill cannot take it for filled.
     private volatile EventArchive? _archive;
     private volatile ArchiveGaps? _gaps;
     private long _skipped;
@@ -49,6 +51,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     /// <summary>Gets the function that returns whether the lag of this archive reduces the credit of the edges.</summary>
     public Func<bool> IsLimiting { get; init; } = static () => false;
+
+    /// <summary>Gets what fills gaps and repairs damage; null at feature level 1.</summary>
+    internal HealingService? Healing { get; init; }
 
     /// <summary>Gets the gaps, oldest first.</summary>
     public IReadOnlyList<ArchiveGap> Gaps => _gaps?.All ?? [];
@@ -74,6 +79,10 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             .Concat(removed.Select(held => new MemberReport(held.Key, "", "was removed without a drain") { StoredBytes = held.Value }));
     }
 
+    /// <summary>Adds to a report what the archive lacks.</summary>
+    internal ArchiveReport Complete(ArchiveReport report) =>
+        report with { Gaps = Gaps, Backfilling = Healing?.IsBackfilling, Damaged = Healing?.Damaged, RestoreError = Healing?.BackupError };
+
     /// <summary>Runs until it is cancelled.</summary>
     /// <exception cref="IOException">The disk does not take the events.</exception>
     public async Task RunAsync(CancellationToken cancel)
@@ -98,12 +107,14 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             FeatureLevel = FeatureLevel,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
         });
+        using var closing = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var healing = default(Task);
         try
         {
             var gaps = _gaps = new(settings.Directory);
             Rewind(archive, cancel);
             _archive = archive;
-            Keep(archive, gaps, cancel);
+            Keep(archive, gaps, () => healing ??= HealAsync(archive, gaps, closing.Token), cancel);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
@@ -112,8 +123,24 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         finally
         {
             _archive = null;
+            closing.Cancel();
+            healing?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
         }
     }
+
+    private Task HealAsync(EventArchive archive, ArchiveGaps gaps, CancellationToken cancel)
+    {
+        return Healing is null
+            ? Task.CompletedTask
+            : LowPriority.RunAsync("archive-heal", () => Healing.Run(archive, () => Tidy(archive), CutFilled, cancel));
+
+        void CutFilled()
+        {
+            lock (_gapGate) gaps.CutFrom(archive.Repair.FindGaps().Select(gap => gap.Last).DefaultIfEmpty().Max() + 1);
+        }
+    }
+
+    private void Tidy(EventArchive archive) => archive.Tidy(time.GetUtcNow(), settings.LimitBytes, LocalLimitOf(archive.Range));
 
     /// <summary>Gets the metrics.</summary>
     public IEnumerable<Metric> Metrics()
@@ -121,6 +148,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         yield return Metric.Of("massif_archive_gaps", Gaps.Count);
         yield return Metric.Of("massif_archive_gap_events", Gaps.Sum(gap => gap.Events ?? 0));
         yield return Metric.Of("massif_archive_skipped_positions_total", Interlocked.Read(ref _skipped));
+        foreach (var metric in Healing?.Metrics() ?? []) yield return metric;
         if (_archive is not { Range: var range } archive) yield break;
         yield return Metric.Of("massif_archive_position", range.Last);
         yield return Metric.Of("massif_archive_events", range.Events);
@@ -135,7 +163,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         if (archive.Rewind(epoch, position) is > 0 and var events) LogRewound(logger, events, position);
     }
 
-    private void Keep(EventArchive archive, ArchiveGaps gaps, CancellationToken cancel)
+    private void Keep(EventArchive archive, ArchiveGaps gaps, Action onRead, CancellationToken cancel)
     {
         var feed = model.OpenFeed(OutputContent.Events);
         var (next, last) = (archive.Next, default(JournalPlace?));
@@ -147,8 +175,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             if (Exchange(archive)) tidied = null;
             if (reading is null && (archive.HasFullFile || tidied is null || time.GetElapsedTime(tidied.Value) >= TidyPause))
             {
-                archive.Tidy(time.GetUtcNow(), settings.LimitBytes, LocalLimitOf(archive.Range));
-                gaps.Expire(time.GetUtcNow().AddDays(-settings.Channels.Select(one => one.Days).Append(settings.Days).Max()));
+                Tidy(archive);
+                var days = settings.Channels.Select(one => one.Days).Append(settings.Days).Max();
+                lock (_gapGate) gaps.Expire(time.GetUtcNow().AddDays(-days));
                 tidied = time.GetTimestamp();
             }
 
@@ -164,12 +193,15 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
                 archive.Commit(next);
                 while (Wait(feed.ReadAsync(part.Next, cancel)) is { IsGap: true } more) part = more;
                 var after = CountEvents(feed, part.Next, cancel);
+                using var scope = _gapGate.EnterScope();
                 Record(gaps, new(next, part.Next - 1, after - events, time.GetUtcNow()));
                 archive.SkipTo(part.Next);
                 events = after;
             }
 
-            if (part.Entries is [var first, ..]) gaps.CutFrom(first.Position); // After a recovery, the domain reuses positions.
+            onRead();
+            if (part.Entries is [var first, ..])
+                lock (_gapGate) gaps.CutFrom(first.Position); // After a recovery, the domain reuses positions.
             foreach (var entry in part.Entries)
             {
                 var (stream, seq, batch) = entry.Batch!;
@@ -277,7 +309,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         Level = LogLevel.Warning,
         EventName = "archive_gap",
         Message = "archive: {Events} events at positions {First} to {Last} are missing, because this core no longer has them or never "
-            + "received them. Searches for events up to there depend on other cores")]
+            + "received them. Until they are back-filled, searches for events up to there depend on other cores")]
     private static partial void LogGap(ILogger logger, ulong first, ulong last, string events);
 
     [LoggerMessage(

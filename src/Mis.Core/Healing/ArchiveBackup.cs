@@ -1,0 +1,105 @@
+using Massif.Archive;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>What a backup of the archive has after a run.</summary>
+/// <param name="Events">The number of its events.</param>
+/// <param name="Copied">The number that this run has copied.</param>
+/// <param name="Bytes">Its size.</param>
+/// <param name="First">The first position from which it is complete.</param>
+/// <param name="Last">Its last position.</param>
+/// <param name="Complete">Whether it has everything that f + 1 cores have, and no damaged block.</param>
+public sealed record BackupResult(long Events, long Copied, long Bytes, ulong First, ulong Last, bool Complete);
+
+/// <summary>Maintains a backup of the domain's events. It is an archive that gets all its blocks by back-fill, and deletes none.</summary>
+/// <param name="client">The connections to the cores.</param>
+/// <param name="domain">The domain.</param>
+/// <param name="warn">Prints a warning.</param>
+public sealed class ArchiveBackup(VotingClient client, DomainDescription domain, Action<string> warn)
+{
+    private const int Days = 300; // Nothing expires, but this limits a file to a month.
+    private const int ChannelsMax = 64;
+
+    /// <summary>Copies what a directory lacks.</summary>
+    /// <param name="directory">A backup of this domain, or a directory that is empty or does not exist.</param>
+    /// <param name="verifies">Whether to verify the existing blocks first, and replace damaged ones.</param>
+    /// <param name="cancel">Ends it. What has been stored stays valid.</param>
+    /// <exception cref="IOException">The directory cannot be used, or too few cores have an archive.</exception>
+    /// <exception cref="LedgerGapException">The ledger is not available.</exception>
+    public async Task<BackupResult> RunAsync(string directory, bool verifies, CancellationToken cancel)
+    {
+        var (faults, ledger) = (domain.Quorums.Faults, new LedgerClient(client, domain));
+        var ranges = await new ArchiveClient(client).GetRangesAsync(cancel);
+        var checkpoint = await ledger.GetCheckpointAsync(cancel);
+        if (ranges.Count <= faults) throw new IOException("fewer than f + 1 cores have an archive available; see: massif status");
+        var reader = await ledger.OpenAsync(checkpoint, cancel);
+        var sealedUpTo = (await reader.ReadLeafAsync(checkpoint.Head.Size - 1, cancel)).Position;
+        var last = Math.Min(sealedUpTo, ranges.Select(range => range.Last).OrderDescending().ElementAt(faults));
+        var manifest = Prepare(directory, checkpoint.Head.Origin, ranges);
+        using var exclusive = Lock(directory);
+        manifest.Write(directory);
+        using var archive = new EventArchive(new(directory, Days)
+        {
+            FeatureLevel = domain.FeatureLevel,
+            Channels = [.. manifest.Channels.Select(name => new KeptChannel(name, Days, null))],
+        });
+        if (last >= archive.Next) archive.SkipTo(last + 1);
+        var copied = await Task.Run(() => Fill(archive, new(() => reader), verifies, cancel), cancel);
+        var has = archive.Range;
+        var isComplete = archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0 && has.First <= Offered(range => range.First)
+            && manifest.Channels.All(name => has.Channels.GetValueOrDefault(name, has.First)
+                <= Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
+        return new(has.Events, copied, has.Bytes, has.First, has.Last, isComplete);
+
+        ulong Offered(Func<ArchiveResponse, ulong> first) => ranges.Select(first).Order().ElementAt(faults);
+    }
+
+    private static FileStream Lock(string directory)
+    {
+        try
+        {
+            return new(Path.Combine(directory, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+        }
+        catch (IOException busy)
+        {
+            throw new IOException($"{directory} cannot be locked; another backup may be running ({busy.Message})", busy);
+        }
+    }
+
+    private BackupDirectory Prepare(string directory, string origin, IReadOnlyList<ArchiveResponse> ranges)
+    {
+        var isNew = !Directory.Exists(directory)
+            || Directory.EnumerateFileSystemEntries(directory).All(path => Path.GetFileName(path) is "lock" or "lost+found");
+        var manifest = isNew ? new(domain.Name, origin, []) : BackupDirectory.Read(directory);
+        if (manifest.Origin != origin)
+        {
+            throw new IOException(
+                $"{directory} is a backup of {manifest.Origin}, from another domain or before a recovery; use a new directory");
+        }
+
+        if (OperatingSystem.IsWindows()) Directory.CreateDirectory(directory);
+        else Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        var apart = ranges.SelectMany(range => range.Channels?.Keys.Where(Person.IsChannel) ?? []).CountBy(name => name)
+            .Where(named => named.Value > domain.Quorums.Faults).Select(named => named.Key);
+        return manifest with { Channels = [.. manifest.Channels.Union(apart).Take(ChannelsMax)] };
+    }
+
+    private long Fill(EventArchive archive, SealCheck seals, bool verifies, CancellationToken cancel)
+    {
+        var scrubber = new ArchiveScrubber(archive, seals, (block, reason) => warn($"WARNING: {block} failed verification: {reason}"));
+        if (verifies) scrubber.Begin();
+        while (scrubber.IsBusy) scrubber.Step(cancel);
+        var fetcher = new CopyFetcher(
+            [.. CopySource.OfCores(client, domain)], domain.Quorums.Faults, seals,
+            (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
+        if (domain.Quorums.Faults > 0) archive.Repair.MarkSingleCore(fetcher.EndOfSingleCore = seals.FindEndOfSingleCore(cancel));
+        var copied = 0L;
+        new ArchiveHealer(archive, fetcher, static () => { }, TimeProvider.System) { OnStored = patch => copied += patch.Events }
+            .Heal(cancel);
+        return copied;
+    }
+}

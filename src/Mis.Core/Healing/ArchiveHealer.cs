@@ -1,0 +1,79 @@
+using Massif.Archive;
+using Massif.Archive.Copies;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>Fills the gaps of an archive and replaces its damaged blocks, with verified copies. Not thread-safe.</summary>
+/// <param name="archive">The archive.</param>
+/// <param name="fetcher">Gets the copies.</param>
+/// <param name="tidy">Compacts the archive and applies its retention.</param>
+/// <param name="time">The clock.</param>
+internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, Action tidy, TimeProvider time)
+{
+    private const int FailuresMax = 8; // Per pass. A member that is gone can leave thousands of files that no source has.
+
+    private int _skipped;
+
+    /// <summary>Gets the callback for each patch that has been stored.</summary>
+    public Action<ArchivePatch> OnStored { get; init; } = static _ => { };
+
+    /// <summary>Fetches all that the sources have. Returns false if another pass should follow soon.</summary>
+    /// <exception cref="IOException">The archive cannot be read or written.</exception>
+    /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
+    public bool Heal(CancellationToken cancel)
+    {
+        fetcher.MayComeLater = false;
+        var failures = 0;
+        foreach (var patch in archive.Repair.BeginDamaged(time.GetUtcNow()).Skip(_skipped))
+            if (!TryStore(patch, cancel) && ++failures == FailuresMax) break;
+        _skipped = failures == FailuresMax ? _skipped + failures : 0;
+
+        var (stuck, isWaiting) = (new HashSet<string?>(), false);
+        // The channels take turns, newest gap first. If space is limited, retention then ends each at about the same time.
+        while (archive.Repair.FindGaps().Where(gap => !stuck.Contains(gap.Channels.Only)).OrderByDescending(gap => gap.Last)
+            .Select(gap => gap.Channels).FirstOrDefault() is { } channels)
+        {
+            var patch = Begin(channels);
+            if (patch is not null && TryStore(patch, cancel)) continue;
+            isWaiting |= patch is null && archive.Repair.FindGaps().Any(gap => gap.Channels.Only == channels.Only);
+            stuck.Add(channels.Only);
+        }
+
+        return !isWaiting && !fetcher.MayComeLater;
+    }
+
+    private ArchivePatch? Begin(ChannelSelection channels)
+    {
+        if (archive.Repair.BeginGap(channels, time.GetUtcNow()) is { } patch) return patch;
+        tidy();
+        return archive.Repair.BeginGap(channels, time.GetUtcNow());
+    }
+
+    private bool TryStore(ArchivePatch patch, CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        if (archive.IsShortOfSpace)
+        {
+            fetcher.MayComeLater = true;
+            return false;
+        }
+
+        while (patch.Wanted is { } span && fetcher.Fetch(span, cancel) is { } copy)
+        {
+            archive.Repair.MarkSingleCore(copy.SingleCoreUntil);
+            patch.Prepend(copy);
+            cancel.ThrowIfCancellationRequested();
+        }
+
+        if (!patch.IsUsable) return false;
+        if (!archive.Repair.Store(patch))
+        {
+            fetcher.MayComeLater = true;
+            return true;
+        }
+
+        tidy();
+        OnStored(patch);
+        return true;
+    }
+}

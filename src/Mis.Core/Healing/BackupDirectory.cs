@@ -1,0 +1,28 @@
+using System.Text.Json;
+using Massif.Archive;
+using Massif.Contracts;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>The manifest of a backup of the archive.</summary>
+/// <param name="Domain">The name of the domain.</param>
+/// <param name="Origin">The origin of the ledger that confirmed the events.</param>
+/// <param name="Channels">The channels that have files of their own.</param>
+public sealed record BackupDirectory(string Domain, string Origin, IReadOnlyList<string> Channels)
+{
+    /// <summary>The name of the file.</summary>
+    public const string FileName = "massif-archive.json";
+
+    /// <summary>Reads the manifest of a directory.</summary>
+    /// <exception cref="IOException">The directory is not a backup.</exception>
+    public static BackupDirectory Read(string directory)
+    {
+        var path = Path.Combine(directory, FileName);
+        if (!File.Exists(path)) throw new IOException($"{directory} is not a backup of an archive: it has no readable {FileName}");
+        return ApiJson.TryRead<BackupDirectory>(File.ReadAllBytes(path)) ?? throw new IOException($"{path} is damaged");
+    }
+
+    /// <summary>Writes the manifest.</summary>
+    public void Write(string directory) =>
+        AtomicFile.Write(Path.Combine(directory, FileName), JsonSerializer.Serialize(this, ApiJson.Options) + "\n");
+}

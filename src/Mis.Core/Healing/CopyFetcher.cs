@@ -1,0 +1,98 @@
+using Massif.Archive.Copies;
+using Massif.Client;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>Gets verified copies from other archives (docs/internals/archive-repair.md). Not thread-safe.</summary>
+/// <param name="sources">The archives.</param>
+/// <param name="faults">f, the number of cores that may lie.</param>
+/// <param name="seals">Verifies against the ledger.</param>
+/// <param name="onRejected">Called with the name of a source whose copy is rejected, and the reason.</param>
+internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults, SealCheck seals, Action<string, string> onRejected)
+{
+    private static readonly TimeSpan Penalty = TimeSpan.FromMinutes(1);
+
+    private readonly Dictionary<CopySource, long> _failed = [];
+    private int _turn;
+
+    /// <summary>Gets or sets whether a fetch has failed for a reason that should pass: a source or the ledger was not ready.</summary>
+    public bool MayComeLater { get; set; }
+
+    /// <summary>Gets or sets the last position that the domain ordered while it had a single core.</summary>
+    public ulong EndOfSingleCore { get; set; }
+
+    /// <summary>Returns a verified copy of the end of a span; null if there is none.</summary>
+    /// <remarks>Its <see cref="ArchiveCopy.SingleCoreUntil"/> is the end of the span if it rests on one core alone, otherwise 0.</remarks>
+    /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
+    public ArchiveCopy? Fetch(ArchiveSpan span, CancellationToken cancel)
+    {
+        var (candidates, absent) = (new List<Candidate>(), 0);
+        // In turns, and those that have failed last, so that a slow or stingy source delays only a share of the requests.
+        _turn++;
+        foreach (var source in sources.Select((_, i) => sources[(i + _turn) % sources.Count]).OrderBy(HasFailed).ToList())
+        {
+            if (TryGet(source, span, ref absent, cancel) is not (var copy, var confirmed, var items)) continue;
+            if (confirmed <= span.Last) return copy.From(confirmed) with { SingleCoreUntil = 0 };
+            var candidate = new Candidate(source, copy, items);
+            candidates.Add(candidate);
+            var alike = source.IsTrusted ? [candidate] : candidates.FindAll(candidate.AgreesWith);
+            // Copies that were themselves taken from one core are not independent.
+            if (alike.Count(one => one.Copy.SingleCoreUntil < span.Last) > (source.IsTrusted ? 0 : faults))
+                return Accept(alike, alike.Max(one => one.Copy.SingleCoreUntil < span.Last ? one.Copy.SingleCoreUntil : 0));
+        }
+
+        foreach (var candidate in candidates)
+        {
+            var alike = candidate.Source.IsTrusted ? [candidate] : candidates.FindAll(candidate.AgreesWith);
+            if (candidate.Source.IsTrusted || alike.Count > faults || (alike.Count == candidates.Count && IsOnlyWitness(candidate.Source)))
+                return Accept(alike, span.Last);
+        }
+
+        MayComeLater |= candidates.Count > 0 && seals.Locate(span.Last, cancel) is (false, false);
+        return null;
+
+        bool IsOnlyWitness(CopySource source) => source.IsOldest && seals.Locate(span.Last, cancel).IsEarlier
+            && (span.Last <= EndOfSingleCore || absent + candidates.Count == sources.Count);
+    }
+
+    private static ArchiveCopy Accept(List<Candidate> alike, ulong singleCoreUntil)
+    {
+        var copy = alike[0].Copy.From(alike.Max(one => one.Copy.First));
+        return copy with { SingleCoreUntil = singleCoreUntil >= copy.First ? singleCoreUntil : 0 };
+    }
+
+    private bool HasFailed(CopySource source) =>
+        _failed.TryGetValue(source, out var time) && TimeProvider.System.GetElapsedTime(time) < Penalty;
+
+    private (ArchiveCopy, ulong, List<(ulong, string)>)? TryGet(
+        CopySource source, ArchiveSpan span, ref int absent, CancellationToken cancel)
+    {
+        try
+        {
+            var response = source.Get(span, cancel);
+            (absent, MayComeLater) = (absent + (response.IsAbsent ? 1 : 0), MayComeLater || response.IsBusy);
+            if (response is CopyResponse(null, var isAbsent, _))
+            {
+                if (!isAbsent) _failed[source] = TimeProvider.System.GetTimestamp();
+                return null;
+            }
+
+            var copy = ArchiveCopy.Read(response.Bytes, span) ?? throw new InvalidDataException("the copy is malformed");
+            var confirmed = seals.Verify(span, copy, allowsOthers: false, cancel);
+            return (copy, confirmed, confirmed <= span.Last ? [] : seals.Describe(span, copy));
+        }
+        catch (Exception rejected) when (rejected is InvalidDataException or IOException)
+        {
+            _failed[source] = TimeProvider.System.GetTimestamp();
+            onRejected(source.Name, rejected.Message);
+            return null;
+        }
+    }
+
+    /// <summary>A copy that no seal confirms, with a line for each of its batches.</summary>
+    private sealed record Candidate(CopySource Source, ArchiveCopy Copy, List<(ulong Position, string Item)> Items)
+    {
+        public bool AgreesWith(Candidate other) => Items.Where(one => one.Position >= other.Copy.First)
+            .SequenceEqual(other.Items.Where(one => one.Position >= Copy.First));
+    }
+}

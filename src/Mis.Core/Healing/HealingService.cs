@@ -1,0 +1,173 @@
+using Massif.Archive;
+using Massif.Archive.Copies;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Telemetry;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>Schedules the back-fill, repair and verification of a core's archive, and reports on them.</summary>
+/// <param name="domain">The domain.</param>
+/// <param name="peers">The other cores.</param>
+/// <param name="ledger">Returns the core's ledger once its copy has been checked; throws <see cref="LedgerGapException"/> before.</param>
+/// <param name="backup">The directory to restore from; null for none.</param>
+/// <param name="logger">The log of the node.</param>
+internal sealed partial class HealingService(
+    DomainDescription domain, IReadOnlyList<CopySource> peers, Func<LedgerReader> ledger, string? backup, ILogger logger)
+{
+    private const int ScrubPauseFactor = 100; // Verification takes 1 % of one processor.
+
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), LongestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ScrubPause = TimeSpan.FromMinutes(10), ScrubBurst = TimeSpan.FromSeconds(1);
+
+    private readonly TimeProvider _time = TimeProvider.System;
+    private volatile bool _isSettled;
+    private volatile int _damaged;
+    private long _events, _rejected, _found;
+    private string? _lastFailure;
+
+    /// <summary>Gets whether the archive may lack something that another core or the backup can still provide.</summary>
+    public bool IsBackfilling => !_isSettled;
+
+    /// <summary>Gets the number of damaged blocks and lost files that have not been replaced.</summary>
+    public int Damaged => _damaged;
+
+    /// <summary>Gets why the backup cannot be used; null if it can, or if there is none.</summary>
+    public string? BackupError { get; private set; }
+
+    /// <summary>Returns the metrics.</summary>
+    public IEnumerable<Metric> Metrics() =>
+    [
+        Metric.Of("massif_archive_backfilling", IsBackfilling ? 1 : 0),
+        Metric.Of("massif_archive_backfilled_events_total", Interlocked.Read(ref _events)),
+        Metric.Of("massif_archive_rejected_copies_total", Interlocked.Read(ref _rejected)),
+        Metric.Of("massif_archive_corrupt_blocks_total", Interlocked.Read(ref _found)),
+        Metric.Of("massif_archive_damaged_blocks", Damaged),
+    ];
+
+    /// <summary>Runs on the calling thread until it is cancelled.</summary>
+    /// <param name="archive">The archive, which has read its feed at least once.</param>
+    /// <param name="tidy">Compacts the archive and applies its retention.</param>
+    /// <param name="onProgress">Called when gaps may have been filled.</param>
+    /// <param name="cancel">Ends it.</param>
+    public void Run(EventArchive archive, Action tidy, Action onProgress, CancellationToken cancel)
+    {
+        var seals = new SealCheck(ledger);
+        var fetcher = new CopyFetcher([.. OpenBackup(), .. peers], domain.Quorums.Faults, seals, OnRejected);
+        var healer = new ArchiveHealer(archive, fetcher, tidy, _time) { OnStored = patch => OnStored(patch, onProgress) };
+        var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
+        var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);
+        var (scrubbed, credit, credited, changed) = (default(long?), ScrubBurst, healed, healed);
+        try
+        {
+            do
+            {
+                try
+                {
+                    Heal();
+                    Scrub();
+                }
+                catch (LedgerGapException)
+                {
+                    // The ledger is repaired first.
+                }
+                catch (Exception failure) when (failure is not OperationCanceledException)
+                {
+                    if (_lastFailure != failure.Message) LogFailure(logger, _lastFailure = failure.Message);
+                }
+            }
+            while (!cancel.WaitHandle.WaitOne(Tick));
+        }
+        finally
+        {
+            _isSettled = false;
+        }
+
+        void Heal()
+        {
+            if (Needs() is var current && current != needs) (needs, pause, _isSettled) = (current, TimeSpan.Zero, current == default);
+            if (pause == TimeSpan.Zero) changed = _time.GetTimestamp();
+            if (!knowsHistory)
+            {
+                archive.Repair.MarkSingleCore(fetcher.EndOfSingleCore = seals.FindEndOfSingleCore(cancel));
+                knowsHistory = true;
+            }
+
+            if (_time.GetElapsedTime(healed) < pause) return;
+            ledger();
+            (healed, pause) = (_time.GetTimestamp(), pause * 2 < LongestPause ? (pause * 2) + Tick : LongestPause);
+            var isDone = healer.Heal(cancel);
+            onProgress();
+            if (Needs() is var left && left != needs) (needs, changed) = (left, _time.GetTimestamp());
+            // A core that always responds with "later" must not block the replacement of cores, least of all its own.
+            (healed, _isSettled) = (_time.GetTimestamp(), isDone || _time.GetElapsedTime(changed) > StallTimeout);
+            if (!_isSettled && pause > Tick * 8) pause = Tick * 8;
+        }
+
+        (ulong, int) Needs() =>
+            (archive.Repair.FindGaps().Aggregate(0UL, (sum, gap) => sum + gap.Last),
+                _damaged = archive.Repair.CountDamaged(_time.GetUtcNow()));
+
+        void Scrub()
+        {
+            ledger();
+            if (!scrubber.IsBusy && (scrubbed is null || _time.GetElapsedTime(scrubbed.Value) >= ScrubPause)) scrubber.Begin();
+            scrubbed ??= _time.GetTimestamp();
+            credit = TimeSpan.FromTicks(Math.Min(ScrubBurst.Ticks, (credit + (_time.GetElapsedTime(credited) / ScrubPauseFactor)).Ticks));
+            for (credited = _time.GetTimestamp(); scrubber.IsBusy && credit > TimeSpan.Zero; scrubbed = credited = _time.GetTimestamp())
+            {
+                scrubber.Step(cancel);
+                credit -= _time.GetElapsedTime(credited);
+            }
+        }
+    }
+
+    private IEnumerable<CopySource> OpenBackup()
+    {
+        try
+        {
+            if (backup is null) return [];
+            if (BackupDirectory.Read(backup).Domain is var other && other != domain.Name)
+                throw new IOException($"{backup} is a backup of the domain {other}");
+            return [CopySource.Of("the backup", ArchiveView.Open(backup))];
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            LogFailure(logger, BackupError = $"core.archive.restore_from: {failure.Message}");
+            return [];
+        }
+    }
+
+    private void OnStored(ArchivePatch patch, Action onProgress)
+    {
+        Interlocked.Add(ref _events, patch.Events);
+        if (patch.Events > 0) LogStored(logger, patch.Events, patch.First, patch.Span.Last);
+        onProgress();
+    }
+
+    private void OnRejected(string source, string reason)
+    {
+        Interlocked.Increment(ref _rejected);
+        LogRejected(logger, source, reason);
+    }
+
+    private void OnDamaged(string block, string reason)
+    {
+        Interlocked.Increment(ref _found);
+        LogDamaged(logger, block, reason);
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "archive: copied and verified {Events} events at positions {First} to {Last}")]
+    private static partial void LogStored(ILogger logger, long events, ulong first, ulong last);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "archive: rejected a copy from {Source}: {Reason}")]
+    private static partial void LogRejected(ILogger logger, string source, string reason);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Block} failed verification: {Reason}")]
+    private static partial void LogDamaged(ILogger logger, string block, string reason);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "archive: missing events cannot be restored: {Reason}")]
+    private static partial void LogFailure(ILogger logger, string reason);
+}

@@ -1,0 +1,131 @@
+using System.Buffers;
+using Massif.Archive.Blocks;
+using Massif.Archive.Copies;
+using Massif.Events;
+using Massif.Ledger;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>Compares copies of archived batches with the seals of the ledger. Not thread-safe.</summary>
+/// <param name="ledger">Returns a trusted tree.</param>
+internal sealed class SealCheck(Func<LedgerReader> ledger)
+{
+    private readonly BatchUnpacker _unpacker = new();
+    private readonly ContentSplitter _splitter = new();
+    private readonly ArrayBufferWriter<byte> _unpacked = new();
+
+    /// <summary>Returns the position from which the seals confirm a copy; the one after the span if they confirm nothing.</summary>
+    /// <param name="span">The channels and the last position of the copy.</param>
+    /// <param name="copy">The copy.</param>
+    /// <param name="allowsOthers">Whether it may have events of other channels too.</param>
+    /// <param name="cancel">Cancels the check.</param>
+    /// <exception cref="InvalidDataException">The copy contradicts a seal.</exception>
+    /// <exception cref="LedgerGapException">The ledger is not available.</exception>
+    public ulong Verify(ArchiveSpan span, ArchiveCopy copy, bool allowsOthers, CancellationToken cancel)
+    {
+        var (confirmed, next) = (copy.First, copy.First);
+        var batches = new Queue<PlacedBatch[]>(ByPosition(copy));
+        foreach (var (seal, items) in ledger().ReadSealsAsync(copy.First, cancel).ToBlockingEnumerable(cancel))
+        {
+            if (seal.First > span.Last) break;
+            if (seal.First > next) Skip(seal.First - 1); // Ordered at feature level 1.
+            if (items is null && seal.Count > 0) Skip(seal.Last);
+            foreach (var item in items?.Where(item => item.Position >= copy.First && item.Position <= span.Last) ?? [])
+            {
+                RequireNoneUpTo(item.Position - 1);
+                var parts = batches.TryPeek(out var first) && first[0].Position == item.Position ? batches.Dequeue() : [];
+                if (Matches(item, parts, span.Channels, allowsOthers)) continue;
+                // An archive may have split such a batch, which only a faulty edge sends. It then has another digest.
+                if (item.Channels is not [{ Channel: ContentSplitter.AllChannels }]) throw Mismatch(item.Position);
+                Skip(item.Position);
+            }
+
+            RequireNoneUpTo(seal.Last);
+            if ((next = seal.Last + 1) > span.Last) return Math.Min(confirmed, span.Last + 1);
+        }
+
+        return span.Last + 1;
+
+        void Skip(ulong last)
+        {
+            while (batches.TryPeek(out var parts) && parts[0].Position <= last) batches.Dequeue();
+            confirmed = last + 1;
+        }
+
+        void RequireNoneUpTo(ulong last)
+        {
+            if (batches.TryPeek(out var parts) && parts[0].Position <= last) throw Mismatch(parts[0].Position);
+        }
+    }
+
+    /// <summary>Returns a line for each batch with events. It does not depend on how an archive has stored the batch.</summary>
+    /// <exception cref="InvalidDataException">The copy has events of other channels, or malformed parts.</exception>
+    public List<(ulong Position, string Item)> Describe(ArchiveSpan span, ArchiveCopy copy)
+    {
+        var items = new List<(ulong, string)>();
+        foreach (var parts in ByPosition(copy))
+        {
+            var (item, contents) = (ItemOf(parts[0]), ContentsOf(parts));
+            if (!contents.All(content => content.Channel == ContentSplitter.AllChannels || span.Channels.Has(content.Channel)))
+                throw Mismatch(item.Position);
+            if (contents.Count > 0) items.Add((item.Position, (item with { Channels = [.. contents.Select(item.Commit)] }).Item));
+        }
+
+        return items;
+    }
+
+    /// <summary>Returns the last position before the domain grew from a single core; 0 if the ledger began with several.</summary>
+    /// <exception cref="LedgerGapException">The ledger is not available, or does not have the epoch with more cores yet.</exception>
+    public ulong FindEndOfSingleCore(CancellationToken cancel)
+    {
+        foreach (var (index, leaf, body) in ledger().ReadAsync(0, leaf => leaf.Kind == LeafKind.Epoch, cancel).ToBlockingEnumerable(cancel))
+        {
+            if (body is null) break;
+            if (EpochRecord.Read(body.Value.Data.Span).F > 0) return index == 0 ? 0 : leaf.Position;
+        }
+
+        throw new LedgerGapException("the ledger lacks the record of an epoch");
+    }
+
+    /// <summary>Returns whether the ledger has sealed a position, or began after it.</summary>
+    /// <exception cref="LedgerGapException">The ledger is not available.</exception>
+    public (bool IsSealed, bool IsEarlier) Locate(ulong position, CancellationToken cancel) =>
+        ledger().ReadSealsAsync(position, cancel).ToBlockingEnumerable(cancel).Select(one => one.Seal).FirstOrDefault() is { } seal
+            ? (seal.First <= position, seal.First > position)
+            : default;
+
+    private static IEnumerable<PlacedBatch[]> ByPosition(ArchiveCopy copy) =>
+        copy.Batches.GroupBy(part => part.Position).Select(parts => parts.ToArray());
+
+    private static SealedBatch ItemOf(in PlacedBatch part) =>
+        new(part.Position, part.Time, new(part.Edge, part.Incarnation, part.Seq, 0), part.DeadlineMilliseconds, []);
+
+    private static InvalidDataException Mismatch(ulong position) =>
+        new(FormattableString.Invariant($"the events at position {position} are not those that the cores ordered"));
+
+    private bool Matches(SealedBatch item, PlacedBatch[] parts, ChannelSelection channels, bool allowsOthers)
+    {
+        var contents = ContentsOf(parts);
+        if (parts is [var part, ..] && ItemOf(part).Item != (item with { Channels = [] }).Item) return false;
+        return contents.All(content => (allowsOthers || channels.Has(content.Channel)) && item.Matches(content))
+            && item.Channels.All(one => contents.Any(content => content.Channel == one.Channel)
+                || (!channels.Has(one.Channel) && one.Channel != ContentSplitter.AllChannels));
+    }
+
+    /// <summary>Returns the contents of a batch, valid until the next call.</summary>
+    private IReadOnlyList<ChannelContent> ContentsOf(PlacedBatch[] parts)
+    {
+        if (parts is not [{ Numbers.IsEmpty: true, Batch: var (packed, length) }])
+        {
+            var contents = _splitter.Split([.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))]);
+            // The splitter ignores a part whose numbers do not fit, but a search would not.
+            return contents.Sum(content => content.Events) == parts.Sum(part => part.Batch.Count)
+                ? contents
+                : throw Mismatch(parts[0].Position);
+        }
+
+        _unpacked.ResetWrittenCount();
+        _unpacked.Write(_unpacker.Unpack(packed.Span, length));
+        return _splitter.Split(new BatchPart(_unpacked.WrittenMemory, default));
+    }
+}
