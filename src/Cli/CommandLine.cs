@@ -54,6 +54,7 @@ internal static class CommandLine
         root.Add(OutputCommand.Create());
         root.Add(BackupCommand.Create());
         root.Add(RestoreCommand.Create());
+        root.Add(ArchiveCommand.Create());
         root.Add(HelpCommand.Create());
         root.Add(CompletionCommand.Create());
         root.WithExamples(

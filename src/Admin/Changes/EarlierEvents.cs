@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>Readers get only what f + 1 cores have, and a new core has no events from before its first epoch.</summary>
+/// <summary>Readers get only what f + 1 cores have, and a new core has no journal from before its first epoch.</summary>
 internal static class EarlierEvents
 {
     /// <summary>Returns the warning if a change leaves too few cores with events that can be read now; otherwise null.</summary>
@@ -11,13 +11,20 @@ internal static class EarlierEvents
     {
         var first = FirstReadableEpoch(next);
         if (first <= FirstReadableEpoch(present)) return null;
+        if (next.FeatureLevel >= FeatureLevels.Level2)
+        {
+            return "note: new cores copy earlier events for searches. massif tail --from and the evidence in massif alarm show read the "
+                + "journals instead, which are not copied, so they will lack some earlier events.";
+        }
+
         var keeping = string.Join(", ", next.Replicas.Where(core => core.Since < first).Select(core => core.Id));
         var when = first == next.Epoch ? "this change" : string.Create(CultureInfo.InvariantCulture, $"epoch {first}");
         return string.Create(
             CultureInfo.InvariantCulture,
             $"warning: the events from before {when} are then {(keeping.Length > 0 ? "only on " + keeping : "on no core")}, and " +
             $"{next.Quorums.Faults + 1} cores must have an event. Searches, tail and the evidence of alarms will not find them any more. " +
-            $"If you need them, export them first: massif search --json > events.jsonl");
+            $"If you need them, export them first: massif search --json > events.jsonl, or let new cores copy them: " +
+            $"massif domain upgrade");
     }
 
     private static uint FirstReadableEpoch(DomainDescription domain) =>

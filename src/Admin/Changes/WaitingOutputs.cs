@@ -30,6 +30,6 @@ internal static class WaitingOutputs
             lost = true;
         }
 
-        return !lost;
+        return !lost && await Backfills.EndAsync(session, core, cancel);
     }
 }

@@ -9,7 +9,7 @@ internal static class CommandGroups
         ("Investigate and respond", ["search", "tail", "alarm", "incident", "command"]),
         ("Configure parsing, detection, and outputs", ["get", "rules", "output", "check-config"]),
         ("Prove what happened", ["ledger", "verify"]),
-        ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore"]),
+        ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore", "archive"]),
         ("Run a node", ["edge", "core", "relay", "gateway", "member", "agent"]),
         ("Test and benchmark Massif", ["simulate", "bench", "conformance"]),
     ];

@@ -10,6 +10,7 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
     private readonly HashSet<string> _reported = [];
     private readonly Dictionary<string, ReplicaStatus> _abstained = [];
     private SearchLag? _lag;
+    private SingleCoreEvents? _singleCore;
 
     /// <summary>Gets the limits of the searched history that fall within the time range.</summary>
     public IReadOnlyList<KeptSince> Limits { get; private set; } = [];
@@ -37,12 +38,17 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
         // This is the first page, or cores have failed or deleted events since then.
         var lag = client.GetLagAsync(answer, page.Until, cancel);
         Limits = [.. (await client.KeptSinceAsync(answer, cancel)).Where(limit => limit.Concerns(page.Since))];
+        _singleCore ??= await new ArchiveClient(client).FindSingleCoreEventsAsync(answer, page.Since, cancel);
         _lag = await lag;
         return answer;
     }
 
     /// <summary>Drops the warnings about events before a time, for a result that only wants later ones.</summary>
-    public void IgnoreBefore(DateTimeOffset time) => Limits = [.. Limits.Where(limit => limit.Concerns(time))];
+    public void IgnoreBefore(DateTimeOffset time)
+    {
+        Limits = [.. Limits.Where(limit => limit.Concerns(time))];
+        if (_singleCore?.Until < time) _singleCore = null;
+    }
 
     /// <summary>Prints the warnings on standard error.</summary>
     public void Print()
@@ -50,7 +56,10 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
         var error = parse.InvocationConfiguration.Error;
         if (IsIncomplete || _lag is not null) ReportAbstentions();
         if (_lag is not null) error.WriteLine($"{_lag.Message} See: massif status");
-        foreach (var limit in Limits) error.WriteLine(limit.Sentence(time => time.ToString("u", CultureInfo.InvariantCulture)));
+        foreach (var limit in Limits) error.WriteLine(limit.Sentence(Format));
+        if (_singleCore is not null) error.WriteLine(_singleCore.Sentence(Format));
+
+        static string Format(DateTimeOffset time) => time.ToString("u", CultureInfo.InvariantCulture);
     }
 
     private void ReportAbstentions()

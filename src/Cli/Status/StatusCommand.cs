@@ -180,6 +180,10 @@ internal static class StatusCommand
                 yield return $"{replica.Id}: its archive lacks {events} events at positions {Number(gap.First)} to {Number(gap.Last)}";
             }
 
+            if (said.Archive is { Backfilling: true, Gaps.Count: > 0 }) yield return $"{replica.Id}: it is copying events from other cores";
+            if (said.Archive?.Damaged is > 0 and var damaged)
+                yield return $"{replica.Id}: damaged or lost parts of its archive that are not replaced yet: {Number(damaged)}";
+            if (said.Archive?.RestoreError is { } restore) yield return $"{replica.Id}: {restore}";
             if (said.OrderTrouble is { } order) yield return $"{replica.Id}: {order}";
             if (said.Peers.Where(peer => !peer.Up).Select(peer => peer.Id).ToArray() is { Length: > 0 } down)
                 yield return $"{replica.Id}: no link to {string.Join(", ", down)}";

@@ -62,6 +62,10 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
         return [.. kept.Where(one => one.Channel is null || visitor.Channels is not { } channels || channels.Contains(one.Channel))];
     }
 
+    /// <inheritdoc cref="ArchiveClient.FindSingleCoreEventsAsync"/>
+    public Task<SingleCoreEvents?> FindSingleCoreEventsAsync(SearchAnswer answer, DateTimeOffset? since, CancellationToken cancel) =>
+        Task.Run(() => new ArchiveClient(Cores).FindSingleCoreEventsAsync(answer, since, cancel), cancel);
+
     /// <summary>Returns why a search may have missed recent events; null if it is up to date.</summary>
     public async Task<SearchLag?> GetLagAsync(SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel)
     {

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 
 namespace Massif.Integration.Tests.BadDays;
 
@@ -49,13 +48,13 @@ public sealed class OverloadTests
         await domain.MetricAsync("core4", all => all.Sum("massif_archive_events") > 0, "has no archive");
         await domain.MetricAsync("core4", all => all.Sum("massif_archive_lag_events") == 0, "does not catch up");
         await domain.MetricAsync("edge1", all => all.Sum("massif_edge_holding_back") == 0, "still holds back");
-        using var json = JsonDocument.Parse((await domain.CommandAsync("status", "--json")).Output);
-        var gaps = json.RootElement.GetProperty("replicas").EnumerateArray()
-            .Select(core => core.GetProperty("report").GetProperty("archive").GetProperty("gaps").GetArrayLength());
-        Assert.Equal([0, 0, 0, 1], gaps);
-        var (complete, partial) = (await domain.MetricsAsync("core1"), await domain.MetricsAsync("core4"));
-        var missing = complete.Sum("massif_archive_events") - partial.Sum("massif_archive_events");
-        Assert.Equal(missing, partial.Sum("massif_archive_gap_events"));
+        await domain.MetricAsync(
+            "core4",
+            all => all.Sum("massif_archive_skipped_positions_total") > 0 && all.Sum("massif_archive_gaps") == 0
+                && all.Sum("massif_archive_events") >= Lines,
+            "does not fill its gap");
+        foreach (var core in domain.Cores.Take(3))
+            Assert.Equal(0, (await domain.MetricsAsync(core)).Sum("massif_archive_skipped_positions_total"));
         Assert.Equal(expected, (await domain.CommandAsync("search", "flood", "--count")).Output.Trim());
     }
 }

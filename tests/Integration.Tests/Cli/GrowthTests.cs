@@ -37,16 +37,15 @@ public sealed class GrowthTests : IDisposable
         Assert.Equal(0, (await CommandLineTests.Run("init", Home, "--replicas", cores, "--address", host)).Code);
         var (_, said) = await AddAsync(NodeRole.Core, ids, host);
         Assert.Contains($"core {ids[0]} added", said, StringComparison.Ordinal);
-        const string Warning = "warning: the events from before this change are then only on core1, and 2 cores must have an event.";
-        Assert.Equal(warns, said.Contains(Warning, StringComparison.Ordinal));
-        Assert.Equal(warns, said.Contains("massif search --json", StringComparison.Ordinal));
+        Assert.Equal(warns, said.Contains("massif tail --from and the evidence", StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task The_third_of_four_cores_that_is_replaced_takes_the_events_from_before_the_first()
+    public async Task The_third_of_four_cores_that_is_replaced_takes_the_events_from_before_the_first_at_level_1()
     {
         Assert.Equal(0, (await CommandLineTests.Run("init", Home)).Code);
-        var domain = DomainDescription.Load(Path.Combine(Home, "domain.yaml")).Domain!;
+        var text = await File.ReadAllTextAsync(Path.Combine(Home, "domain.yaml"));
+        var domain = DomainDescription.Parse(text.Replace("feature_level: 2", "feature_level: 1", StringComparison.Ordinal)).Domain!;
         Assert.Null(Replace("core4"));
         Assert.Null(Replace("core3"));
         Assert.StartsWith("warning: the events from before epoch 2 are then only on core1,", Replace("core2"), StringComparison.Ordinal);

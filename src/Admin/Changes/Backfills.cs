@@ -1,0 +1,34 @@
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Keeps a core in the domain while others are still copying earlier events, which it may be the last to have.</summary>
+internal static class Backfills
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1), Pause = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Waits until no other core is back-filling. Returns false after printing why it has given up.</summary>
+    public static async Task<bool> EndAsync(DomainSession session, string leaving, CancellationToken cancel)
+    {
+        if (session.Domain.FeatureLevel < FeatureLevels.Level2) return true;
+        using var client = session.Connect();
+        var (began, hasExplained) = (TimeProvider.System.GetTimestamp(), false);
+        while (true)
+        {
+            var busy = string.Join(", ", (await client.GetStatusAsync(cancel)).Replicas
+                .Where(core => core.Id != leaving && core.Report?.Archive?.Backfilling is true).Select(core => core.Id));
+            if (busy.Length == 0) return true;
+            var waited = TimeProvider.System.GetElapsedTime(began);
+            if (waited > Timeout)
+            {
+                session.Say($"Nothing was changed: earlier events are still being copied to {busy}, and may depend on {leaving}. " +
+                    "Try again when massif status no longer shows this, or risk losing them with --force.");
+                return false;
+            }
+
+            if (!hasExplained && waited > Pause * 8) session.Say($"Waiting until earlier events have been copied to {busy}.");
+            hasExplained = waited > Pause * 8;
+            await Task.Delay(Pause, cancel);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text;
+using Massif.Admin;
+using Massif.Archive;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Client.Queries;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Mis.Core.Healing;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif archive</c>: backs up the stored events, and reads a backup.</summary>
+internal static class ArchiveCommand
+{
+    private static readonly QueryAdvice Advice = new(
+        "Select the time range with --since and --until.", "To aggregate, pipe the output into another program.");
+
+    /// <summary>Creates the command.</summary>
+    public static Command Create() =>
+        new Command("archive", "Back up the stored events, or read a backup.") { CreateBackup(), CreateExport() };
+
+    private static Command CreateBackup()
+    {
+        var directory = new Argument<string>("DIR") { Description = "A new or empty directory, or an earlier backup of this domain." };
+        var verify = new Option<bool>("--verify") { Description = "Also verify the existing blocks, and replace damaged ones." };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object." };
+        var domain = OperatorAccess.DomainOption();
+        var command = new Command(
+            "backup",
+            "Copy the events that the cores have stored into a directory, and verify them against the ledger. A later run copies only " +
+            "what the directory lacks, and nothing is ever deleted from it. The files are not encrypted. To restore them, set " +
+            "core.archive.restore_from in the node.yaml of a core.\n\n" +
+            "Exit status:\n0: The backup has every searchable event.\n1: It is incomplete, or the directory cannot be used.\n" +
+            "2: Invalid arguments or configuration.")
+        {
+            directory, verify, json, domain,
+        };
+        command.SetAction(async (parse, cancel) =>
+            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
+                ? await BackUpAsync(
+                    session, Path.GetFullPath(parse.GetValue(directory)!), parse.GetValue(verify), parse.GetValue(json), cancel)
+                : ExitCodes.Usage);
+        return command.WithExamples("massif archive backup /mnt/backup/massif", "massif archive backup /mnt/backup/massif --verify");
+    }
+
+    private static async Task<int> BackUpAsync(DomainSession session, string directory, bool verifies, bool json, CancellationToken cancel)
+    {
+        if (session.Domain.FeatureLevel < FeatureLevels.Level2) return Fail("this requires feature level 2; run: massif domain upgrade");
+        if (session.Client.IsRestricted) return Fail("this requires access to all channels");
+        using var client = session.Connect();
+        try
+        {
+            var result = await new ArchiveBackup(client, session.Domain, session.Say).RunAsync(directory, verifies, cancel);
+            var summary = string.Create(
+                CultureInfo.InvariantCulture,
+                $"Copied {result.Copied:N0} events. {directory} has {result.Events:N0} events in {result.Bytes / 1048576.0:N1} MiB.");
+            await session.Output.WriteLineAsync(json ? ApiJson.Write(result) : summary);
+            if (result.Complete) return ExitCodes.Ok;
+            session.Say("The backup is incomplete: some events could not be fetched or verified. See massif status, and run this again.");
+            return ExitCodes.Failed;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or LedgerGapException)
+        {
+            return Fail(failure.Message);
+        }
+
+        int Fail(string reason)
+        {
+            session.Say($"The backup failed: {reason.TrimEnd('.')}.");
+            return ExitCodes.Failed;
+        }
+    }
+
+    private static Command CreateExport()
+    {
+        var directory = new Argument<string>("DIR") { Description = "A backup of the archive." };
+        var where = new Argument<string?>("CONDITION")
+        {
+            Description = "As for massif search. Default: all events.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        where.Validators.Add(result =>
+        {
+            if (result.Tokens is [{ Value: var text }] && TypedCondition.ErrorIn(text, Advice) is { } error)
+                result.AddError($"CONDITION: {Output.Printable(error)}");
+        });
+        var since = PastTime.Option(
+            "--since", "Match events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
+        var until = PastTime.Option("--until", "Match events before this time.");
+        var command = new Command(
+            "export",
+            "Print the events of a backup as JSON, one per line, oldest first. It needs no domain, and checks only the checksums.\n\n" +
+            "Exit status:\n0: All matching events of the backup were printed.\n1: The backup cannot be read.\n2: Invalid arguments.")
+        {
+            directory, where, since, until,
+        };
+        command.SetAction((parse, cancel) =>
+        {
+            var filter = default(EventFilter);
+            if (TypedCondition.Of(parse.GetValue(where), Advice, parse) is { } condition
+                && !EventFilter.TryParseSearch(condition, out filter, out var error))
+            {
+                throw new ArgumentException(error);
+            }
+
+            var path = parse.GetValue(directory)!;
+            BackupDirectory.Read(path);
+            var (archive, output) = (ArchiveView.Open(path), PipeOutput.Of(parse));
+            if (archive.HasGaps)
+                parse.InvocationConfiguration.Error.WriteLine("WARNING: The backup has gaps between its oldest and newest events.");
+            if (archive.SingleCoreUntil > 0) parse.InvocationConfiguration.Error.WriteLine(new SingleCoreEvents(null).Sentence(_ => ""));
+            archive.Export(
+                new(1, archive.Range.Last)
+                {
+                    Where = filter,
+                    Since = NanosecondsOf(parse.GetValue(since)) ?? long.MinValue,
+                    Until = NanosecondsOf(parse.GetValue(until)) ?? long.MaxValue,
+                },
+                json => output.WriteLine(Output.Json(parse, Encoding.UTF8.GetString(json))),
+                cancel);
+            return Task.FromResult(ExitCodes.Ok);
+        });
+        return command.WithExamples("massif archive export /mnt/backup/massif \"source.ip == 10.0.0.5\" --since 400d");
+    }
+
+    private static long? NanosecondsOf(DateTimeOffset? time) =>
+        time is { } given ? long.CreateSaturating((Int128)(given - DateTimeOffset.UnixEpoch).Ticks * 100) : null;
+}
