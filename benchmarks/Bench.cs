@@ -30,6 +30,8 @@ public static class Bench
         ("forwarding", ForwardingBenchmark.RunAsync),
         ("idle", IdleBenchmark.RunAsync),
         ("archive", ArchiveBenchmark.RunAsync),
+        (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),
+        (LedgerBenchmark.Name, LedgerBenchmark.RunAsync),
         ("correlate", CorrelateBenchmark.RunAsync),
         (MembersBenchmark.CoreName, MembersBenchmark.CoreAsync),
         (MembersBenchmark.EdgeName, MembersBenchmark.EdgeAsync),

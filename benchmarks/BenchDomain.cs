@@ -133,6 +133,13 @@ internal sealed class BenchDomain : IDisposable
     public void Change(string id, string old, string next) =>
         File.WriteAllText(NodeFile(id), File.ReadAllText(NodeFile(id)).Replace(old, next, StringComparison.Ordinal));
 
+    /// <summary>Changes every copy of the description before the nodes are started.</summary>
+    public void ChangeDescription(string old, string next)
+    {
+        foreach (var file in Directory.GetFiles(_directory, "domain.yaml", SearchOption.AllDirectories))
+            File.WriteAllText(file, File.ReadAllText(file).Replace(old, next, StringComparison.Ordinal));
+    }
+
     /// <summary>Adds an input to the edge, before it is started, and returns its address.</summary>
     /// <param name="list">The list of its kind in the section <c>edge</c>.</param>
     /// <param name="protocol">The value of its key <c>protocol</c>; null if the kind has none.</param>

@@ -57,6 +57,8 @@ public sealed class BenchCommandTests
     [InlineData("relay-faults", 4, "relay-faults: the relay in use lying, longest gap")]
     [InlineData("urgent", 6, "urgent: full bulk load compared with idle, p99")]
     [InlineData("forwarding", 5, "forwarding: 7 cores, sent by the busiest core")]
+    [InlineData("backfill", 1, "backfill")]
+    [InlineData("ledger", 2, "ledger: line to verified proof, slowest")]
     public async Task A_benchmark_of_the_bus_reports_all_its_rows(string name, int rows, string row)
     {
         var values = await MeasureAsync(name);
