@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Massif.Benchmarks;
 
-/// <summary>How fast a core that has lost its disk copies the archive, compared with how fast the domain has filled it.</summary>
+/// <summary>How fast a new core copies the archive, compared with how fast the domain has filled it.</summary>
 internal static class BackfillBenchmark
 {
     /// <summary>The name on the command line.</summary>
@@ -10,18 +10,18 @@ internal static class BackfillBenchmark
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50), StallTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>Runs the load of <see cref="SustainedBenchmark"/>, deletes the data of one core, and restarts it.</summary>
+    /// <summary>Runs the load of <see cref="SustainedBenchmark"/>, and replaces one core.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
         var events = (long)run.Slices * SustainedBenchmark.EventsPerSecondOfRun;
-        run.Request.Progress($"{Name}: {events:N0} varied lines into the default domain, then into a core without data");
+        run.Request.Progress($"{Name}: {events:N0} varied lines into the default domain, then into a replaced core");
         using var load = PreparedLoad.OfVariedLines(events, cancel);
         using var domain = BenchDomain.CreateDefault(run.Request);
         await domain.StartAllAsync(cancel);
         var sustained = await Searchable.MeasureAsync(domain, load, [domain.Syslog], cancel);
         var core = domain.Replicas[^1];
         domain.ProcessOf(core).Kill();
-        Directory.Delete(domain.DataDirectoryOf(core), recursive: true);
+        domain.Run("domain", "replace", core, "--yes");
         await domain.StartAsync([core], untilReady: false, cancel);
 
         var (watch, stalled, copied) = (new Stopwatch(), Stopwatch.StartNew(), 0.0);

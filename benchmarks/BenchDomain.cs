@@ -196,6 +196,14 @@ internal sealed class BenchDomain : IDisposable
         }
     }
 
+    /// <summary>Runs a command as the operator, and waits for its end.</summary>
+    public void Run(params string[] arguments)
+    {
+        using var command = _launch(arguments[0], [.. arguments, "--domain", _directory], Path.Combine(_directory, "command.log"));
+        command.Start();
+        if (!command.WaitForEnd(StartTime)) throw new BenchException($"massif {arguments[0]} timed out: {command.LastWords()}");
+    }
+
     /// <summary>Returns the process of a node that was started.</summary>
     public INodeProcess ProcessOf(string id) => _processes[id];
 
