@@ -55,6 +55,9 @@ public sealed record DomainOperator(string Id, OperatorRole Role, PublicKey Key)
 {
     /// <summary>Gets the channels that the operator may read; empty for all. A restricted operator is read-only.</summary>
     public IReadOnlyList<string> Channels { get; init; } = [];
+
+    /// <summary>Gets the organization that the operator belongs to; null if it names none.</summary>
+    public string? Organization { get; init; }
 }
 
 /// <summary>How many overlay paths a channel uses (docs/internals/architecture.md).</summary>
@@ -117,6 +120,9 @@ public sealed record DomainNode(
 {
     /// <summary>Gets the first epoch with this node and its present keys. A core has no state of earlier epochs.</summary>
     public uint Since { get; init; } = 1;
+
+    /// <summary>Gets the organization that runs it; null if it names none.</summary>
+    public string? Organization { get; init; }
 
     /// <inheritdoc />
     public override string ToString() => Id;
@@ -198,6 +204,9 @@ public sealed class DomainDescription
 
     /// <summary>Gets the operators whose signatures count.</summary>
     public IReadOnlyList<DomainOperator> Operators { get; init; } = [];
+
+    /// <summary>Gets which decisions need several signatures.</summary>
+    public ApprovalRules Approvals { get; init; } = ApprovalRules.None;
 
     /// <summary>Gets whether this is a demonstration, in which relays may misbehave on request.</summary>
     public bool Demo { get; }

@@ -50,9 +50,10 @@ internal static partial class DomainReader
         var notes = RestartNotes(map);
         var demo = map.Flag("demo", false);
         var operators = Operators(map, level);
+        var approvals = ApprovalRules.Read(map, level, operators);
         var channels = Channels(map, level);
         var beforeNodes = errors.Count;
-        var nodes = Nodes(map);
+        var nodes = Nodes(map, level);
         var nodesAreFine = errors.Count == beforeNodes;
         var protocol = Protocol(map);
         map.End();
@@ -76,6 +77,7 @@ internal static partial class DomainReader
                 RestartedBy = restartedBy,
                 RestartNotes = notes,
                 Operators = operators,
+                Approvals = approvals,
             };
     }
 
@@ -101,15 +103,26 @@ internal static partial class DomainReader
             if (operators.Exists(other => other.Id == id)) item.Error("id", $"\"{id}\" is a duplicate operator ID");
             var role = item.Enum<OperatorRole>("role");
             var key = item.Value("signature_key", SignatureKey, "an Ed25519 public key: SubjectPublicKeyInfo in base64");
+            if (level >= FeatureLevels.Level2 && key is not null && operators.Find(other => key.Equals(other.Key)) is { } owner)
+                item.Error("signature_key", $"is also the key of the operator \"{owner.Id}\"");
+            var organization = Organization(item, level);
             var channels = ChannelNames(item);
             if (channels.Length > 0 && level < FeatureLevels.Level2)
                 item.Error("channels", "requires feature level 2; run: massif domain upgrade");
             else if (channels.Length > 0 && role != OperatorRole.Analyst) item.Error("channels", "applies only to the role analyst");
             item.End();
-            operators.Add(new(id, role, key!) { Channels = channels }); // A description with errors is not used.
+            operators.Add(new(id, role, key!) { Channels = channels, Organization = organization }); // Unused if there are errors.
         }
 
         return operators;
+    }
+
+    private static string? Organization(YamlMap map, int level)
+    {
+        var key = map.Has("organisation") && !map.Has("organization") ? "organisation" : "organization";
+        if (level < FeatureLevels.Level2) map.Refuse(key, "requires feature level 2; run: massif domain upgrade");
+        else if (map.Text(key, "", Name(), NameForm) is { Length: > 0 } name) return name;
+        return null;
     }
 
     private static string[] ChannelNames(YamlMap map)
@@ -144,7 +157,7 @@ internal static partial class DomainReader
         return channels;
     }
 
-    private static List<DomainNode> Nodes(YamlMap map)
+    private static List<DomainNode> Nodes(YamlMap map, int level)
     {
         var nodes = new List<DomainNode>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
@@ -152,7 +165,7 @@ internal static partial class DomainReader
         var taken = new Dictionary<HostPort, string>();
         foreach (var item in map.Maps("nodes", 1, NodesMax))
         {
-            var node = Node(item, (ushort)nodes.Count);
+            var node = Node(item, (ushort)nodes.Count, level);
             if (node.Id.Length > 0 && !ids.Add(node.Id)) item.Error("id", $"\"{node.Id}\" is a duplicate node ID");
             TakeKey("public_key", node.PublicKey.Length > 0 ? Convert.ToBase64String(node.PublicKey.Span) : null);
             if (node.Role != NodeRole.Retired)
@@ -174,7 +187,7 @@ internal static partial class DomainReader
         return nodes;
     }
 
-    private static DomainNode Node(YamlMap item, ushort index)
+    private static DomainNode Node(YamlMap item, ushort index, int level)
     {
         var id = item.Text("id", pattern: Name(), allowed: NameForm);
         var role = item.EnumOrNull<NodeRole>("role");
@@ -185,6 +198,7 @@ internal static partial class DomainReader
             return new(new(index), id, NodeRole.Retired, [], null, default, NodePublicKeys.None) { Since = since };
         }
 
+        var organization = Organization(item, level);
         var listens = role is NodeRole.Relay or NodeRole.Core; // The others do not accept links.
         var addresses = item.Values("addresses", Address, AddressForm, min: listens ? 1 : 0, max: 8);
         if (role is not (NodeRole.Core or null)) item.Refuse("api", "only a core has an API");
@@ -194,7 +208,11 @@ internal static partial class DomainReader
         var signature = item.Value("signature_key", SignatureKey, "an Ed25519 public key: SubjectPublicKeyInfo in base64");
         item.End();
         // Null values here were reported as errors, and a description with errors is not used.
-        return new(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey ?? [], new(agreement!, signature!)) { Since = since };
+        return new(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey ?? [], new(agreement!, signature!))
+        {
+            Since = since,
+            Organization = organization,
+        };
     }
 
     private static ProtocolConstants Protocol(YamlMap map)

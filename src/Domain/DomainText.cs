@@ -45,12 +45,27 @@ public static class DomainText
 
         AddNodes(text, domain);
         if (domain.Operators.Count > 0) AddOperators(text, domain);
+        if (domain.Approvals.Any) AddApprovals(text, domain.Approvals);
         text.Add($"");
         text.Add($"# Constants of the protocols. The range is in brackets.");
         text.Add($"protocol:");
         foreach (var constant in ProtocolConstants.All)
             text.Add($"  {constant.Key}: {constant.Get(domain.Protocol)}   # {constant.Meaning} [{constant.Min} to {constant.Max}]");
         return text.ToString();
+    }
+
+    private static void AddApprovals(Lines text, ApprovalRules approvals)
+    {
+        text.Add($"");
+        text.Add($"# Decisions that need the signatures of several administrators. Any rule also applies to domain and recovery.");
+        text.Add($"{ApprovalRules.Key}:");
+        foreach (var (kind, rule) in approvals.Written)
+        {
+            var organizations = rule.Organizations > 0 ? FormattableString.Invariant($", organizations: {rule.Organizations}") : "";
+            text.Add($"  {kind}: {{admins: {rule.Admins}{organizations}}}");
+        }
+
+        text.Add($"  valid_hours: {approvals.ValidHours}   # how long a proposal can collect signatures");
     }
 
     private static void AddOperators(Lines text, DomainDescription domain)
@@ -62,6 +77,7 @@ public static class DomainText
         {
             text.Add($"  - id: {one.Id}");
             text.Add($"    role: {YamlMap.Word(one.Role)}");
+            if (one.Organization is { } organization) text.Add($"    organization: {YamlText.Value(organization)}");
             if (one.Channels.Count > 0) text.Add($"    channels: [{string.Join(", ", one.Channels)}]   # read-only, and only these");
             text.Add($"    signature_key: {Base64(one.Key)}");
         }
@@ -81,6 +97,7 @@ public static class DomainText
             text.Add($"    role: {YamlMap.Word(node.Role)}");
             if (node.Since > 1) text.Add($"    since: {node.Since}");
             if (node.Role == NodeRole.Retired) continue;
+            if (node.Organization is { } organization) text.Add($"    organization: {YamlText.Value(organization)}");
             if (node.Addresses.Count > 0) text.Add($"    addresses: [{string.Join(", ", node.Addresses.Select(a => $"\"{a}\""))}]");
             if (node.ApiAddress is { } api) text.Add($"    api: \"{api}\"");
             text.Add($"    public_key: {Convert.ToBase64String(node.PublicKey.Span)}");

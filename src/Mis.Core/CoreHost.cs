@@ -166,10 +166,11 @@ public sealed class CoreHost
     /// An operator restarts the domain, because its cores cannot agree any more. Returns why this core stays in its epoch; null if it
     /// leaves.
     /// </summary>
-    public string? Restart(RestartRequest request)
+    public string? Restart(RestartRequest request, DateTimeOffset now = default)
     {
         ArgumentNullException.ThrowIfNull(request);
         if (request.Decision.Refusal(_domain) is { } refusal) return refusal;
+        if (now > request.Decision.Expires) return "the proposal has expired";
         // No cut has a restart, so nothing ends one that was given up. A faulty core could keep it, and give it to others in an outage.
         if (request.Sender != request.Decision.Operator) return "a restart must be sent by the operator who signed it";
         if (Replica.Voters.Health.Trouble is null) return "the cores have a quorum, so no restart is needed";

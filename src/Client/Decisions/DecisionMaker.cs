@@ -23,6 +23,14 @@ public static class DecisionMaker
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentNullException.ThrowIfNull(domain);
+        if (domain.Approvals.Missing(kind, domain.Operators.Where(one => one.Id == id)) is { } rule)
+        {
+            return Task.FromResult<IReadOnlyList<string>>([
+                $"Nothing was changed: this decision needs the signatures of {rule}. An operator can propose it with the massif " +
+                "command, and the administrators approve it with \"massif proposal sign\".",
+            ]);
+        }
+
         return domain.FeatureLevel == FeatureLevels.Level1
             ? new Level1Submission(client, domain, kind, id, key, text).RunAsync(null, cancel)
             : SubmitAsync(client, domain, SignedText.SignPrecise(domain, kind, id, key, TimeProvider.System.GetUtcNow(), text), cancel);
@@ -39,9 +47,12 @@ public static class DecisionMaker
         return MakeAsync(client, domain, DecisionKind.Rules, id, key, text, cancel);
     }
 
-    private static async Task<IReadOnlyList<string>> SubmitAsync(
+    /// <summary>Like <see cref="MakeAsync"/>, for a decision that is already signed. Requires feature level 2.</summary>
+    public static async Task<IReadOnlyList<string>> SubmitAsync(
         VotingClient client, DomainDescription domain, SignedText decision, CancellationToken cancel)
     {
+        ArgumentNullException.ThrowIfNull(client);
+        ArgumentNullException.ThrowIfNull(decision);
         var (began, wasRejected) = (TimeProvider.System.GetTimestamp(), false);
         var answers = await client.DecideAsync(decision.ToBytes(), cancel);
         while (true)

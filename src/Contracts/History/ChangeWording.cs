@@ -22,6 +22,10 @@ public static class ChangeWording
         "channel.added" or "channel.changed" => ReleasedWording.Of(c)
             + (c["deadline_ms"] is { } ms ? $", deadline_ms: {ms}" : "") + (c["ledger"] is { } ledger ? $", ledger: {ledger}" : ""),
         "ledger.erased" => $"ledger entries erased: {c["entries"]}",
+        "organization.set" => $"{c["id"]} belongs to {c["organization"] ?? "no organization"}",
+        "approval.set" => $"approval rule for {c["kind"]}: admins: {c["admins"]}"
+            + (c["organizations"] is "0" ? "" : $", organizations: {c["organizations"]}"),
+        "approval.removed" => $"approval rule for {c["kind"]} removed",
         "channels.reordered" => "channels reordered",
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",

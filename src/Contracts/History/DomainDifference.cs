@@ -18,9 +18,13 @@ public static class DomainDifference
         var changes = new List<Change>();
         for (var i = 0; i < after.Nodes.Count; i++)
             if (OfNode(i < before.Nodes.Count ? before.Nodes[i] : null, after.Nodes[i]) is { } change) changes.Add(change);
+        foreach (var node in after.Members.Where(node => node.Organization != before.Find(node.Id)?.Organization))
+            changes.Add(Change.Of("organization.set", ("id", node.Id), ("organization", node.Organization)));
         if (after.RestartState is { } state) changes.Add(Change.Of("domain.restart_state", ("state", state.ToString()[..16])));
         changes.AddRange(RestartNotes(after));
         changes.AddRange(OfOperators(before, after));
+        changes.AddRange(OfApprovals(before.Approvals, after.Approvals));
+        Number("approvals.valid_hours", before.Approvals.ValidHours, after.Approvals.ValidHours);
         Number(FeatureLevels.Key, before.FeatureLevel, after.FeatureLevel);
         Number("f", before.Quorums.Faults, after.Quorums.Faults);
         Number("k", before.Quorums.Recovering, after.Quorums.Recovering);
@@ -81,6 +85,14 @@ public static class DomainDifference
         if (isSame && !before.SequenceEqual(after)) yield return Change.Of("channels.reordered");
     }
 
+    private static IEnumerable<Change> OfApprovals(ApprovalRules before, ApprovalRules after) =>
+        from kind in ApprovalRules.Kinds
+        let rule = after.Written.FirstOrDefault(one => one.Kind == kind).Rule
+        where rule != before.Written.FirstOrDefault(one => one.Kind == kind).Rule
+        select rule is null
+            ? Change.Of("approval.removed", ("kind", kind))
+            : Change.Of("approval.set", ("kind", kind), ("admins", rule.Admins), ("organizations", rule.Organizations));
+
     private static IEnumerable<Change> OfOperators(DomainDescription before, DomainDescription after)
     {
         foreach (var one in after.Operators)
@@ -91,6 +103,8 @@ public static class DomainDifference
                 : known.Role != one.Role ? "operator.role_changed"
                 : null;
             if (code is not null) yield return Change.Of(code, ("operator", one.Id), ("role", YamlMap.Word(one.Role)));
+            if (one.Organization != known?.Organization)
+                yield return Change.Of("organization.set", ("id", one.Id), ("organization", one.Organization));
             if (!one.Channels.SequenceEqual(known?.Channels ?? []))
                 yield return Change.Of("operator.channels_set", ("operator", one.Id), ("channels", one.Channels));
         }

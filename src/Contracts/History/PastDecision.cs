@@ -45,6 +45,9 @@ public sealed record PastDecision(
     /// <summary>Reverses <see cref="Stored"/>.</summary>
     public PastDecision Rendered() => Changes.IsDefault ? this with { Changes = [.. (Details ?? []).Select(ReleasedWording.Of)] } : this;
 
+    /// <summary>Returns the operator, followed by the administrators who approved.</summary>
+    public string Signers() => string.Join(", ", (Proof?.Approvals ?? []).Select(one => one.Operator).Prepend(Operator));
+
     /// <summary>Returns what changed, for people.</summary>
     public IReadOnlyList<string> Lines() => Details is null ? Changes : ChangeWording.Lines(Details);
 }

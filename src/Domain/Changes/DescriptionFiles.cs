@@ -8,6 +8,7 @@ namespace Massif.Domain;
 /// </summary>
 public sealed class DescriptionFiles(string dataDirectory)
 {
+    private const string InstalledFile = "domain-installed.yaml";
     private const string Prefix = "domain-";
     private const string Extension = ".yaml";
 
@@ -54,6 +55,60 @@ public sealed class DescriptionFiles(string dataDirectory)
         {
             return null; // The peer asks others.
         }
+    }
+
+    /// <summary>Keeps a copy of the installed description if it has approval rules, which then judge its replacement.</summary>
+    public void KeepInstalled(DomainDescription installed)
+    {
+        ArgumentNullException.ThrowIfNull(installed);
+        if (!installed.Approvals.Any) return;
+        var file = Path.Combine(dataDirectory, InstalledFile);
+        File.WriteAllText(file + ".new", DomainText.Of(installed));
+        File.Move(file + ".new", file, overwrite: true);
+    }
+
+    /// <summary>
+    /// Checks the description that a node is about to use against the approval rules that the node knows. Otherwise one administrator
+    /// could hand out a file that the cores would reject.
+    /// </summary>
+    /// <param name="file">The file of the description: <paramref name="installed"/>, or a stored one.</param>
+    /// <param name="domain">The description.</param>
+    /// <param name="installed">The node's <c>domain.yaml</c>.</param>
+    /// <returns>Why the file must not be used; null if it may.</returns>
+    public string? CheckApproval(string file, DomainDescription domain, string installed)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        if (!Directory.Exists(dataDirectory)) return null;
+        var stored = Directory.EnumerateFiles(dataDirectory, $"{Prefix}*{Extension}").Where(one => EpochOf(one) > 0)
+            .OrderByDescending(EpochOf).Take(2);
+        var known = stored.Concat([Path.Combine(dataDirectory, InstalledFile), installed])
+            .Where(other => other != file && File.Exists(other))
+            .Select(other => (File: other, DomainDescription.Load(other).Domain)).Where(other => other.Domain?.Epoch <= domain.Epoch)
+            .OrderByDescending(other => other.Domain!.Epoch);
+        foreach (var (source, before) in known)
+        {
+            var reason = !before!.Approvals.Any ? null
+                : before.Epoch < domain.Epoch ? CheckSigners(File.ReadAllText(file), before, domain.Epoch - 1)
+                : DomainText.Of(before) == DomainText.Of(domain) ? null
+                : "it differs from that description of the same epoch";
+            if (reason is not null) return $"is not approved under the rules in {source}: {reason}. See docs/operate/organizations.md";
+            if (before.Epoch < domain.Epoch) break;
+        }
+
+        return null;
+    }
+
+    // The node may have missed epochs, so the signatures are checked with the administrators that it knows.
+    private static string? CheckSigners(string text, DomainDescription known, uint epoch)
+    {
+        if (!SignedText.TryParse(text, out var signed) || signed.Kind != DecisionKind.Domain) return "it is not signed";
+        var (f, k, t) = (known.Quorums.Faults, known.Quorums.Recovering, known.PathFaults);
+        return signed.Refusal(
+            new(known.Name, f, k, t, epoch, known.Demo, known.Nodes, known.Channels, known.Protocol, known.FeatureLevel)
+            {
+                Operators = known.Operators,
+                Approvals = known.Approvals,
+            });
     }
 
     private string FileOf(uint epoch) =>

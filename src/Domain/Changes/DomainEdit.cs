@@ -53,7 +53,7 @@ public static class DomainEdit
         }).ToList();
         return Next(
             present, nodes, wanted.Quorums.Faults, wanted.Quorums.Recovering, wanted.PathFaults, wanted.Channels, wanted.Protocol,
-            wanted.Operators);
+            wanted.Operators, approvals: wanted.Approvals);
     }
 
     /// <summary>Returns the next description, which differs only in its feature level.</summary>
@@ -126,7 +126,8 @@ public static class DomainEdit
         Digest? restart = null,
         string? restartedBy = null,
         IReadOnlyList<string>? notes = null,
-        int? level = null) =>
+        int? level = null,
+        ApprovalRules? approvals = null) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
             level ?? present.FeatureLevel)
@@ -136,5 +137,6 @@ public static class DomainEdit
             RestartedBy = restartedBy,
             RestartNotes = notes ?? [],
             Operators = operators,
+            Approvals = approvals ?? present.Approvals,
         };
 }

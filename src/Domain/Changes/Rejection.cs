@@ -24,6 +24,9 @@ public static class RejectionCodes
     /// <summary>The signer's role does not allow it.</summary>
     public const string Forbidden = "forbidden";
 
+    /// <summary>Its signatures are valid, but the domain's approval rule requires more.</summary>
+    public const string NeedsApproval = "needs_approval";
+
     /// <summary>The domain's feature level does not have this kind or format.</summary>
     public const string Unsupported = "unsupported";
 

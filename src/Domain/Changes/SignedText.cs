@@ -40,14 +40,28 @@ public sealed record SignedText(
     /// </summary>
     public IReadOnlyList<EndSignature> Ends { get; init; } = [];
 
+    /// <summary>Gets until when a proposal can be applied; null for a decision that one operator signs and submits at once.</summary>
+    public DateTimeOffset? Expires { get; init; }
+
+    /// <summary>Gets <see cref="Expires"/> in nanoseconds since 1970 UTC; the largest value if there is none.</summary>
+    public long ExpiresAt => Expires is { } end
+        ? Math.Clamp((end - DateTimeOffset.UnixEpoch).Ticks, 0, long.MaxValue / 100) * 100
+        : long.MaxValue;
+
+    /// <summary>Gets the approvals of a proposal, which follow the proposer's signature in further lines.</summary>
+    public IReadOnlyList<Approval> Approvals { get; init; } = [];
+
+    /// <summary>Gets all who signed, beginning with the proposer.</summary>
+    public IEnumerable<string> Signers => Approvals.Select(one => one.Operator).Prepend(Operator);
+
     /// <summary>Gets the id of the operator whose key signed.</summary>
     public string Signer => Operator.Split('/')[0];
 
     /// <summary>Gets the name of the person for whom a console signed; null if an operator decided alone.</summary>
     public string? PersonName => Operator.Split('/', 2) is [_, var person] ? person : null;
 
-    /// <summary>Gets the digest of the decision, without <see cref="Ends"/>.</summary>
-    public Digest Digest => Digest.Of(ToBytes());
+    /// <summary>Gets the digest of the decision, without <see cref="Approvals"/> and <see cref="Ends"/>.</summary>
+    public Digest Digest => Digest.Of(Encoding.UTF8.GetBytes(WithOwnSignature()));
 
     /// <summary>
     /// Gets whether its time has a fraction of a second, which requires feature level 2. Such a decision differs from an equal one of the
@@ -56,7 +70,11 @@ public sealed record SignedText(
     public bool IsPrecise => Time.UtcTicks % TimeSpan.TicksPerSecond != 0;
 
     /// <summary>Gets what a history entry keeps of the signature.</summary>
-    public DecisionProof Proof => new(Digest.ToString(), TextSha256, Convert.ToBase64String(Signature.Span));
+    public DecisionProof Proof => new(Digest.ToString(), TextSha256, Convert.ToBase64String(Signature.Span))
+    {
+        Expires = Expires,
+        Approvals = Approvals.Count > 0 ? Approvals : null,
+    };
 
     private string TextSha256 => Digest.Of(Encoding.UTF8.GetBytes(Text)).ToString();
 
@@ -74,24 +92,34 @@ public sealed record SignedText(
     public static SignedText SignPrecise(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text) =>
         SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text);
 
+    /// <summary>Like <see cref="SignPrecise"/>, for a proposal that is valid as long as the domain allows.</summary>
+    public static SignedText Propose(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        var expires = DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds()).AddHours(domain.Approvals.ValidHours);
+        return SignAt(domain, kind, id, key, new(time.UtcTicks | 1, TimeSpan.Zero), text, expires);
+    }
+
     /// <summary>Reads what <see cref="ToString"/> wrote. False if there is no line with a signature, or another form.</summary>
     public static bool TryParse(string file, [NotNullWhen(true)] out SignedText? found)
     {
         ArgumentNullException.ThrowIfNull(file);
         found = null;
-        if (file.Length > BytesMax || !file.EndsWith('\n') || !TryTakeEnds(ref file, out var ends) || file.Length < 2) return false;
+        if (file.Length > BytesMax || !file.EndsWith('\n') || !TryTakeEnds(ref file, out var ends)) return false;
+        var whole = file;
+        if (!ApprovalSignatures.TryTake(ref file, out var approvals) || file.Length < 2) return false;
         var start = file.LastIndexOf('\n', file.Length - 2) + 1;
         if (start == 0 || !file.AsSpan(start).StartsWith(Mark, StringComparison.Ordinal)) return false;
         if (file[(start + Mark.Length)..^1].Split(' ') is not [var kind, var epoch, var id, var time, var signature]) return false;
         if (kind.Length is 0 or > KindMax || !kind.All(c => char.IsAsciiLetterLower(c) || c == '_')) return false;
         var bytes = new byte[SignatureAlgorithm.Ed25519.SignatureSize];
         if (!uint.TryParse(epoch, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            || !DateTimeOffset.TryParseExact(
-                time, TimeForm, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var at)
+            || time.Split('/', 2) is not [var signed, .. var until] || ParseTime(signed) is not { } at
             || !Convert.TryFromBase64String(signature, bytes, out var length) || length != bytes.Length)
             return false;
-        found = new(kind, number, id, at, file[..start], bytes) { Ends = ends };
-        return found.ToString() == file; // One form only, so that equal decisions have equal bytes.
+        var expires = until is [var end] ? ParseTime(end) : null;
+        found = new(kind, number, id, at, file[..start], bytes) { Ends = ends, Expires = expires, Approvals = approvals };
+        return found.ToString() == whole; // One form only, so that equal decisions have equal bytes.
     }
 
     /// <summary>Reads bytes from a peer or a client.</summary>
@@ -113,8 +141,8 @@ public sealed record SignedText(
     public string? Refusal(DomainDescription domain) => Verify(domain)?.Message;
 
     /// <summary>
-    /// Checks what depends only on the domain description: the epoch, the signer and the signature. Replicas order only decisions that
-    /// pass. Returns null if it does.
+    /// Checks what depends only on the domain description: the epoch, the signers, their signatures and the approval rule. Replicas
+    /// order only decisions that pass. Returns null if it does.
     /// </summary>
     public Rejection? Verify(DomainDescription domain)
     {
@@ -138,7 +166,7 @@ public sealed record SignedText(
         if (Kind == DecisionKind.Domain ? signer.Role != OperatorRole.Admin : isLevel1 && !Level1Signatures.Allows(signer.Role, Kind))
             return new(RejectionCodes.Forbidden, $"\"{Operator}\" has the role {YamlMap.Word(signer.Role)}, which does not permit this");
         return SignatureAlgorithm.Ed25519.Verify(signer.Key, MessageFor(domain), Signature.Span)
-            ? null
+            ? ApprovalSignatures.Verify(domain, this, signer)
             : new(RejectionCodes.Unauthenticated, $"the signature is not that of \"{Operator}\"");
     }
 
@@ -156,13 +184,22 @@ public sealed record SignedText(
     public byte[] ToFile() => Encoding.UTF8.GetBytes(
         ToString() + string.Concat(Ends.Select(end => $"{EndMark}{end.Core} {Convert.ToBase64String(end.Signature.Span)}\n")));
 
-    /// <summary>Returns the text with the line of the signature.</summary>
-    public override string ToString()
+    /// <summary>Returns the text with the lines of the signature and the approvals.</summary>
+    public override string ToString() => WithOwnSignature() + ApprovalSignatures.Write(Approvals);
+
+    private string WithOwnSignature()
     {
-        var (time, signature) = (Time.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture), Convert.ToBase64String(Signature.Span));
+        var (time, signature) = (Format(Time) + (Expires is { } end ? $"/{Format(end)}" : ""), Convert.ToBase64String(Signature.Span));
         return string.Create(
             CultureInfo.InvariantCulture, $"{Text}{Mark}{Kind} {Epoch} {Operator} {time} {signature}\n");
     }
+
+    private static string Format(DateTimeOffset time) => time.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture);
+
+    private static DateTimeOffset? ParseTime(string text) => DateTimeOffset.TryParseExact(
+        text, TimeForm, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var time)
+        ? time
+        : null;
 
     private static bool TryTakeEnds(ref string file, out EndSignature[] ends)
     {
@@ -188,11 +225,12 @@ public sealed record SignedText(
 
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    private static SignedText SignAt(DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text)
+    private static SignedText SignAt(
+        DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text, DateTimeOffset? expires = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(text);
-        var signed = new SignedText(kind, domain.Epoch, id, time, text.EndsWith('\n') ? text : text + "\n", default);
+        var signed = new SignedText(kind, domain.Epoch, id, time, text.EndsWith('\n') ? text : text + "\n", default) { Expires = expires };
         return signed with { Signature = SignatureAlgorithm.Ed25519.Sign(key, signed.MessageFor(domain)) };
     }
 
@@ -201,6 +239,8 @@ public sealed record SignedText(
         var (use, time, content) = IsPrecise
             ? ("massif decision 2", (Time - DateTimeOffset.UnixEpoch).Ticks, TextSha256)
             : ("massif decision 1", Time.ToUnixTimeSeconds(), Text);
+        if (Expires is { } end)
+            (use, time, content) = ("massif proposal 1", Time.UtcTicks - DateTime.UnixEpoch.Ticks, $"{Format(end)}\n{TextSha256}");
         var message = string.Create(CultureInfo.InvariantCulture, $"{Kind}\n{Operator}\n{time}\n{content}");
         return CryptoContext.Of(use, domain, [], Encoding.UTF8.GetBytes(message));
     }

@@ -8,10 +8,10 @@ internal static class DomainFiles
     private const UnixFileMode OwnerOnlyFile = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const UnixFileMode OwnerOnlyDirectory = OwnerOnlyFile | UnixFileMode.UserExecute;
 
-    public static void WriteIdentity(string home, X509Certificate2 certificate, string keyPem)
+    public static void WriteIdentity(string home, X509Certificate2 certificate, string? keyPem)
     {
         MakeDirectory(home);
-        WriteSecret(Path.Combine(home, "key.pem"), keyPem);
+        if (keyPem is not null) WriteSecret(Path.Combine(home, "key.pem"), keyPem);
         File.WriteAllText(Path.Combine(home, "cert.pem"), certificate.ExportCertificatePem() + "\n");
     }
 

@@ -125,9 +125,13 @@ public sealed class NodeConfig : IDisposable
     public static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) LoadDomain(NodeOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        var (installed, errors) = DomainDescription.Load(options.DomainFile);
-        if (installed is null || new DescriptionFiles(options.DataDirectory).Newest() is not { } newest) return (installed, errors);
-        return DescriptionFiles.EpochOf(newest) > installed.Epoch ? DomainDescription.Load(newest) : (installed, errors);
+        var (file, stored) = (options.DomainFile, options.Descriptions);
+        var (domain, errors) = DomainDescription.Load(file);
+        if (domain is not null && stored.Newest() is { } newest && DescriptionFiles.EpochOf(newest) > domain.Epoch)
+            (domain, errors) = DomainDescription.Load(file = newest);
+        return domain is not null && stored.CheckApproval(file, domain, options.DomainFile) is { } reason
+            ? (null, [new(file, 0, "", reason)])
+            : (domain, errors);
     }
 
     private static void CheckSelf(DomainDescription domain, DomainNode? self, NodeOptions options, YamlMap map, bool roleIsKnown)

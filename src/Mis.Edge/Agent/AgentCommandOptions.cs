@@ -14,6 +14,9 @@ namespace Massif.Mis.Edge.Agent;
 /// <param name="Limits">The local limits and the enforcers.</param>
 public sealed record AgentCommandOptions(DomainDescription Domain, NodeIndex Edge, IReadOnlyList<string> Names, CommandOptions Limits)
 {
+    /// <summary>Gets the file of the installed description.</summary>
+    public string DomainFile { get; init; } = "";
+
     /// <summary>Returns whether this agent executes a command of its edge's state (K10).</summary>
     public bool IsOwn(EdgeCommand command)
     {
@@ -40,6 +43,9 @@ public sealed record AgentCommandOptions(DomainDescription Domain, NodeIndex Edg
         }
 
         string[] names = name is null ? [Dns.GetHostName(), Environment.MachineName] : [name];
-        return new(domain, edge.Index, [.. names.Select(OnDemand.AgentOf).OfType<string>()], limits);
+        return new(domain, edge.Index, [.. names.Select(OnDemand.AgentOf).OfType<string>()], limits)
+        {
+            DomainFile = Path.GetFullPath(file, home),
+        };
     }
 }

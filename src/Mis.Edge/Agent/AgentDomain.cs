@@ -11,14 +11,20 @@ internal sealed class AgentDomain
     private volatile DomainDescription _current;
 
     /// <summary>Begins with the installed description, or a later one of an earlier run.</summary>
-    /// <exception cref="IOException">A stored description is invalid, or of another domain.</exception>
-    public AgentDomain(DomainDescription installed, string dataDirectory)
+    /// <exception cref="IOException">A stored description is invalid or of another domain, or a description lacks approvals.</exception>
+    public AgentDomain(DomainDescription installed, string installedFile, string dataDirectory)
     {
         (_files, _current) = (new(dataDirectory), installed);
-        if (_files.Newest() is not { } newest || DescriptionFiles.EpochOf(newest) <= installed.Epoch) return;
-        _current = DomainDescription.Load(newest).Domain is { } stored && stored.Name == installed.Name
-            ? stored
-            : throw new IOException($"{newest} is not a valid description of the domain {installed.Name}; delete it");
+        var file = installedFile;
+        if (_files.Newest() is { } newest && DescriptionFiles.EpochOf(newest) > installed.Epoch)
+        {
+            _current = DomainDescription.Load(file = newest).Domain is { } stored && stored.Name == installed.Name
+                ? stored
+                : throw new IOException($"{newest} is not a valid description of the domain {installed.Name}; delete it");
+        }
+
+        if (_files.CheckApproval(file, _current, installedFile) is { } reason) throw new IOException($"{file} {reason}");
+        if (file == installedFile) _files.KeepInstalled(installed);
     }
 
     /// <summary>Gets the description. Thread-safe.</summary>

@@ -41,7 +41,7 @@ public sealed partial class AgentNode : INode
             AgentCommandStart? start = null;
             if (options.Commands is { } commands)
             {
-                var domain = new AgentDomain(commands.Domain, options.DataDirectory);
+                var domain = new AgentDomain(commands.Domain, commands.DomainFile, options.DataDirectory);
                 _commands = new(
                     commands.Limits, options.DataDirectory, _counters, () => domain.Current, PostAsync, logger, options.SendTo.Host);
                 _polls = new(options, domain, AskAsync, logger);

@@ -74,7 +74,7 @@ public sealed class AgreedOrder
         var ranges = Move(TipsOf(value.Reports));
         var faults = Note(value.Reports);
         RotateLeaders(value);
-        HasEnded = value.Request is { EndsEpoch: true };
+        HasEnded = value.Request is { EndsEpoch: true } && Time <= value.Request.Expires;
         var statements = value.Reports.All(report => report.Statements.IsEmpty)
             ? []
             : CoreStatement.Confirmed(value.Reports.Select(report => report.Statements), _quorums);

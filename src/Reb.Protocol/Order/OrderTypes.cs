@@ -76,8 +76,12 @@ public sealed class OrderReport(
 /// </remarks>
 /// <param name="bytes">The decision with its signature.</param>
 /// <param name="endsEpoch">Whether the cut that has it is the last of its epoch.</param>
-public sealed class OrderRequest(ImmutableArray<byte> bytes, bool endsEpoch)
+/// <param name="expires">The last agreed time at which it can end the epoch. It follows from the bytes.</param>
+public sealed class OrderRequest(ImmutableArray<byte> bytes, bool endsEpoch, long expires = long.MaxValue)
 {
+    /// <summary>Gets the last agreed time at which it can end the epoch, in nanoseconds since 1970 UTC.</summary>
+    public long Expires => expires;
+
     /// <summary>Gets the decision with its signature.</summary>
     public ImmutableArray<byte> Bytes => bytes;
 

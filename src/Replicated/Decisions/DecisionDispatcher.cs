@@ -105,9 +105,12 @@ public sealed class DecisionDispatcher : IOrderedApplication
     /// <inheritdoc />
     public void Restore(ReadOnlySpan<byte> state) => _receipts.Restore(state);
 
-    // A domain decision ends the epoch for which it was signed, so it cannot be replayed.
-    private Rejection? CheckReplay(DecisionContext context, DecisionHandler? handler) =>
-        context.Decision.Kind == DecisionKind.Domain ? null : _replays.Check(context, handler);
+    // A domain decision ends the epoch for which it was signed, so it cannot be replayed. An expired one does not end it.
+    private Rejection? CheckReplay(DecisionContext context, DecisionHandler? handler)
+    {
+        if (ReceiptLog.CheckExpiry(context) is { } expired) return expired;
+        return context.Decision.Kind == DecisionKind.Domain ? null : _replays.Check(context, handler);
+    }
 
     private Rejection? Prepare(DecisionContext context, DecisionHandler? handler, out ParsedDecision? parsed)
     {

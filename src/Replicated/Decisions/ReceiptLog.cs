@@ -8,7 +8,10 @@ using Massif.Domain;
 namespace Massif.Replicated.Decisions;
 
 /// <summary>The outcomes of recent decisions by digest. From feature level 2 on, this is also the replay check.</summary>
-/// <remarks>A decision is valid for <see cref="Receipt.Validity"/>, and its receipt is kept longer, so no replay goes unnoticed.</remarks>
+/// <remarks>
+/// A decision is valid for <see cref="Receipt.Validity"/>, and a proposal until it expires. The receipt is kept longer, so no replay goes
+/// unnoticed.
+/// </remarks>
 internal sealed class ReceiptLog : IReplayCheck
 {
     /// <summary>The most receipts of one key. Further decisions are rejected until some expire.</summary>
@@ -35,7 +38,8 @@ internal sealed class ReceiptLog : IReplayCheck
         var decision = context.Decision;
         if (_byDigest.TryGetValue(decision.Digest.ToString(), out var known))
             return new(known.Receipt.Code ?? RejectionCodes.Duplicate, known.Message ?? "it has already been processed");
-        return CheckAge(context, Receipt.Validity) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSigner
+        var maxAge = decision.Expires is null ? Receipt.Validity : (TimeSpan?)null;
+        return CheckAge(context, maxAge) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSigner
             ? null
             : new(RejectionCodes.Busy, $"\"{decision.Signer}\" has submitted too many decisions in the last few minutes; try again later"));
     }
@@ -44,12 +48,19 @@ internal sealed class ReceiptLog : IReplayCheck
     {
         var (decision, message) = (context.Decision, rejection?.Message);
         // A domain decision has no time limit, so its signing time says nothing about when its receipt is needed.
-        var since = decision.Kind == DecisionKind.Domain ? context.Time / 1_000_000_000 : decision.Time.ToUnixTimeSeconds();
+        var since = decision.Kind == DecisionKind.Domain
+            ? context.Time / 1_000_000_000
+            : (decision.Expires ?? decision.Time).ToUnixTimeSeconds();
         Add(new(new(decision.Digest.ToString(), entry?.Number, rejection?.Code), decision.Signer, since)
         {
             Message = message is { Length: > MaxMessage } ? message[..MaxMessage] : message,
         });
     }
+
+    /// <summary>Rejects a proposal that has expired.</summary>
+    public static Rejection? CheckExpiry(DecisionContext context) => context.Time > context.Decision.ExpiresAt
+        ? new(RejectionCodes.Expired, string.Create(CultureInfo.InvariantCulture, $"the proposal expired at {context.Decision.Expires:u}"))
+        : null;
 
     /// <summary>Rejects a decision that is older than <paramref name="maxAge"/>, or from the future.</summary>
     public static Rejection? CheckAge(DecisionContext context, TimeSpan? maxAge)
@@ -105,7 +116,7 @@ internal sealed class ReceiptLog : IReplayCheck
     }
 }
 
-/// <summary>A receipt with the operator whose key signed, and the signing time in seconds since 1970 UTC.</summary>
+/// <summary>A receipt with the operator whose key signed, and the signing time or expiry in seconds since 1970 UTC.</summary>
 internal sealed record StoredReceipt(Receipt Receipt, string Signer, long SignedAt)
 {
     /// <summary>Gets the message of a rejection. It is local to this process, because wording differs between versions.</summary>

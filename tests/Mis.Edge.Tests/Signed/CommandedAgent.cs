@@ -119,7 +119,7 @@ internal sealed class CommandedAgent : IEnforcement, IDisposable
     public void Restart()
     {
         _disk = _disk.Reopened();
-        Domain = new(_installed, _data.FullName);
+        Domain = new(_installed, "", _data.FullName);
         Demands = new([new FilesOptions("log") { OnDemand = "debug" }, new CollectionOptions("ports", "/bin/ss", "")], []);
         var limits = new CommandOptions { Enforcers = [new ProgramOptions("firewall", "/bin/true", "")] };
         var options = new AgentCommandOptions(_installed, TestDomain.Index("edge1"), ["web1"], limits);
