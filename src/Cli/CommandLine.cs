@@ -14,7 +14,8 @@ internal static class CommandLine
         var root = new RootCommand(
             "Intrusion-tolerant transport and correlation of security events. An attacker who controls some of the machines and part " +
             "of the network cannot forge, drop, reorder, or hide events without being detected.\n\nExit status:\n0: Success.\n" +
-            "1: The command failed or found a problem.\n2: Invalid arguments or configuration.\n3-5: See the commands that run nodes.");
+            "1: The command failed or found a problem.\n2: Invalid arguments or configuration.\n3-5: See the commands that run nodes.\n" +
+            "6: The change is a proposal that needs more signatures.");
         root.Add(DemoCommand.Create());
         root.Add(InitCommand.Create());
         root.Add(UpCommand.Create(ConsoleRun.EmbeddedAsync));
@@ -46,6 +47,8 @@ internal static class CommandLine
         root.Add(EdgeCommandGroup.Create());
         root.Add(ConsoleCommand.Create());
         root.Add(DomainCommand.Create());
+        root.Add(JoinCommand.Create());
+        root.Add(ProposalCommand.Create());
         root.Add(HistoryCommand.Create());
         root.Add(LedgerCommand.Create());
         root.Add(VerifyCommand.Create());

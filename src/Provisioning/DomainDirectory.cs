@@ -15,10 +15,15 @@ namespace Massif.Provisioning;
 /// </remarks>
 public sealed class DomainDirectory(string path)
 {
+    /// <summary>The folder with the settings of nodes that generated their own keys, and that cannot be started from here.</summary>
+    public const string Joined = "joined";
+
     private const string DescriptionFile = "domain.yaml";
     private const string StateFile = "restart.state";
+    private const string SeenFile = "restart.seen";
 
-    private static readonly string[] Owners = ["nodes", "partners", "clients"]; // Folders whose folders have a copy of the description.
+    // Folders whose folders have a copy of the description.
+    private static readonly string[] Owners = ["nodes", "partners", "clients", Joined];
 
     private string Staged => Path.Combine(path, "next");
 
@@ -27,6 +32,34 @@ public sealed class DomainDirectory(string path)
 
     /// <summary>Keeps the state of a restart beside the change that names it, so that an interrupted command can go on.</summary>
     public void KeepState(ReadOnlySpan<byte> state) => File.WriteAllBytes(Path.Combine(Staged, StateFile), state);
+
+    /// <summary>Keeps the hashes of the cores' states on which a restart is based, by core.</summary>
+    public void KeepSeen(IReadOnlyDictionary<string, string> seen) =>
+        File.WriteAllLines(Path.Combine(Staged, SeenFile), seen.Select(one => $"{one.Key} {one.Value}"));
+
+    /// <summary>Returns what <see cref="KeepState"/> and <see cref="KeepSeen"/> kept for the pending change; null if nothing.</summary>
+    public (byte[] State, Dictionary<string, string> Seen)? PendingRestart()
+    {
+        var (state, seen) = (Path.Combine(Staged, StateFile), Path.Combine(Staged, SeenFile));
+        if (!File.Exists(state) || !File.Exists(seen)) return null;
+        return (File.ReadAllBytes(state), File.ReadLines(seen).Select(line => line.Split(' ')).ToDictionary(one => one[0], one => one[^1]));
+    }
+
+    /// <summary>Makes a proposal that was prepared here and put aside the pending change. Returns false if there is none.</summary>
+    /// <param name="approved">The proposal with its approvals.</param>
+    public bool Resume(SignedText approved)
+    {
+        ArgumentNullException.ThrowIfNull(approved);
+        if (PreparedFor(approved).FirstOrDefault() is not { } prepared) return false;
+        if (prepared != Staged)
+        {
+            PutAside();
+            Directory.Move(prepared, Staged);
+        }
+
+        Replace(Path.Combine(Staged, DescriptionFile), approved);
+        return true;
+    }
 
     /// <summary>Returns the restarts that were prepared, with their states, also those that were put aside: a core may have one.</summary>
     public IEnumerable<(SignedText Decision, byte[] State)> PreparedRestarts()
@@ -52,11 +85,8 @@ public sealed class DomainDirectory(string path)
     }
 
     /// <summary>Returns the text of a node's <c>node.yaml</c>; null if it is not here.</summary>
-    public string? NodeText(string id)
-    {
-        var file = Path.Combine(path, "nodes", id, "node.yaml");
-        return File.Exists(file) ? File.ReadAllText(file) : null;
-    }
+    public string? NodeText(string id) => new[] { "nodes", Joined }.Select(folder => Path.Combine(path, folder, id, "node.yaml"))
+        .Where(File.Exists).Select(File.ReadAllText).FirstOrDefault();
 
     /// <summary>Returns the rules of the cores here, for a new core; null if there are none.</summary>
     public string? Rules()
@@ -98,7 +128,7 @@ public sealed class DomainDirectory(string path)
         PutAside();
         DomainFiles.MakeDirectory(Staged);
         var authorityPem = File.ReadAllText(Path.Combine(path, "ca.pem"));
-        using var authority = made.Count == 0 ? null : Authority(domain.Name, authorityPem);
+        using var authority = made.Count == 0 ? null : OpenAuthority(domain.Name);
         foreach (var member in made)
         {
             var home = Path.Combine(Staged, member.Folder, member.Id);
@@ -111,6 +141,7 @@ public sealed class DomainDirectory(string path)
             {
                 DomainFiles.MakeDirectory(Path.Combine(home, "data"));
                 File.WriteAllText(Path.Combine(home, name), text);
+                if (member is NewNode) new DescriptionFiles(Path.Combine(home, "data")).KeepInstalled(domain);
             }
 
             if (member is NewNode { Node.Role: NodeRole.Edge }) ComponentKeys.Make(Path.Combine(home, ComponentKeys.FileName));
@@ -141,17 +172,17 @@ public sealed class DomainDirectory(string path)
         {
             PutAside("partners", node.Id, domain.Epoch);
             PutAside("nodes", node.Id, domain.Epoch);
+            PutAside(Joined, node.Id, domain.Epoch);
         }
 
         var before = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.Operators ?? [];
         foreach (var id in before.Select(one => one.Id).Except(domain.Operators.Select(one => one.Id)))
             PutAside("clients", id, domain.Epoch);
-        var prepared = Directory.EnumerateDirectories(path, "next*").Where(one => DecisionIn(one)?.ToString() == decision.ToString());
-        foreach (var made in MembersIn(prepared).ToList())
+        foreach (var made in MembersIn(PreparedFor(decision)).ToList())
         {
             var (folder, id) = (Path.GetFileName(Path.GetDirectoryName(made)!), Path.GetFileName(made));
-            if (folder == "nodes") PutAside("partners", id, domain.Epoch); // It has the old keys.
-            PutAside(folder, id, domain.Epoch);
+            string[] outdated = folder == "clients" ? [folder] : ["partners", "nodes", Joined]; // They have the old keys.
+            foreach (var old in outdated) PutAside(old, id, domain.Epoch);
             DomainFiles.MakeDirectory(Path.Combine(path, folder));
             Directory.Move(made, Path.Combine(path, folder, id));
         }
@@ -165,11 +196,33 @@ public sealed class DomainDirectory(string path)
     {
         ArgumentNullException.ThrowIfNull(decision);
         foreach (var file in MembersIn([path]).Append(path).Select(home => Path.Combine(home, DescriptionFile)).Where(File.Exists))
+            Replace(file, decision);
+    }
+
+    /// <summary>Reads the domain's certificate authority.</summary>
+    /// <exception cref="IOException"><c>ca.key</c> is missing or does not match.</exception>
+    public CertificateAuthority OpenAuthority(string domain)
+    {
+        var key = Path.Combine(path, "ca.key");
+        try
         {
-            File.WriteAllText(file + ".new", decision.ToString());
-            File.Move(file + ".new", file, overwrite: true);
+            return CertificateAuthority.FromPem(domain, File.ReadAllText(Path.Combine(path, "ca.pem")), File.ReadAllText(key));
+        }
+        catch (CryptographicException wrong)
+        {
+            throw new IOException($"{key} does not match ca.pem.", wrong);
         }
     }
+
+    private static void Replace(string file, SignedText decision)
+    {
+        File.WriteAllText(file + ".new", decision.ToString());
+        File.Move(file + ".new", file, overwrite: true);
+    }
+
+    // By digest, because a proposal gains approvals after it was prepared.
+    private IEnumerable<string> PreparedFor(SignedText decision) =>
+        Directory.EnumerateDirectories(path, "next*").Where(one => DecisionIn(one)?.Digest == decision.Digest);
 
     /// <summary>Returns the directories of all nodes and clients below some directories.</summary>
     private static IEnumerable<string> MembersIn(IEnumerable<string> homes) =>
@@ -198,18 +251,6 @@ public sealed class DomainDirectory(string path)
             if (Directory.Exists(home)) Directory.Move(home, $"{name}-member-{member.Id}");
         }
 
-        Directory.Move(old, folder == "partners" ? name + "-partner" : name);
-    }
-
-    private CertificateAuthority Authority(string name, string pem)
-    {
-        try
-        {
-            return CertificateAuthority.FromPem(name, pem, File.ReadAllText(Path.Combine(path, "ca.key")));
-        }
-        catch (CryptographicException wrong)
-        {
-            throw new IOException($"{Path.Combine(path, "ca.key")} does not match ca.pem.", wrong);
-        }
+        Directory.Move(old, folder == "partners" ? name + "-partner" : folder == Joined ? name + "-joined" : name);
     }
 }

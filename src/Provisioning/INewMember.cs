@@ -6,7 +6,7 @@ public interface INewMember : IDisposable
     /// <summary>Gets its id.</summary>
     string Id { get; }
 
-    /// <summary>Gets the folder of its directory in that of the domain: <c>nodes</c> or <c>clients</c>.</summary>
+    /// <summary>Gets the folder of its directory in that of the domain: <c>nodes</c>, <c>joined</c> or <c>clients</c>.</summary>
     string Folder { get; }
 
     /// <summary>Gets the role in its certificate.</summary>
@@ -18,6 +18,6 @@ public interface INewMember : IDisposable
     /// <summary>Gets the name and text of the file with its settings; null if it has none, and no data either.</summary>
     (string Name, string Text)? Settings { get; }
 
-    /// <summary>Returns its private keys as PEM.</summary>
-    string ExportKeys();
+    /// <summary>Returns its private keys as PEM; null if they were generated on its own machine.</summary>
+    string? ExportKeys();
 }

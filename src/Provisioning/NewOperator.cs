@@ -19,12 +19,15 @@ public sealed record NewOperator(string Id, string Domain, OperatorRole Role, Op
     /// <summary>Gets the channels that the operator may read; empty for all.</summary>
     public IReadOnlyList<string> Channels { get; init; } = [];
 
+    /// <summary>Gets its organization; null for none.</summary>
+    public string? Organization { get; init; }
+
     /// <summary>Makes an operator with new keys.</summary>
     public static NewOperator Make(DomainDescription domain, string id, OperatorRole role) =>
         new(id, domain.Name, role, OperatorKeys.Create());
 
     /// <summary>Gets its entry in the description.</summary>
-    public DomainOperator Operator => new(Id, Role, Keys.Signature.PublicKey) { Channels = Channels };
+    public DomainOperator Operator => new(Id, Role, Keys.Signature.PublicKey) { Channels = Channels, Organization = Organization };
 
     /// <inheritdoc />
     public string Folder => "clients";

@@ -17,7 +17,21 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     /// <summary>Gets what brings the signed description to the cores, if they cannot agree on it; null if they can.</summary>
     public Func<SignedText, CancellationToken, Task<bool>>? Send { get; init; }
 
-    /// <summary>Makes the change. Returns the exit code.</summary>
+    /// <summary>Gets what stores further files beside a change that becomes a proposal; null for nothing.</summary>
+    public Action? OnProposed { get; init; }
+
+    /// <summary>Gets the change that an earlier command submitted and did not finish; null if there is none.</summary>
+    public SignedText? Pending => session.Directory.Pending() is { } pending && pending.Verify(session.Domain) is null ? pending : null;
+
+    /// <summary>Returns why a description cannot be the next one, one line each.</summary>
+    public static List<string> Errors(DomainDescription present, DomainDescription next)
+    {
+        var unreadable = DomainDescription.Parse(DomainText.Of(next)).Errors
+            .Select(mistake => (mistake.Key, mistake.Message + (mistake.AllowedRange is { } range ? $" (allowed: {range})" : "")));
+        return [.. NextDomain.Mistakes(present, next).Concat(unreadable).Select(mistake => $"{mistake.Item1}: {mistake.Item2}")];
+    }
+
+    /// <summary>Makes the change, or writes a proposal if it needs approval. Returns the exit code.</summary>
     /// <param name="next">The next description.</param>
     /// <param name="made">New nodes and operators, whose keys are in it.</param>
     /// <param name="note">What the operator has to do afterwards; empty for nothing.</param>
@@ -25,29 +39,44 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     public async Task<int> RunAsync(DomainDescription next, IReadOnlyCollection<INewMember> made, string note, CancellationToken cancel)
     {
         // The names of new members become those of directories, so they are checked before anything is written.
-        var unreadable = DomainDescription.Parse(DomainText.Of(next)).Errors
-            .Select(mistake => (mistake.Key, mistake.Message + (mistake.AllowedRange is { } range ? $" (allowed: {range})" : "")));
-        if (NextDomain.Mistakes(session.Domain, next).Concat(unreadable).ToList() is { Count: > 0 } mistakes)
+        if (Errors(session.Domain, next) is { Count: > 0 } mistakes)
         {
-            foreach (var (key, message) in mistakes) session.Say($"{key}: {message}");
+            foreach (var mistake in mistakes) session.Say(mistake);
             return ExitCodes.Usage;
         }
 
         // A restart is only for cores that cannot agree. So they did not agree on an earlier change either, and never will.
         var isRestart = next.RestartState is not null;
-        if (!isRestart && session.Directory.Pending() is { } pending && pending.Epoch == session.Domain.Epoch)
-            return await FinishAsync(pending, next, cancel);
+        if (!isRestart && Pending is { } pending) return await FinishAsync(pending, next, cancel);
         if (session.ReadKey() is not var (id, signature)) return ExitCodes.Usage;
         using var owned = signature;
         Explain(next);
         if (EarlierEvents.Warning(session.Domain, next) is { } warning) session.Say(warning);
+        if (next.Approvals.For(DecisionKind.Domain) is { Admins: > 1 } rule
+            && next.Operators.Count(one => one.Role == OperatorRole.Admin) == rule.Admins && next.Approvals != session.Domain.Approvals)
+            session.Say("Warning: the rule needs every administrator. If one key is lost, the domain can never be changed or recovered.");
         if (!yes && !session.Confirm()) return ExitCodes.Failed;
 
-        var decision = SignedText.Sign(
-            session.Domain, DecisionKind.Domain, id, signature, TimeProvider.System.GetUtcNow(), DomainText.Of(next));
+        var (now, text) = (TimeProvider.System.GetUtcNow(), DomainText.Of(next));
+        var decision = session.NeedsApproval(DecisionKind.Domain, id)
+            ? SignedText.Propose(session.Domain, DecisionKind.Domain, id, signature, now, text)
+            : SignedText.Sign(session.Domain, DecisionKind.Domain, id, signature, now, text);
+        if (decision.Expires is not null && ProposalSubmission.Error(session.Domain, decision) is { } error)
+        {
+            session.Say($"Nothing was changed: {error}.");
+            return ExitCodes.Failed;
+        }
+
         var rules = await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
         var members = new MemberFiles(session).All();
         session.Directory.Prepare(next, decision, made, rules);
+        if (decision.Expires is not null)
+        {
+            OnProposed?.Invoke();
+            session.Directory.PutAside(); // Its new directories stay there until the cores have taken it.
+            return ProposalFile.Create(session, decision);
+        }
+
         if (!await (Send ?? SendAsync)(decision, cancel)) return ExitCodes.Failed;
         session.Output.WriteLine(
             string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun.{(note.Length > 0 ? " " + note : "")}"));
@@ -66,11 +95,12 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     }
 
     /// <summary>An earlier command ended before the cores had agreed. They may still have its change, so it comes first.</summary>
-    private async Task<int> FinishAsync(SignedText pending, DomainDescription wanted, CancellationToken cancel)
+    public async Task<int> FinishAsync(SignedText pending, DomainDescription? wanted, CancellationToken cancel)
     {
         session.Say("Resubmitting an earlier change that was not finished:");
         var earlier = DomainDescription.Parse(pending.Text).Domain!;
-        var isSame = DomainDifference.Between(session.Domain, earlier).SequenceEqual(DomainDifference.Between(session.Domain, wanted));
+        var isSame = wanted is not null
+            && DomainDifference.Between(session.Domain, earlier).SequenceEqual(DomainDifference.Between(session.Domain, wanted));
         Explain(earlier);
         if (!await SendAsync(pending, cancel)) return ExitCodes.Failed;
         if (isSame)
@@ -93,7 +123,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     }
 
     /// <summary>Sends the decision until the epoch begins: a leader may leave it out, and a core may be restarting.</summary>
-    private async Task<bool> SendAsync(SignedText decision, CancellationToken cancel)
+    public async Task<bool> SendAsync(SignedText decision, CancellationToken cancel)
     {
         var epoch = session.Domain.Epoch;
         var bytes = decision.ToBytes();
@@ -135,7 +165,8 @@ internal sealed class DomainChange(DomainSession session, bool yes)
 
     private bool IsOurs(SignedText decision)
     {
-        if (File.ReadAllText(session.DescriptionFile).EndsWith(decision.ToString(), StringComparison.Ordinal)) return true;
+        if (SignedText.TryParse(File.ReadAllText(session.DescriptionFile), out var current) && current.Digest == decision.Digest)
+            return true;
         session.Say("Another operator changed the domain at the same time. Your change was not applied; try again.");
         return false;
     }

@@ -66,6 +66,10 @@ internal sealed class DomainSession
         return null;
     }
 
+    /// <summary>Returns whether a decision of this kind needs more signatures than that of one operator.</summary>
+    public bool NeedsApproval(string kind, string id) =>
+        Domain.Approvals.Missing(kind, Domain.Operators.Where(one => one.Id == id)) is not null;
+
     /// <summary>Reads the key for signatures; null if there is none.</summary>
     public Key? FindKey() => OperatorKeys.TryReadSignatureKey(File.ReadAllText(KeyFile), out var key) ? key : null;
 

@@ -11,7 +11,7 @@ internal static class Membership
     /// <summary>Adds nodes of one role.</summary>
     public static async Task<int> AddAsync(
         DomainSession session, NodeRole role, string[] ids, string[] addresses,
-        IReadOnlyDictionary<PortKind, int> requested, bool yes, CancellationToken cancel)
+        IReadOnlyDictionary<PortKind, int> requested, string? organization, bool yes, CancellationToken cancel)
     {
         var made = new List<NewNode>();
         try
@@ -25,13 +25,11 @@ internal static class Membership
                     return Refuse(session, $"{id} already belongs to the domain.");
                 if (AddressOf(id, ids, addresses) is not { } host)
                     return Refuse(session, $"{id} has no address: add --address {id}=HOST");
-                if (!HostPort.TryParse(new HostPort(host, 1).ToString(), out var parsed) || parsed.IsAny || parsed.Host != host)
-                    return Refuse(session, $"{host} is not an address that other nodes can reach, such as 10.0.0.1 (without a port).");
-                if (AddressWarning.OfNewNode(session.Domain, id, host) is { } unreachable) return Refuse(session, unreachable);
+                if (AddressError(session.Domain, id, host) is { } unreachable) return Refuse(session, unreachable);
                 var node = NewNode.Make(session.Domain, others, role, id, host, kind => ports.Take(kind, host, id));
                 made.Add(node);
                 if (ports.Error is { } conflict) return Refuse(session, conflict);
-                nodes = DomainEdit.Add(nodes, node.Node with { Since = session.Domain.Epoch + 1 });
+                nodes = DomainEdit.Add(nodes, node.Node with { Since = session.Domain.Epoch + 1, Organization = organization });
             }
 
             var cores = nodes.Count(node => node.Role == NodeRole.Core);
@@ -93,12 +91,25 @@ internal static class Membership
                 $"one machine is gone, do not replace {id}: copy nodes/{id} or partners/{id} to a new machine.");
         }
 
+        if (Directory.Exists(Path.Combine(session.Home, DomainDirectory.Joined, id)))
+        {
+            session.Say(
+                $"{id} generated its own keys, and this command generates the new ones here. To avoid that: " +
+                $"massif domain invite {YamlMap.Word(old.Role)} {id} --replace");
+        }
+
         using var made = NewNode.InPlaceOf(old, text);
         var nodes = DomainEdit.Add(session.Domain, made.Node);
         var note = $"Now start the new {id}: {Start(session, old.Role, id)}";
         if (isPair) note += $"\n{id} has one machine now. Stop the second one. For a new one: massif domain add partner {id}";
         return await new DomainChange(session, yes).RunAsync(DomainEdit.Next(session.Domain, nodes), [made], note, cancel);
     }
+
+    /// <summary>Returns why a new node cannot have this address; null if it can.</summary>
+    internal static string? AddressError(DomainDescription domain, string id, string host) =>
+        !HostPort.TryParse(new HostPort(host, 1).ToString(), out var parsed) || parsed.IsAny || parsed.Host != host
+            ? $"{host} is not an address that other nodes can reach, such as 10.0.0.1 (without a port)."
+            : AddressWarning.OfNewNode(domain, id, host);
 
     private static string Start(DomainSession session, NodeRole role, string id) =>
         $"massif {YamlMap.Word(role)} -c {Path.Combine(session.Home, "nodes", id, "node.yaml")}";

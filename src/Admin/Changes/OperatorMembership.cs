@@ -11,8 +11,8 @@ internal static class OperatorMembership
 
     /// <summary>Adds operators with one role.</summary>
     public static async Task<int> AddAsync(
-        DomainSession session, OperatorRole role, string[] ids, string[] channels, IReadOnlyDictionary<PortKind, int> requested, bool yes,
-        CancellationToken cancel)
+        DomainSession session, OperatorRole role, string[] ids, string[] channels, IReadOnlyDictionary<PortKind, int> requested,
+        string? organization, bool yes, CancellationToken cancel)
     {
         if (channels.Except(session.Domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
             return Refuse(session, $"The domain has no channel {unknown}.");
@@ -34,7 +34,12 @@ internal static class OperatorMembership
 
                 var port = role == OperatorRole.Console ? ports.Take(PortKind.Console, "127.0.0.1", id) : 0;
                 if (ports.Error is { } conflict) return Refuse(session, conflict);
-                made.Add(NewOperator.Make(session.Domain, id, role) with { ConsolePort = port, Channels = [.. channels.Distinct()] });
+                made.Add(NewOperator.Make(session.Domain, id, role) with
+                {
+                    ConsolePort = port,
+                    Channels = [.. channels.Distinct()],
+                    Organization = organization,
+                });
             }
 
             var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators, .. made.Select(one => one.Operator)]);

@@ -84,7 +84,7 @@ internal static class Recovery
 
             var next = DomainEdit.Restart(session.Domain, nodes, Digest.Read(Convert.FromHexString(chosen.Hash)), id, states.Notes(chosen));
             var delivery = new RestartDelivery(session, client, next, chosen.Bytes, states.OfVoters());
-            var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync };
+            var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync, OnProposed = delivery.Keep };
             return await change.RunAsync(next, made, Note(replaced, delivery), cancel);
         }
         finally
@@ -93,7 +93,8 @@ internal static class Recovery
         }
     }
 
-    private static string Note(string[] replaced, RestartDelivery delivery)
+    /// <summary>Returns what the operator has to do after a restart.</summary>
+    public static string Note(string[] replaced, RestartDelivery delivery)
     {
         var note = replaced.Length == 0 ? "" : $"Now start the new {string.Join(" and ", replaced)} from the directories under nodes.";
         if (delivery.IsFollowed) return note;

@@ -91,6 +91,13 @@ internal sealed class RestartDelivery
         }
     }
 
+    /// <summary>Stores what a later command needs to deliver the restart, after it has been approved.</summary>
+    public void Keep()
+    {
+        _session.Directory.KeepState(_state.Span);
+        _session.Directory.KeepSeen(_seen);
+    }
+
     /// <summary>Gives it to the cores until all have it. False, with the reason on standard error, if that cannot be.</summary>
     public Task<bool> SendAsync(SignedText decision, CancellationToken cancel)
     {

@@ -23,7 +23,7 @@ internal sealed record UsedPort(PortKind? Kind, HostPort Place, string Owner)
             if (node.ApiAddress is { } api) yield return new(PortKind.Api, api, node.Id);
         }
 
-        foreach (var file in Files(home, "node.yaml", "nodes", "partners"))
+        foreach (var file in Files(home, "node.yaml", "nodes", "partners", DomainDirectory.Joined))
         {
             if (NodeOptions.Load(file, EdgeOptions.Read).Options is not { } node) continue;
             foreach (var port in OfNode(node, domain.Find(node.Id))) yield return port;

@@ -37,4 +37,7 @@ internal static class ExitCodes
 
     /// <summary>The node was removed from the domain or replaced. It starts when its directory has the files of the new node.</summary>
     public const int Removed = 5;
+
+    /// <summary>The decision is a proposal that needs more signatures. Nothing is in force.</summary>
+    public const int Proposed = 6;
 }

@@ -19,7 +19,7 @@ internal static class DomainCommand
             "starts a new epoch. The other nodes pick it up automatically.")
         {
             Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
-            DomainUpgradeCommand.Create(Yes()), DomainDrainCommand.Create(Yes()),
+            DomainUpgradeCommand.Create(Yes()), DomainDrainCommand.Create(Yes()), DomainInviteCommand.Create(),
         };
         return command.WithExamples(
             "massif domain show --domain /root/massif",
@@ -63,8 +63,8 @@ internal static class DomainCommand
         var file = File();
         var command = new Command(
             "apply",
-            "Apply an edited domain description. Use it to change addresses, operator roles, and protocol constants. Start from the " +
-            "output of \"massif domain show --yaml\".")
+            "Apply an edited domain description. Use it to change addresses, operator roles, organizations, approval rules, and " +
+            "protocol constants. Start from the output of \"massif domain show --yaml\".")
         {
             file, domain, yes,
         };
@@ -135,13 +135,16 @@ internal static class DomainCommand
         {
             role, ids, address, spare, streamClass, ledger, rights, channels, domain, yes,
         };
-        var ports = new PortOptions();
+        var (ports, organization) = (new PortOptions(), DomainInviteCommand.OrganizationOption());
+        command.Add(organization);
         ports.AddTo(command, role);
         command.Validators.Add(result =>
         {
             if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) != "analyst")
                 result.AddError("--channel applies only to an operator with --role analyst.");
             if (result.GetValue(ledger) && result.GetValue(role) != "channel") result.AddError("--ledger applies only to channels.");
+            if (result.GetResult(organization) is not null && result.GetValue(role) is "member" or "partner" or "channel")
+                result.AddError("--organization applies only to nodes, operators, and consoles.");
             if (result.GetValue(spare) && result.GetValue(role) != "member") result.AddError("--spare applies only to members.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
             result.AddError("An operator needs --role admin or --role analyst; --role applies only to operators.");
@@ -154,7 +157,8 @@ internal static class DomainCommand
             {
                 var what = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "console", ignoreCase: true);
                 return await OperatorMembership.AddAsync(
-                    session, what, names, parse.GetValue(channels) ?? [], requested, parse.GetValue(yes), cancel);
+                    session, what, names, parse.GetValue(channels) ?? [], requested, parse.GetValue(organization),
+                    parse.GetValue(yes), cancel);
             }
 
             if (parse.GetValue(role) == "channel")
@@ -166,7 +170,8 @@ internal static class DomainCommand
             if (parse.GetValue(role) == "partner") return PartnerChange.Add(session, names, hosts, requested);
             if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested, parse.GetValue(spare));
             var wanted = Enum.Parse<NodeRole>(parse.GetValue(role)!, ignoreCase: true);
-            return await Membership.AddAsync(session, wanted, names, hosts, requested, parse.GetValue(yes), cancel);
+            return await Membership.AddAsync(
+                session, wanted, names, hosts, requested, parse.GetValue(organization), parse.GetValue(yes), cancel);
         });
         return command.WithExamples(
             "massif domain add edge edge2 --address 10.0.0.11",

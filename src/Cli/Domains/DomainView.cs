@@ -22,12 +22,12 @@ internal static class DomainView
             CultureInfo.InvariantCulture,
             $"Domain {domain.Name}, epoch {domain.Epoch}: f = {domain.Quorums.Faults}, t = {domain.PathFaults}"));
         output.WriteLine();
-        var nodes = new TextTable("NODE", "ROLE", "SINCE EPOCH", "ADDRESSES", "API");
+        var nodes = new TextTable("NODE", "ROLE", "SINCE EPOCH", "ADDRESSES", "API", "ORGANIZATION");
         foreach (var node in domain.Members)
         {
             nodes.Row(
                 node.Id, Word(node.Role), node.Since.ToString(CultureInfo.InvariantCulture), string.Join(" ", node.Addresses),
-                node.ApiAddress?.ToString() ?? "");
+                node.ApiAddress?.ToString() ?? "", node.Organization ?? "");
         }
 
         nodes.Print(parse);
@@ -44,10 +44,19 @@ internal static class DomainView
 
         channels.Print(parse);
         output.WriteLine();
-        var operators = new TextTable("OPERATOR", "ROLE");
-        foreach (var one in domain.Operators) operators.Row(one.Id, YamlMap.Word(one.Role));
+        var operators = new TextTable("OPERATOR", "ROLE", "ORGANIZATION", "KEY FINGERPRINT");
+        foreach (var one in domain.Operators) operators.Row(one.Id, YamlMap.Word(one.Role), one.Organization ?? "", KeyFingerprint.Of(one));
         operators.Print(parse);
+        if (!domain.Approvals.Any) return;
+        output.WriteLine();
+        var approvals = new TextTable("DECISION", "MUST BE SIGNED BY");
+        foreach (var (kind, rule) in RulesOf(domain)) approvals.Row(kind, rule.ToString());
+        approvals.Print(parse);
     }
+
+    // Including the rules that others imply.
+    private static IEnumerable<(string Kind, ApprovalRule Rule)> RulesOf(DomainDescription domain) =>
+        from kind in ApprovalRules.Kinds let rule = domain.Approvals.For(kind) where rule is not null select (kind, rule);
 
     private static void PrintJson(ParseResult parse, DomainDescription domain) => Output.PrintJson(parse, new
     {
@@ -63,6 +72,8 @@ internal static class DomainView
             since = node.Since,
             addresses = node.Addresses.Select(address => address.ToString()),
             api = node.ApiAddress?.ToString(),
+            organization = node.Organization,
+            key_fingerprint = KeyFingerprint.Of(node),
         }),
         channels = domain.Channels.Select(one => new
         {
@@ -71,7 +82,15 @@ internal static class DomainView
             paths = YamlMap.Word(one.Paths),
             deadline_ms = domain.FeatureLevel < FeatureLevels.Level2 ? (int?)null : domain.DeadlineOf(one.Class),
         }),
-        operators = domain.Operators.Select(one => new { id = one.Id, role = YamlMap.Word(one.Role) }),
+        operators = domain.Operators.Select(one => new
+        {
+            id = one.Id,
+            role = YamlMap.Word(one.Role),
+            organization = one.Organization,
+            key_fingerprint = KeyFingerprint.Of(one),
+        }),
+        approvals = RulesOf(domain)
+            .Select(one => new { kind = one.Kind, admins = one.Rule.Admins, organizations = one.Rule.Organizations }),
     });
 
     private static string Word(NodeRole role) => YamlMap.Word(role);

@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
+using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -30,12 +32,22 @@ internal static class HistoryCommand
                 return ExitCodes.Failed;
             }
 
+            decisions = await Task.WhenAll(decisions.Select(one => WithRecoverySignersAsync(client, session.Domain, one, cancel)));
             if (parse.GetValue(json)) PrintJson(parse, decisions);
             else PrintTable(parse, decisions);
             return ExitCodes.Ok;
         });
         return command.WithExamples("massif history", "massif history --json | jq .operator");
     }
+
+    /// <summary>A recovery is not ordered, so its signatures are in the description of its epoch and not in the history.</summary>
+    private static async Task<PastDecision> WithRecoverySignersAsync(
+        VotingClient client, DomainDescription domain, PastDecision entry, CancellationToken cancel) =>
+        domain.FeatureLevel >= FeatureLevels.Level2 && entry is { Proof: null, Details: [{ Code: "domain.restarted" }, ..] }
+        && await client.GetDescriptionAfterAsync(entry.Epoch - 1, cancel) is { } text
+        && SignedText.TryParse(text, out var signed) && signed.Approvals.Count > 0
+            ? entry with { DecidedAt = signed.Time, Proof = signed.Proof }
+            : entry;
 
     private static void PrintJson(ParseResult parse, IReadOnlyList<PastDecision> decisions)
     {
@@ -56,7 +68,7 @@ internal static class HistoryCommand
         {
             var time = decision.Time.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
             var epoch = decision.Epoch.ToString(CultureInfo.InvariantCulture);
-            table.Row(time, decision.Operator, epoch, string.Join("; ", decision.Lines().DefaultIfEmpty("new epoch")));
+            table.Row(time, decision.Signers(), epoch, string.Join("; ", decision.Lines().DefaultIfEmpty("new epoch")));
         }
 
         table.Print(parse);

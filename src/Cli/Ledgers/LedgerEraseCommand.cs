@@ -37,11 +37,14 @@ internal static class LedgerEraseCommand
                 return ExitCodes.Failed;
             ledger.Session.Say($"This permanently deletes the content of these entries: {new Erasure(indexes).List}.");
             if (!parse.GetValue(yes) && !ledger.Session.Confirm()) return ExitCodes.Failed;
+            var code = ExitCodes.Ok;
             foreach (var some in indexes.Chunk(Erasure.IndexesMax))
             {
-                var code = await Decision.MakeAsync(ledger.Session, Leaf.LedgerDecision, new Erasure(some).ToString(), cancel);
-                if (code != ExitCodes.Ok) return code;
+                code = await Decision.MakeAsync(ledger.Session, Leaf.LedgerDecision, new Erasure(some).ToString(), cancel);
+                if (code is not (ExitCodes.Ok or ExitCodes.Proposed)) return code;
             }
+
+            if (code == ExitCodes.Proposed) return code;
 
             // A core signs the next checkpoint only after it has deleted the bodies, or while it is checking its copy.
             var copies = await ledger.Ledger.GetCopiesAsync((await ledger.Ledger.GetCheckpointAsync(cancel)).Head, cancel);

@@ -10,6 +10,7 @@ internal static class CommandGroups
         ("Configure parsing, detection, and outputs", ["get", "rules", "output", "check-config"]),
         ("Prove what happened", ["ledger", "verify"]),
         ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore", "archive"]),
+        ("Share a domain between organizations", ["join", "proposal"]),
         ("Run a node", ["edge", "core", "relay", "gateway", "member", "agent"]),
         ("Test and benchmark Massif", ["simulate", "bench", "conformance"]),
     ];

@@ -40,9 +40,9 @@ internal sealed class PortOptions
     }
 
     /// <summary>Adds the options to a command, and rejects those that do not apply to the role.</summary>
-    public void AddTo(Command command, Argument<string> role)
+    public void AddTo(Command command, Argument<string> role, bool onlyNodes = false)
     {
-        foreach (var (kind, roles, _) in Table)
+        foreach (var (kind, roles, _) in Table.Where(row => !onlyNodes || row.Roles is not ["member" or "partner" or "console"]))
         {
             command.Add(_options[kind]);
             command.Validators.Add(result =>

@@ -17,6 +17,7 @@ internal static class CheckList
         new PathCheck(),
         new MemberCheck(),
         new MachineCheck(),
+        new OrganizationCheck(),
         new OutageCheck(),
         new BlockingCheck(),
         new EventCheck(),

@@ -1,0 +1,184 @@
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Mis.Edge;
+using Massif.Provisioning;
+using NSec.Cryptography;
+using static System.FormattableString;
+
+namespace Massif.Admin;
+
+/// <summary>Who is invited.</summary>
+/// <param name="Id">The ID of the node or operator.</param>
+/// <param name="Role">The role of a node; null for an operator.</param>
+/// <param name="Listen">Where this machine waits.</param>
+/// <param name="Validity">How long it waits.</param>
+internal sealed record InviteOptions(string Id, NodeRole? Role, HostPort Listen, TimeSpan Validity)
+{
+    /// <summary>Gets the role of an operator.</summary>
+    public OperatorRole Rights { get; init; }
+
+    /// <summary>Gets the channels that an operator may read; empty for all.</summary>
+    public IReadOnlyList<string> Channels { get; init; } = [];
+
+    /// <summary>Gets the organization; null for none, or for that of the replaced node.</summary>
+    public string? Organization { get; init; }
+
+    /// <summary>Gets a node's host; null for the addresses and settings of the replaced node.</summary>
+    public string? Host { get; init; }
+
+    /// <summary>Gets the ports that the user has chosen.</summary>
+    public IReadOnlyDictionary<PortKind, int>? Ports { get; init; }
+
+    /// <summary>Gets whether it takes the place of the node with this ID.</summary>
+    public bool Replace { get; init; }
+}
+
+/// <summary>Adds or replaces a node or operator whose private keys are generated on its own machine.</summary>
+internal sealed class Invite(DomainSession session, InviteOptions options)
+{
+    private string Id => options.Id;
+
+    private string Role => options.Role is { } role ? YamlMap.Word(role) : DomainTrust.OperatorRole;
+
+    /// <summary>Prints a token, waits for the machine, and changes the domain. Returns the exit code.</summary>
+    public async Task<int> RunAsync(CancellationToken cancel)
+    {
+        var change = new DomainChange(session, yes: true);
+        if (change.Pending is { } pending) return await change.FinishAsync(pending, null, cancel);
+        if (session.ReadKey() is not var (own, key)) return ExitCodes.Usage;
+        key.Dispose();
+        if (session.Domain.Operators.First(one => one.Id == own).Role != OperatorRole.Admin)
+            return Fail("Only an administrator can invite.", ExitCodes.Usage);
+        using (var trial = NodeKeys.Create()) // Find errors before anybody gets a token.
+        {
+            if (Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, out var error) is null) return Fail(error, ExitCodes.Usage);
+        }
+
+        if (options is { Replace: true, Role: NodeRole.Core } && !await WaitingOutputs.AreKeptWithoutAsync(session, Id, cancel))
+            return ExitCodes.Failed;
+        using var authority = session.Directory.OpenAuthority(session.Domain.Name);
+        Invitation invitation;
+        try
+        {
+            invitation = new(authority, options.Listen, (Role, Id), options.Validity, TimeProvider.System, session.Say);
+        }
+        catch (SocketException failure)
+        {
+            return Fail($"Cannot listen on {options.Listen}: {failure.Message}. Choose an address of this machine with --listen.");
+        }
+
+        await using (invitation)
+        {
+            session.Say(Invariant($"Run this on {Id}'s machine. The token is secret, and valid once until {invitation.Token.Expires:u}:"));
+            await session.Output.WriteLineAsync($"massif join {invitation.Token} {Id}");
+            await session.Output.FlushAsync(cancel);
+            session.Say($"Waiting on {invitation.Token.Address} ...");
+            return await invitation.WaitAsync(cancel) is { } keys
+                ? await AdmitAsync(invitation, authority, keys, cancel)
+                : Fail("The token expired unused. Nothing was changed.");
+        }
+    }
+
+    private static bool IsTlsKey(byte[] bytes)
+    {
+        try
+        {
+            using var key = ECDsa.Create();
+            key.ImportSubjectPublicKeyInfo(bytes, out var length);
+            return length == bytes.Length && key.KeySize == 256;
+        }
+        catch (Exception e) when (e is CryptographicException or PlatformNotSupportedException)
+        {
+            return false;
+        }
+    }
+
+    private static PublicKey? Import(Algorithm algorithm, byte[] bytes) =>
+        PublicKey.TryImport(algorithm, bytes, KeyBlobFormat.PkixPublicKey, out var key) ? key : null;
+
+    private async Task<int> AdmitAsync(Invitation invitation, CertificateAuthority authority, JoinKeys keys, CancellationToken cancel)
+    {
+        await session.CatchUpAsync(cancel);
+        var agreement = Import(KeyAgreementAlgorithm.X25519, keys.Agreement);
+        var signature = Import(SignatureAlgorithm.Ed25519, keys.Signature);
+        var error = "The public keys are malformed.";
+        if (!IsTlsKey(keys.Tls) || signature is null || (agreement is null && options.Role is not null)
+            || Plan(keys.Tls, new(agreement!, signature), out error) is not var (next, settings))
+        {
+            await invitation.RejectAsync(error);
+            return Fail(error);
+        }
+
+        // The files come first, so that a broken connection never leaves the domain with a member that cannot start.
+        using var certificate = authority.Issue(keys.Tls, Role, Id, TimeProvider.System.GetUtcNow());
+        var rules = options.Role == NodeRole.Core
+            ? await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel)
+            : null;
+        if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", DomainText.Of(next), settings, rules)))
+            return Fail($"{Id} did not confirm that it stored its files. Nothing was changed. Invite it again.");
+        var fingerprint = options.Role is null
+            ? KeyFingerprint.Of(next.Operators.First(one => one.Id == Id))
+            : KeyFingerprint.Of(next.Find(Id)!);
+        session.Say($"{Id} used the token. Key fingerprint: {fingerprint}");
+        using var member = new JoinedMember(Id, Role, keys.Tls, settings);
+        var note = options is { Replace: true, Role: not null } ? $"Stop the old {Id} permanently." : "";
+        var code = await new DomainChange(session, yes: true).RunAsync(next, [member], note, cancel);
+        await invitation.FinishAsync(
+            code switch { ExitCodes.Ok => JoinOutcome.InForce, ExitCodes.Proposed => JoinOutcome.Proposed, _ => JoinOutcome.Unconfirmed });
+        return code;
+    }
+
+    /// <summary>Returns the next description with these keys, and a node's settings; null if there is an error.</summary>
+    private (DomainDescription Next, string? Settings)? Plan(byte[] tls, NodePublicKeys keys, out string error)
+    {
+        var domain = session.Domain;
+        var (node, owner) = (domain.Members.FirstOrDefault(one => one.Id == Id), domain.Operators.FirstOrDefault(one => one.Id == Id));
+        error = !DomainNames.IsValid(Id) ? $"\"{Id}\" is not a valid ID. Allowed: {DomainNames.Format}."
+            : !options.Replace && (node is not null || owner is not null) ? $"{Id} already belongs to the domain."
+            : options.Replace && node?.Role != options.Role ? $"The domain has no {Role} {Id} to replace."
+            : "";
+        if (error.Length > 0) return null;
+        var plan = options.Role is { } role ? PlanNode(role, node, tls, keys, ref error) : PlanOperator(keys.Signature, ref error);
+        if (plan is var (next, _)) error = string.Join(" ", DomainChange.Errors(domain, next));
+        return error.Length > 0 ? null : plan;
+    }
+
+    private (DomainDescription, string?)? PlanOperator(PublicKey key, ref string error)
+    {
+        var domain = session.Domain;
+        if (session.Directory.HadOperator(Id, options.Rights))
+            error = $"Choose another ID: the certificate of an earlier {Id}, who was removed, would be valid again.";
+        if (options.Channels.Except(domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
+            error = $"The domain has no channel {unknown}.";
+        var added = new DomainOperator(Id, options.Rights, key) { Channels = options.Channels, Organization = options.Organization };
+        return error.Length > 0 ? null : (DomainEdit.Next(domain, [.. domain.Operators, added]), null);
+    }
+
+    private (DomainDescription, string?)? PlanNode(NodeRole role, DomainNode? old, byte[] tls, NodePublicKeys keys, ref string error)
+    {
+        var domain = session.Domain;
+        var (node, settings) = (old, old is null ? null : session.Directory.NodeText(Id));
+        if (options.Host is { } host)
+        {
+            var ports = new PortPlan(UsedPort.In(session.Home, domain).Where(port => port.Owner != Id), options.Ports);
+            var others = session.Directory.Nodes(EdgeOptions.Read);
+            using var made = NewNode.Make(domain, others, role, Id, host, kind => ports.Take(kind, host, Id));
+            (node, settings, error) = (made.Node, made.NodeText, Membership.AddressError(domain, Id, host) ?? ports.Error ?? "");
+        }
+
+        if (node is null || settings is null) error = $"{Id} has no address: add --address HOST";
+        if (old is null && role == NodeRole.Core && domain.Replicas.Count == 1)
+            error = "A single core can only grow to four at once. Use \"massif domain add core\", then invite each with --replace.";
+        if (error.Length > 0) return null;
+        node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
+        return (DomainEdit.Next(domain, DomainEdit.Add(domain, node)), settings);
+    }
+
+    private int Fail(string reason, int code = ExitCodes.Failed)
+    {
+        session.Say(reason);
+        return code;
+    }
+}

@@ -1,0 +1,118 @@
+using System.CommandLine;
+using System.Net;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif domain invite</c>: adds a node or operator that generates its own keys.</summary>
+internal static class DomainInviteCommand
+{
+    private const int DefaultPort = 7990;
+
+    /// <summary>Creates the option <c>--organization</c>.</summary>
+    public static Option<string?> OrganizationOption()
+    {
+        var option = new Option<string?>("--organization", "--organisation")
+        {
+            Description = "The organization that the node or operator belongs to. Requires feature level 2.",
+            HelpName = "NAME",
+        };
+        option.Validators.Add(result =>
+        {
+            if (result.Tokens is [var name] && !DomainNames.IsValid(name.Value))
+                result.AddError($"--organization is \"{name.Value}\"; allowed: {DomainNames.Format}.");
+        });
+        return option;
+    }
+
+    /// <summary>Creates the command.</summary>
+    public static Command Create()
+    {
+        var role = new Argument<string>("ROLE") { Description = "What to invite." };
+        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "operator");
+        var id = new Argument<string>("ID") { Description = "ID of the node or operator." };
+        var address = new Option<string?>("--address") { Description = "Host name or IP address of the node.", HelpName = "HOST" };
+        var rights = new Option<string?>("--role") { Description = "Role of an operator." };
+        rights.AcceptOnlyFromAmong([.. Enum.GetValues<OperatorRole>().Where(one => one != OperatorRole.Console).Select(YamlMap.Word)]);
+        var channels = new Option<string[]>("--channel")
+        {
+            Description = "Restrict an operator to reading this channel, as in \"massif domain add\". Repeatable.",
+            HelpName = "NAME",
+        };
+        var replace = new Option<bool>("--replace")
+        {
+            Description = "Replace the existing node with this ID. Without --address, it keeps its addresses and settings.",
+        };
+        var listen = new Option<string?>("--listen")
+        {
+            Description = "An address of this machine that the new one can reach. The default port is 7990, and 0 picks a free one. " +
+                "Required unless the cores are on loopback addresses.",
+            HelpName = "HOST[:PORT]",
+        };
+        var valid = new Option<string>("--valid")
+        {
+            Description = "How long the token is valid, from 1s to 24h.",
+            HelpName = "DURATION",
+            DefaultValueFactory = _ => "15m",
+        };
+        var (domain, organization, ports) = (OperatorAccess.DomainOption(), OrganizationOption(), new PortOptions());
+        var command = new Command(
+            "invite",
+            "Add a node or operator whose private keys never leave its machine. The command prints a \"massif join\" command with a " +
+            "single-use token, waits until the new machine runs it, and then changes the domain without a further prompt. If an " +
+            "approval rule applies, it writes a proposal instead. It needs ca.key.")
+        {
+            role, id, address, rights, channels, organization, replace, listen, valid, domain,
+        };
+        ports.AddTo(command, role, onlyNodes: true);
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(role)?.Tokens is not [{ Value: var word }]) return;
+            Option[] others = word == "operator" ? [address, replace] : [rights, channels];
+            foreach (var option in others.Where(option => result.GetResult(option) is { Implicit: false }))
+                result.AddError($"{option.Name} does not apply to {word}.");
+            if (word == "operator" && result.GetResult(rights) is null) result.AddError("An operator needs --role.");
+        });
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (TypedTime.ParseDuration(parse.GetValue(valid)!) is not { TotalSeconds: >= 1, TotalHours: <= 24 } validity)
+                return Reject(session, $"--valid is {parse.GetValue(valid)}; allowed: a duration from 1s to 24h, such as 15m.");
+            if (ListenAddress(parse.GetValue(listen), session.Domain) is not { } place)
+                return Reject(session, "--listen must be an address of this machine that the new one can reach, such as 10.0.0.5:7990.");
+            NodeRole? nodeRole = Enum.TryParse<NodeRole>(parse.GetValue(role), ignoreCase: true, out var known) ? known : null;
+            var options = new InviteOptions(parse.GetValue(id)!, nodeRole, place, validity)
+            {
+                Rights = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "analyst", ignoreCase: true),
+                Channels = [.. (parse.GetValue(channels) ?? []).Distinct()],
+                Organization = parse.GetValue(organization),
+                Host = parse.GetValue(address),
+                Ports = ports.Read(parse),
+                Replace = parse.GetValue(replace),
+            };
+            return await new Invite(session, options).RunAsync(cancel);
+        });
+        return command.WithExamples(
+            "massif domain invite edge edge2 --address 10.0.0.11 --listen 10.0.0.5",
+            "massif domain invite operator bob --role admin --organization globex --listen 10.0.0.5",
+            "massif domain invite core core2 --replace --address 10.1.0.2 --organization globex --listen 10.0.0.5");
+    }
+
+    private static HostPort? ListenAddress(string? text, DomainDescription domain)
+    {
+        if (domain.Replicas.All(core => core.ApiAddress?.Address is { } address && IPAddress.IsLoopback(address))) text ??= "127.0.0.1";
+        if (text is null) return null;
+        var isFree = text.EndsWith(":0", StringComparison.Ordinal); // HostPort has no port 0.
+        var isValid = HostPort.TryParse(isFree ? text[..^1] + "1" : text, out var place)
+            || HostPort.TryParse(new HostPort(text, DefaultPort).ToString(), out place);
+        return !isValid || place.IsAny ? null : isFree ? place with { Port = 0 } : place;
+    }
+
+    private static int Reject(DomainSession session, string reason)
+    {
+        session.Say(reason);
+        return ExitCodes.Usage;
+    }
+}

@@ -1,0 +1,127 @@
+using Massif.Admin;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Replicated.Rules;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary>Prints what an administrator signs. The changes are computed from the signed text and the cores' current state.</summary>
+internal sealed class ProposalView(DomainSession session, SignedText proposal)
+{
+    private readonly ConfigErrors _errors = new();
+
+    /// <summary>Prints the proposal. Returns false if it cannot be applied, or its effect is unknown.</summary>
+    public async Task<bool> PrintAsync(CancellationToken cancel)
+    {
+        var (domain, text) = (session.Domain, proposal.Text);
+        if (proposal.Kind == DecisionKind.Rules && RulesDecision.Parse(text).Rules is var rules)
+            text = PackedText.Unpack(rules, out _) ?? rules;
+        Print("Text:");
+        foreach (var line in text.TrimEnd('\n').Split('\n')) Print($"  | {line}");
+
+        // The summary is last, so that it is on the screen at the prompt.
+        Print("");
+        Print(Invariant($"Proposal:   {proposal.Digest}"));
+        Print(Invariant($"Decision:   {ApprovalRules.NameOf(proposal.Kind)}, in domain {domain.Name}, epoch {proposal.Epoch}"));
+        Print(Invariant($"Proposed:   {proposal.Time:u} by {proposal.Operator}"));
+        Print(Invariant($"Expires:    {proposal.Expires:u}"));
+        Print($"Signed by:  {string.Join(", ", proposal.Signers.Select(WithOrganization))}");
+        Print($"Needs:      {domain.Approvals.For(proposal.Kind)} ({(proposal.Verify(domain) is null ? "complete" : "incomplete")})");
+        if (await ProposalSubmission.WasAppliedAsync(session, proposal, cancel))
+        {
+            session.Say("The proposal has already been applied. See: massif history");
+            return false;
+        }
+
+        var changes = await ChangesAsync(text, cancel);
+        foreach (var error in _errors.Items) session.Say(error.Explain());
+        if (changes is null || !_errors.None) return false;
+        Print("Changes:");
+        foreach (var line in changes.DefaultIfEmpty("none")) Print($"  {line}");
+        return true;
+    }
+
+    private async Task<IEnumerable<string>?> ChangesAsync(string text, CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        switch (proposal.Kind)
+        {
+            case DecisionKind.Domain:
+                return await OfDomainAsync(cancel);
+            case DecisionKind.Rules:
+                if (await RuleChange.PresentAsync(session, cancel) is not { } rules) return null;
+                CheckBase(RulesDecision.Parse(proposal.Text).Replaces, RulesDecision.HashOf(session.RulesRead!));
+                return (RuleFile.Parse("current rules", rules, _errors), RuleFile.Parse("proposal", text, _errors)) is ({ } old, { } next)
+                    ? RuleChanges.Between(old, next).ToLines()
+                    : null;
+            case DecisionKind.Outputs:
+                if (await client.GetOutputsAsync(cancel) is not { } list) return Unknown("the outputs");
+                var (outputs, wanted) = (OutputList.Parse("current outputs", list, _errors), OutputList.Parse("proposal", text, _errors));
+                if (outputs is null || wanted is null) return null;
+                CheckBase(wanted.Replaces, outputs.Hash);
+                return ChangeWording.Lines(outputs.ChangesTo(wanted));
+            case DecisionKind.People:
+                if (await client.GetPeopleAsync(cancel) is not { } users) return Unknown("the list of users");
+                if (PeopleList.Parse("proposal", text, _errors) is not { } people) return null;
+                CheckBase(people.Replaces, users.Hash);
+                return ChangeWording.Lines(users.ChangesTo(people));
+            case DecisionKind.Alarms:
+                return AlarmAction.Parse(text, _errors)?.Describe().Select(ChangeWording.Of);
+            case DecisionKind.Commands:
+                return CommandRequest.Parse(text, _errors)?.Describe().Select(ChangeWording.Of);
+            case Leaf.LedgerDecision:
+                return Erasure.Parse(text, _errors) is { } erasure ? [$"permanently erase these ledger entries: {erasure.List}"] : null;
+            default:
+                session.Say($"There are no decisions of the kind {proposal.Kind}.");
+                return null;
+        }
+    }
+
+    private async Task<IEnumerable<string>?> OfDomainAsync(CancellationToken cancel)
+    {
+        var before = session.Domain;
+        var (next, errors) = DomainDescription.Parse(proposal.Text, "proposal");
+        _errors.AddRange(errors);
+        if (next is null) return null;
+        foreach (var (key, message) in NextDomain.Mistakes(before, next)) _errors.Add("proposal", 0, key, message);
+        var lines = DomainDifference.Between(before, next).DefaultIfEmpty("the same members, new MAC keys").ToList();
+        var known = before.Members.Select(KeyOf).Concat(before.Operators.Select(KeyOf));
+        lines.AddRange(next.Members.Select(KeyOf).Concat(next.Operators.Select(KeyOf)).Except(known)
+            .Select(key => $"new key of {key}; confirm it with its owner"));
+        if (EarlierEvents.Warning(before, next) is { } warning) lines.Add(warning);
+        if (next.RestartState?.ToString() is not { } state) return lines;
+
+        // The state of a recovery includes the rules, users and outputs, so a made-up one would change them all.
+        using var client = new RestartClient(session.Client);
+        var holders = (await client.GetPointsAsync(cancel)).Where(one => one.Point?.State == state).Select(one => one.Replica).ToList();
+        if (holders.Count == 0) _errors.Add("proposal", 0, "restart_state", "is not the state of any core that responds");
+        lines.Add($"RECOVERY from the state of {string.Join(", ", holders)}"
+            + (holders.Count > before.Quorums.Faults ? "" : ". Fewer than f + 1 cores confirm it, so you must trust their owners"));
+        return lines;
+    }
+
+    private static string KeyOf(DomainNode node) => $"{node.Id}: {KeyFingerprint.Of(node)}";
+
+    private static string KeyOf(DomainOperator owner) => $"{owner.Id}: {KeyFingerprint.Of(owner)}";
+
+    private void CheckBase(string? replaces, string current)
+    {
+        if (replaces is not null && replaces != current)
+            _errors.Add("proposal", 0, "", $"is outdated: the {ApprovalRules.NameOf(proposal.Kind)} have changed since. Propose it again");
+    }
+
+    private IEnumerable<string>? Unknown(string what)
+    {
+        session.Say(session.Client.WhyUnknown(what));
+        return null;
+    }
+
+    private string WithOrganization(string id) =>
+        session.Domain.Operators.FirstOrDefault(one => one.Id == id)?.Organization is { } organization ? $"{id} ({organization})" : id;
+
+    private void Print(string line) => session.Output.WriteLine(Output.Printable(line));
+}
