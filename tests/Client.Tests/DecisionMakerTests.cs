@@ -85,6 +85,19 @@ public sealed class DecisionMakerTests : IAsyncLifetime, IDisposable
         Assert.StartsWith("core1 accepted it, so it may still take effect", errors[1], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_console_is_told_that_a_decision_needs_more_signatures()
+    {
+        var plain = _replicas.Domain.At(2);
+        _domain = new(plain.Name, 1, 0, 0, 1, false, plain.Nodes, plain.Channels, plain.Protocol, 2)
+        {
+            Operators = [new("console1", OperatorRole.Console, _keys.Public.Signature)],
+            Approvals = new(new Dictionary<string, ApprovalRule> { ["users"] = new(2, 0) }),
+        };
+        var errors = await DecisionMaker.MakeAsync(_client, _domain, DecisionKind.People, "console1/al", _keys.Signature, "x", default);
+        Assert.Contains("signatures of 2 administrators. An operator can propose", Assert.Single(errors), StringComparison.Ordinal);
+    }
+
     private void Begin(int level)
     {
         _domain = _replicas.Domain.At(level, new DomainOperator("ann", OperatorRole.Admin, _keys.Public.Signature));

@@ -24,4 +24,17 @@ public sealed class AgreedOrderTests
         Assert.Equal(next.Tips.Aggregate(0UL, (sum, tip) => sum + tip.Seq), next.Batches);
         Assert.Equal((9UL, 1UL), (state.NextEpoch(Four).Batches, next.Height));
     }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void An_expired_request_does_not_end_the_epoch(long late, bool ends)
+    {
+        const long Now = 1_800_000_000_000_000_000;
+        var state = new AgreedOrder(Four);
+        var reports = Enumerable.Range(0, 3).Select(replica =>
+            new OrderReport(new((byte)replica), new(1, 1, 0), [], new(Now, IsSynchronised: true), [], []));
+        var cut = state.Apply(new(new(1, 1, 0), new(0), [.. reports], new([1], endsEpoch: true, expires: Now - late)));
+        Assert.Equal((Now, ends), (cut.Time, state.HasEnded));
+    }
 }

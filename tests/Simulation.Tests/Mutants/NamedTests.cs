@@ -28,6 +28,7 @@ internal sealed class NamedTests(string testClass, string folder, string project
     private static CSharpCompilation Sources(string project, string folder) => project switch
     {
         "Replicated" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
+        "Domain" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs"),
         "Mis.Edge" => MutantCompiler.Of(
             $"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
             "tests/Storage.Tests/MemoryDisk.cs"),
