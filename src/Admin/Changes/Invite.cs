@@ -33,6 +33,9 @@ internal sealed record InviteOptions(string Id, NodeRole? Role, HostPort Listen,
 
     /// <summary>Gets whether it takes the place of the node with this ID.</summary>
     public bool Replace { get; init; }
+
+    /// <summary>Gets whether a core is replaced even if events may be lost.</summary>
+    public bool Force { get; init; }
 }
 
 /// <summary>Adds or replaces a node or operator whose private keys are generated on its own machine.</summary>
@@ -56,7 +59,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             if (Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, out var error) is null) return Fail(error, ExitCodes.Usage);
         }
 
-        if (options is { Replace: true, Role: NodeRole.Core } && !await WaitingOutputs.AreKeptWithoutAsync(session, Id, cancel))
+        if (options is { Replace: true, Force: false, Role: NodeRole.Core }
+            && !await WaitingOutputs.AreKeptWithoutAsync(session, Id, cancel))
             return ExitCodes.Failed;
         using var authority = session.Directory.OpenAuthority(session.Domain.Name);
         Invitation invitation;

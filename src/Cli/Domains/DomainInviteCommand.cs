@@ -45,6 +45,7 @@ internal static class DomainInviteCommand
         {
             Description = "Replace the existing node with this ID. Without --address, it keeps its addresses and settings.",
         };
+        var force = new Option<bool>("--force") { Description = "Replace a core even if events may be lost as a result." };
         var listen = new Option<string?>("--listen")
         {
             Description = "An address of this machine that the new one can reach. The default port is 7990, and 0 picks a free one. " +
@@ -64,13 +65,13 @@ internal static class DomainInviteCommand
             "single-use token, waits until the new machine runs it, and then changes the domain without a further prompt. If an " +
             "approval rule applies, it writes a proposal instead. It needs ca.key.")
         {
-            role, id, address, rights, channels, organization, replace, listen, valid, domain,
+            role, id, address, rights, channels, organization, replace, force, listen, valid, domain,
         };
         ports.AddTo(command, role, onlyNodes: true);
         command.Validators.Add(result =>
         {
             if (result.GetResult(role)?.Tokens is not [{ Value: var word }]) return;
-            Option[] others = word == "operator" ? [address, replace] : [rights, channels];
+            Option[] others = word == "operator" ? [address, replace, force] : [rights, channels];
             foreach (var option in others.Where(option => result.GetResult(option) is { Implicit: false }))
                 result.AddError($"{option.Name} does not apply to {word}.");
             if (word == "operator" && result.GetResult(rights) is null) result.AddError("An operator needs --role.");
@@ -91,6 +92,7 @@ internal static class DomainInviteCommand
                 Host = parse.GetValue(address),
                 Ports = ports.Read(parse),
                 Replace = parse.GetValue(replace),
+                Force = parse.GetValue(force),
             };
             return await new Invite(session, options).RunAsync(cancel);
         });
