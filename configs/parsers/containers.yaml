@@ -1,6 +1,6 @@
-# The life cycle of containers, as the input "containers" writes it. The actions are those of Docker and of podman.
+# The life cycle of containers and services, as the input "containers" writes it. The actions are those of Docker and podman.
 parser: containers
-version: 1
+version: 2
 dataset: docker
 applications: [containers]
 set:
@@ -30,6 +30,7 @@ messages:
   - text: 'container <container.name word>: exec_start: <command>'
     set: {event.action: container_command}
   - text: 'container <container.name word>: <_>'
+  - text: 'service <service.name word>: <_>'
 examples:
   - line: '<30>Dec  1 10:00:00 app-1 containers: container web: start'
     fields: {event.category: process, event.action: container_started, container.name: web}
@@ -43,6 +44,8 @@ examples:
     fields: {event.action: container_stopped}
   - line: '<30>Dec  1 10:00:00 app-1 containers: container web: exec_start: /bin/sh -c id'
     fields: {event.action: container_command, process.command_line: /bin/sh -c id}
+  - line: '<30>Dec  1 10:00:00 app-1 containers: service web: update, replicas 1 to 3'
+    fields: {event.action: '', service.name: web}
   # A command cannot pass for an action.
   - line: '<30>Dec  1 10:00:00 app-1 containers: container web: exec_create: echo: start'
     fields: {event.action: '', container.name: web}

@@ -40,9 +40,27 @@ public sealed partial class EdgeHost
     private void TakeMessage(in EdgeInput input, in ClockReading now)
     {
         var state = _inputs[input.InputNumber];
+        if (input.Known is { RecordChannel.IsEmpty: false } record)
+        {
+            PassRecord(state, input.Bytes.Span, record, now);
+            return;
+        }
+
         var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years }, now);
         var text = state.Limit(input, out var isCut);
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
+    }
+
+    /// <summary>No step drops or changes a signed record. A step can move it, but only to another ledger channel.</summary>
+    private void PassRecord(InputState input, ReadOnlySpan<byte> record, MessageFacts known, in ClockReading now)
+    {
+        _internal.FillRecord(_draft, record, known, Read(now));
+        _pipeline?.ChooseChannel(_draft, now.Now);
+        if (!_parts.Domain.Channels.Any(one => one.Ledger && EventChannel.Encode(one.Name).Span.SequenceEqual(_draft.Channel.Span)))
+            _draft.Channel = known.RecordChannel;
+        input.Count(isCut: false);
+        _events.Add();
+        Add(now);
     }
 
     private Receipt ReceiptOf(InputState input, in ReceiveContext sender, in ClockReading now) => new()

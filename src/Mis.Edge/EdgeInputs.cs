@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Positions;
@@ -27,7 +28,8 @@ internal sealed partial class EdgeInputs : IDisposable
     private int _turns; // How many inputs run now that must run once.
 
     private EdgeInputs(
-        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger)
+        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger,
+        Func<ContainerRecord, SignedRecord>? sign)
     {
         (_logger, _holdsTurn, _options, _commands, _directory) = (logger, holdsTurn, options, commands, directory);
         _losses = [.. options.Select((one, i) => new InputLosses(i, one.Name, gate, directory, logger))];
@@ -36,6 +38,7 @@ internal sealed partial class EdgeInputs : IDisposable
         {
             Logger = logger,
             Commands = commands,
+            Sign = sign,
             Gaps = _losses[i].Gaps,
             StateDirectory = Path.Combine(directory, options[i].Name),
         });
@@ -49,11 +52,13 @@ internal sealed partial class EdgeInputs : IDisposable
     /// <param name="holdsTurn">Returns whether inputs that must run once run on this machine.</param>
     /// <param name="commands">What commands require of them.</param>
     /// <param name="logger">The log of the node.</param>
+    /// <param name="sign">Signs a record with the key of the edge; null in an agent.</param>
     /// <exception cref="IOException">An address or a file is not available.</exception>
     public static EdgeInputs Open(
-        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger)
+        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger,
+        Func<ContainerRecord, SignedRecord>? sign = null)
     {
-        var inputs = new EdgeInputs(options, gate, directory, holdsTurn, commands, logger);
+        var inputs = new EdgeInputs(options, gate, directory, holdsTurn, commands, logger, sign);
         try
         {
             for (var i = 0; i < options.Count; i++)

@@ -70,6 +70,7 @@ public sealed partial class EdgeNode : INode
         {
             AfterTurn = () => hold.Take(_host.Source.IsHoldingBack),
             Commands = _host.CommandHost.Demands.Inputs,
+            Sign = record => SignedRecord.Sign(record, config.Domain.Name, config.Options.Id, config.Keys.Signature),
         };
         _inputs.Commands.Collected = _commands.Post;
         if (_host.CommandHost.Relay is { } relay) _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);

@@ -52,7 +52,8 @@ public sealed record EdgeOptions(
         Inputs.Select(input => input.Listens).Concat(Commands.Enforcers.Select(enforcer => enforcer.Listens)).OfType<ListenAddress>();
 
     /// <inheritdoc />
-    public IEnumerable<NamedChannel> Channels => Pipeline.Select(step => step.Channel).OfType<NamedChannel>();
+    public IEnumerable<NamedChannel> Channels =>
+        Pipeline.Select(step => step.Channel).Concat(Inputs.Select(input => input.Channel)).OfType<NamedChannel>();
 
     /// <summary>Returns the settings that <see cref="Read(YamlMap)"/> has read.</summary>
     public static EdgeOptions Of(NodeOptions node)

@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Telemetry;
@@ -22,6 +23,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <summary>Gets what commands require of the inputs.</summary>
     public InputCommands Commands { get; init; } = new();
 
+    /// <summary>Gets what signs a record with the key of the edge; null in an agent.</summary>
+    public Func<ContainerRecord, SignedRecord>? Sign { get; init; }
+
     /// <inheritdoc />
     public long? NextDeadlineNanoseconds => host.NextDeadline?.Nanoseconds;
 
@@ -34,7 +38,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     public IEnumerable<Service> Open(
         IReadOnlyList<InputOptions> options, string directory, Func<bool> holdsTurn, ILogger logger)
     {
-        _inputs = EdgeInputs.Open(options, _gate, directory, holdsTurn, Commands, logger);
+        _inputs = EdgeInputs.Open(options, _gate, directory, holdsTurn, Commands, logger, Sign);
         return _inputs.Services();
     }
 

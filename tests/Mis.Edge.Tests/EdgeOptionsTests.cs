@@ -45,6 +45,12 @@ public sealed class EdgeOptionsTests
         "127.0.0.1:5515", "127.1:5515",
         "edge.syslog[2].address: is \"127.1:5515\" (allowed: ADDRESS:PORT, as in 127.0.0.1:5514 or [::]:5514)")]
     [InlineData("127.0.0.1:5515", "0.0.0.0:5514", "edge: edge.syslog replay and edge.syslog syslog-tcp both listen on TCP port 5514")]
+    [InlineData(
+        "  syslog:", "  containers: [{name: c, ledger: {channel: events}}]\n  syslog:",
+        "edge.containers[0].ledger.channel: \"events\" needs ledger: true in domain.yaml")]
+    [InlineData(
+        "  syslog:", "  containers: [{name: c, ledger: {channel: b}}]\n  syslog:",
+        "edge.containers[0].ledger.channel: \"b\" is not a channel of the domain; add it with: massif domain add channel b --ledger")]
     [InlineData("protocol: udp", "protocol: sctp", "edge.syslog[0].protocol: is \"sctp\" (allowed: tcp, udp, tls)")]
     [InlineData("protocol: udp", "protocol: udp\n      max_connections: 5", "edge.syslog[0].max_connections: does not apply to UDP")]
     [InlineData("protocol: tcp", "protocol: tcp\n      key: a.pem", "edge.syslog[1].key: requires protocol: tls")]

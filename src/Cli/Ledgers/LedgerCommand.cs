@@ -13,6 +13,7 @@ internal static class LedgerCommand
         "ledger", "Prove alarms and events to a third party, and inspect the transparency log. Requires feature level 2.")
     {
         Status(), LedgerListCommand.Create(), Prove(), WritePolicy(), LedgerEraseCommand.Create(),
+        LedgerHistoryCommand.Create(), LedgerUsageCommand.Create(),
     }.WithExamples("massif ledger status", "massif ledger prove 3fa85f64 --out alarm.tlog-proof");
 
     private static Command Status() => LedgerSession.Bind(

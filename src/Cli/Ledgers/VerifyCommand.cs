@@ -23,12 +23,13 @@ internal static class VerifyCommand
             Required = true,
         };
         var json = new Option<bool>("--json") { Description = "Print what a valid proof establishes as one JSON object." };
+        var edgeKey = EdgeSignature.KeyOption();
         var command = new Command(
             "verify",
             "Check a proof from the ledger, and print the alarm or event in it. Needs no domain and no network. Exits with 0 if the " +
             "proof is valid, and with 1 if it is not or a file cannot be read.")
         {
-            proof, policy, json,
+            proof, policy, json, edgeKey,
         };
         command.SetAction(parse =>
         {
@@ -36,7 +37,9 @@ internal static class VerifyCommand
             {
                 var trusted = Read("policy", parse.GetValue(policy)!, Policy.Parse);
                 var read = Read("proof", parse.GetValue(proof)!, Proof.Parse);
-                Print(parse, read, ProofVerifier.Verify(read, trusted), [.. trusted.WitnessesOf(read.Checkpoint)], parse.GetValue(json));
+                var entry = ProofVerifier.Verify(read, trusted);
+                var edge = EdgeSignature.Check(entry, parse.GetValue(edgeKey));
+                Print(parse, read, entry, [.. trusted.WitnessesOf(read.Checkpoint)], edge, parse.GetValue(json));
                 return ExitCodes.Ok;
             }
             catch (FormatException invalid)
@@ -62,7 +65,8 @@ internal static class VerifyCommand
         }
     }
 
-    private static void Print(ParseResult parse, Proof proof, ProvenEntry entry, IReadOnlyList<string> witnesses, bool json)
+    private static void Print(
+        ParseResult parse, Proof proof, ProvenEntry entry, IReadOnlyList<string> witnesses, EdgeSignature? edge, bool json)
     {
         var (head, content, time) = (proof.Checkpoint.Head, Encoding.UTF8.GetString(entry.Content.Span), Rfc3339.ToString(entry.Time));
         if (json)
@@ -76,6 +80,7 @@ internal static class VerifyCommand
                 ["index"] = proof.Index,
                 ["size"] = head.Size,
                 ["cosigned_by"] = new JsonArray([.. witnesses.Select(name => JsonValue.Create(name))]),
+                ["signed_by"] = edge?.ToJson(),
                 ["content"] = content,
             });
             return;
@@ -87,6 +92,7 @@ internal static class VerifyCommand
             $"ordered      {time}",
             Invariant($"log          {head.Origin}, entry {proof.Index} of {head.Size}"),
             $"cosigned by  {string.Join(", ", witnesses)}",
+            .. edge?.Lines ?? [],
             "",
             .. content.TrimEnd('\n').Split('\n'),
         ];

@@ -27,6 +27,9 @@ public sealed record ListenAddress(string Name, bool IsUdp, IPEndPoint Address);
 /// <param name="Entry">The map that has the name under the key <c>channel</c>.</param>
 public sealed record NamedChannel(string Name, YamlMap Entry)
 {
+    /// <summary>Gets whether it must have <c>ledger: true</c>.</summary>
+    public bool NeedsLedger { get; init; }
+
     /// <summary>Returns those that a domain does not have.</summary>
     public static IEnumerable<NamedChannel> Unknown(IEdgeOptions edge, DomainDescription domain)
     {

@@ -151,7 +151,15 @@ public sealed class NodeConfig : IDisposable
     {
         if (options.Edge is not { } edge) return;
         var known = string.Join(", ", domain.Channels.Select(channel => channel.Name));
-        foreach (var (name, entry) in NamedChannel.Unknown(edge, domain))
+        var ledgers = domain.Channels.Where(channel => channel.Ledger).Select(channel => channel.Name).ToList();
+        foreach (var (name, entry) in edge.Channels.Where(used => used.NeedsLedger && used.Name.Length > 0 && !ledgers.Contains(used.Name)))
+        {
+            entry.Error("channel", domain.FeatureLevel < FeatureLevels.Level2 ? "requires feature level 2. Run: massif domain upgrade"
+                : domain.Channels.Any(channel => channel.Name == name) ? $"\"{name}\" needs ledger: true in domain.yaml"
+                : $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name} --ledger");
+        }
+
+        foreach (var (name, entry) in NamedChannel.Unknown(edge, domain).Where(used => !used.NeedsLedger))
             entry.Error("channel", $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name}", known);
     }
 

@@ -61,6 +61,9 @@ public sealed record MessageFacts
     /// <summary>Gets further names and values, which the event has as <c>labels.NAME</c>.</summary>
     public IReadOnlyList<MessageLabel> Labels { get; init; } = [];
 
+    /// <summary>Gets the ledger channel of a record that the edge has signed, which is not parsed; empty for other messages.</summary>
+    public ReadOnlyMemory<byte> RecordChannel { get; init; }
+
     /// <summary>Gets how many bytes of a message that was too long the input has not passed on.</summary>
     public int LeftOutBytes { get; init; }
 

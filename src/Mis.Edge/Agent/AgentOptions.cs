@@ -100,6 +100,8 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             section.Error(section, $"{replay.Name} has mode: replay, which is only supported on an edge");
         if (inputs.FirstOrDefault(input => input is RelpOptions { RelaysCommands: true }) is { } relay)
             section.Error(section, $"{relay.Name} has commands: true, which is only supported on an edge");
+        if (inputs.FirstOrDefault(input => input.Channel is not null) is { } signing)
+            section.Error(section, $"{signing.Name} has ledger, which is only supported on an edge: an agent has no key to sign with");
         return inputs;
     }
 

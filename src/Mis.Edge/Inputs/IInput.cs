@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -56,6 +57,9 @@ public sealed record InputContext(int Number, IInputSink Sink, TimeProvider Time
 
     /// <summary>Gets what commands require of the inputs.</summary>
     public InputCommands Commands { get; init; } = new();
+
+    /// <summary>Gets what signs a record with the key of the edge; null in an agent.</summary>
+    public Func<ContainerRecord, SignedRecord>? Sign { get; init; }
 }
 
 /// <summary>One number of an input, shown at <c>/metrics</c> with the label <c>listener</c>.</summary>

@@ -22,6 +22,9 @@ public abstract record InputOptions(string Name)
     /// <summary>Gets whether it runs only on request, so that its silence is normal.</summary>
     public virtual bool IsOccasional => OnDemand is not null;
 
+    /// <summary>Gets the channel to which it writes records of its own; null if there is none.</summary>
+    public virtual NamedChannel? Channel => null;
+
     /// <summary>Gets how messages reach the edge.</summary>
     public virtual EventTransport Transport => EventTransport.None;
 

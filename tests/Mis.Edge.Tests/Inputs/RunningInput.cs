@@ -8,9 +8,11 @@ internal sealed class RunningInput : IAsyncDisposable
     private readonly CancellationTokenSource _cancel = new();
     private readonly Task _running;
 
-    public RunningInput(InputOptions options, IInputSink sink, string state, TimeProvider? time = null, bool restarts = false)
+    public RunningInput(
+        InputOptions options, IInputSink sink, string state, TimeProvider? time = null, bool restarts = false,
+        Func<Domain.ContainerRecord, Domain.SignedRecord>? sign = null)
     {
-        Input = options.Create(new(0, sink, time ?? new ForwardTime()) { StateDirectory = state, Gaps = Gaps });
+        Input = options.Create(new(0, sink, time ?? new ForwardTime()) { StateDirectory = state, Gaps = Gaps, Sign = sign });
         if (!restarts) Input.Open();
         _running = Task.Run(() => restarts ? RunWithRestartsAsync() : Input.RunAsync(_cancel.Token));
     }

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Threading.Channels;
-using Massif.Get.Parsers;
+using Massif.Domain;
 using Massif.Mis.Edge.Inputs.Positions;
 using Microsoft.Extensions.Logging;
 
@@ -33,6 +33,8 @@ internal sealed partial class ContainersInput : IInput
     private readonly PositionSaver _saver;
     private readonly Dictionary<string, Container?> _unexplained = new(StringComparer.Ordinal); // Null for one that is gone.
     private readonly ContainerLog _log;
+    private readonly List<long> _outOfOrder = [];
+    private ContainerRecorder? _recorder;
     private SourcePosition _events;
     private bool _isFirst;
     private bool _isRestored;
@@ -59,15 +61,24 @@ internal sealed partial class ContainersInput : IInput
         foreach (var one in saved?.Containers ?? [])
             _containers[one.Container.Id] = new(one.Container, one.HasTerminal) { Position = one.Position, IsDone = one.IsDone };
         (_isFirst, _isRestored, _events) = (saved is null, true, saved?.Events ?? new(Now(), 0));
+        _outOfOrder.AddRange(saved?.OutOfOrder ?? []);
+        if (_options.Ledger is not null) _recorder = new(_engine, _options, _context, saved?.Ledger);
     }
 
     public async Task RunAsync(CancellationToken cancel)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var events = Channel.CreateBounded<ContainerEvent>(EventsMax);
-        var reading = ReadEventsAsync(events.Writer, end.Token);
+        var oldest = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var reading = ReadEventsAsync(events.Writer, oldest, end.Token);
         try
         {
+            if (_recorder is not null)
+            {
+                if (_recorder.Position is not null) await Task.WhenAny(oldest.Task, Task.Delay(FirstLook, _context.Time, end.Token));
+                await _recorder.ConnectAsync(oldest.Task.IsCompleted ? await oldest.Task : null, end.Token);
+            }
+
             if (_isFirst) await LookFirstAsync(end.Token);
             await WatchAsync(events.Reader, end.Token);
         }
@@ -95,7 +106,11 @@ internal sealed partial class ContainersInput : IInput
     private long Now() => (_context.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
 
     private SavedContainers Position() => new(SavedContainers.Current, _events, [.. _containers.Values.Select(one =>
-        new SavedContainer(one.Container, one.HasTerminal, one.Position, one.IsDone))]);
+        new SavedContainer(one.Container, one.HasTerminal, one.Position, one.IsDone))])
+    {
+        OutOfOrder = _outOfOrder,
+        Ledger = _recorder?.Position,
+    };
 
     /// <summary>Remembers which containers there are. What they did before is no news.</summary>
     private async Task LookFirstAsync(CancellationToken cancel)
@@ -113,13 +128,16 @@ internal sealed partial class ContainersInput : IInput
         _isFirst = false;
     }
 
-    private async Task ReadEventsAsync(ChannelWriter<ContainerEvent> to, CancellationToken cancel)
+    private async Task ReadEventsAsync(ChannelWriter<ContainerEvent> to, TaskCompletionSource<long> oldest, CancellationToken cancel)
     {
-        var repetition = new Repetition(_events);
+        var (repetition, outOfOrder) = (new Repetition(_events), _outOfOrder.ToList());
         try
         {
             await foreach (var one in _engine.EventsAsync(_events.Time / Second, cancel))
-                if (!repetition.Contains(one.Time)) await to.WriteAsync(one, cancel);
+            {
+                oldest.TrySetResult(one.Time);
+                if (!repetition.Contains(one.Time) && !outOfOrder.Remove(one.Time)) await to.WriteAsync(one, cancel);
+            }
 
             to.Complete(new IOException($"the container engine at {_options.Socket} has stopped"));
         }
@@ -134,8 +152,10 @@ internal sealed partial class ContainersInput : IInput
         var (looked, pause) = (_context.Time.GetTimestamp(), FirstLook);
         while (true)
         {
-            while (events.TryRead(out var one)) await TakeAsync(one, cancel);
+            while (!cancel.IsCancellationRequested && events.TryRead(out var one)) await TakeAsync(one, cancel);
+            cancel.ThrowIfCancellationRequested();
             if (events.Completion.IsCompleted) await events.Completion;
+            if (_recorder is not null) await _recorder.LookAsync(cancel);
             if (_context.Time.GetElapsedTime(looked) >= pause)
             {
                 pause = await LookAsync(cancel) ? PauseBetweenLooks : FirstLook;
@@ -163,21 +183,27 @@ internal sealed partial class ContainersInput : IInput
 
     private async Task TakeAsync(ContainerEvent one, CancellationToken cancel)
     {
+        if (_recorder is not null) await _recorder.TakeAsync(one);
         if (_options.Reads(one.Name))
         {
             if (_options.Events) await TellAsync(one);
             // Others do not change the state, and health checks cause them all the time.
-            if (!OtherActions.Any(other => one.Action.StartsWith(other, StringComparison.Ordinal))) await UpdateAsync(one, cancel);
+            if (!one.IsOfService && !OtherActions.Any(other => one.Action.StartsWith(other, StringComparison.Ordinal)))
+                await UpdateAsync(one, cancel);
         }
 
+        // The event of a service has the time of the manager's decision, which can be earlier than that of the event before it.
+        if (one.Time > _events.Time) _outOfOrder.Clear();
         if (one.Time >= _events.Time) _events = _events.After(one.Time);
+        else if (_outOfOrder.Count < EventsMax) _outOfOrder.Add(one.Time);
     }
 
     private async Task UpdateAsync(ContainerEvent one, CancellationToken cancel)
     {
         _unexplained.Remove(one.Id);
         var known = _containers.GetValueOrDefault(one.Id);
-        if (await _engine.InspectAsync(one.Id, cancel) is { } found)
+        // Not canceled: the event was reported, so the position must move past it.
+        if (await _engine.InspectAsync(one.Id, CancellationToken.None) is { } found)
         {
             Know(known, found);
             if (_options.Logs) Follow(_containers[one.Id], cancel); // At once: its log can be gone with it.
@@ -279,8 +305,19 @@ internal sealed partial class ContainersInput : IInput
     private ValueTask TellAsync(ContainerEvent one)
     {
         var code = one.ExitCode is { Length: > 0 } exit ? $", exit code {exit}" : "";
-        var container = new Container(one.Id, one.Name, one.Image, "", "", 0);
-        return TellAsync(container, one.Action, $"container {one.Name}: {one.Action}{code}", one.Time, one.ExitCode);
+        var late = ContainerRecord.LateMilliseconds(one.Time, Now())?.ToString(CultureInfo.InvariantCulture);
+        if (!one.IsOfService)
+        {
+            var container = new Container(one.Id, one.Name, one.Image, "", "", 0) { Swarm = one.Swarm };
+            var text = $"container {one.Name}: {one.Action}{code}";
+            return TellAsync(container, one.Action, text, one.Time, ("exit_code", one.ExitCode), ("late_ms", late));
+        }
+
+        var replicas = one.ReplicasNew.Length > 0 ? $", replicas {one.ReplicasOld} to {one.ReplicasNew}" : "";
+        var service = new Container("", "", one.Image, "", "", 0) { Swarm = new("", one.Name, one.Id) };
+        return TellAsync(
+            service, one.Action, $"service {one.Name}: {one.Action}{replicas}", one.Time,
+            ("replicas_old", one.ReplicasOld), ("replicas_new", one.ReplicasNew), ("late_ms", late));
     }
 
     /// <summary>Reports a change that no event has explained.</summary>
@@ -291,13 +328,15 @@ internal sealed partial class ContainersInput : IInput
         var container = (now ?? before)!;
         var exit = code is null ? "" : $", exit code {code}";
         var text = $"container {container.Name}: {state}{exit}, found without an event of the engine";
-        return TellAsync(container, "found", text, Now(), code);
+        return TellAsync(container, "found", text, Now(), ("exit_code", code));
     }
 
-    private ValueTask TellAsync(Container container, string action, string text, long time, string? exitCode)
+    private ValueTask TellAsync(Container container, string action, string text, long time, params (string Name, string? Value)[] labels)
     {
         var facts = ContainerLog.FactsOf(container);
-        MessageLabel[] more = [.. ContainerLog.Label("action", action), .. ContainerLog.Label("exit_code", exitCode ?? "")];
+        var swarm = container.Swarm;
+        labels = [("action", action), .. labels, ("service", swarm?.Service), ("service_id", swarm?.ServiceId), ("task", swarm?.Id)];
+        var more = labels.SelectMany(label => ContainerLog.Label(label.Name, label.Value ?? ""));
         return _context.Sink.Message(_context.Number, Encoding.UTF8.GetBytes(text), peer: null, facts with
         {
             App = App,

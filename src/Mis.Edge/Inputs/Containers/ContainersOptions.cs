@@ -1,6 +1,7 @@
 using System.IO.Enumeration;
 using System.Text;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
 
@@ -31,6 +32,12 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
     /// <summary>Gets where reading begins in the logs of containers that are there at the first start.</summary>
     public FirstRead From { get; init; }
 
+    /// <summary>Gets the ledger channel for signed records of the life cycle; null to write none.</summary>
+    public NamedChannel? Ledger { get; init; }
+
+    /// <inheritdoc />
+    public override NamedChannel? Channel => Ledger;
+
     /// <inheritdoc />
     public override long MemoryBytes => (long)LogsMax * (ContainerLog.BufferBytes + (2 * LogCutter.BytesOf(Messages.BytesMax)));
 
@@ -48,9 +55,13 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
             Events = entry.Flag("events", true),
             From = FirstReads.Read(entry),
             Messages = MessageOptions.Read(entry),
+            Ledger = entry.Map("ledger", required: false) is { } ledger ? ReadLedger(ledger) : null,
         };
         if (Encoding.UTF8.GetByteCount(options.Socket) > 107) entry.Error("socket", "is too long for a socket path", "at most 107 bytes");
-        if (options is { Logs: false, Events: false }) entry.Error("events", "and logs are both false, so there is nothing to read");
+        if (options is { Logs: false, Events: false, Ledger: null })
+            entry.Error("events", "and logs are both false, so there is nothing to read");
+        if (options.Ledger is not null && entry.Has("on_demand"))
+            entry.Error("ledger", "cannot be combined with on_demand, because the records must be continuous");
         return options;
     }
 
@@ -61,6 +72,13 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
     internal bool Reads(string container) =>
         (Included.Count == 0 || Included.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, container, ignoreCase: false)))
         && !Excluded.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, container, ignoreCase: false));
+
+    private static NamedChannel ReadLedger(YamlMap ledger)
+    {
+        var channel = new NamedChannel(ledger.Name("channel"), ledger) { NeedsLedger = true };
+        ledger.End();
+        return channel;
+    }
 
     private static List<string> Patterns(YamlMap entry, string key)
     {

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
 
@@ -17,16 +18,47 @@ internal sealed record Container(string Id, string Name, string Image, string St
 {
     /// <summary>Gets whether its processes run or can go on.</summary>
     public bool IsRunning => Status is "running" or "paused" or "restarting" or "stopping";
+
+    /// <summary>Gets when it was created, as the engine writes it.</summary>
+    [JsonIgnore]
+    public string? Created { get; init; }
+
+    /// <summary>Gets when it last exited, as the engine writes it.</summary>
+    [JsonIgnore]
+    public string? Finished { get; init; }
+
+    /// <summary>Gets its task; null if it belongs to no service.</summary>
+    [JsonIgnore]
+    public SwarmTask? Swarm { get; init; }
 }
 
-/// <summary>One event of a container.</summary>
+/// <summary>The Swarm task that a container runs, according to its labels.</summary>
+/// <param name="Id">The ID of the task.</param>
+/// <param name="Service">The name of its service.</param>
+/// <param name="ServiceId">The ID of its service.</param>
+internal sealed record SwarmTask(string Id, string Service, string ServiceId);
+
+/// <summary>One event of a container or a Swarm service.</summary>
 /// <param name="Time">Nanoseconds since 1970 UTC.</param>
 /// <param name="Action">What happened, in the words of the engine.</param>
-/// <param name="Id">The id of the container.</param>
+/// <param name="Id">The id of the container or service.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Image">The name of its image.</param>
 /// <param name="ExitCode">How it ended; null for other events.</param>
-internal sealed record ContainerEvent(long Time, string Action, string Id, string Name, string Image, string? ExitCode);
+internal sealed record ContainerEvent(long Time, string Action, string Id, string Name, string Image, string? ExitCode)
+{
+    /// <summary>Gets whether it is about a service. Its image is then empty, unless an update changes it.</summary>
+    public bool IsOfService { get; init; }
+
+    /// <summary>Gets the task of a container; null if it belongs to no service.</summary>
+    public SwarmTask? Swarm { get; init; }
+
+    /// <summary>Gets the number of replicas of a service before an update; empty unless that changes it.</summary>
+    public string ReplicasOld { get; init; } = "";
+
+    /// <summary>Gets the number of replicas after that update.</summary>
+    public string ReplicasNew { get; init; } = "";
+}
 
 /// <summary>
 /// The interface of Docker (Docker Engine API 1.24 and later) on a local socket, which podman has too. Paths without a version mean the
@@ -66,7 +98,12 @@ internal sealed class Engine(string socket) : IDisposable
         var status = Text(state, "Status");
         if (status.Length == 0) throw new IOException($"the engine returned no state for container {id}");
         var (name, exitCode) = (Text(root, "Name").TrimStart('/'), (int)Integer(state, "ExitCode"));
-        var container = new Container(id, name, Text(config, "Image"), status, Text(state, "StartedAt"), exitCode);
+        var container = new Container(id, name, Text(config, "Image"), status, Text(state, "StartedAt"), exitCode)
+        {
+            Created = Text(root, "Created"),
+            Finished = Text(state, "FinishedAt"),
+            Swarm = TaskOf(Part(config, "Labels")),
+        };
         return (container, Part(config, "Tty").ValueKind == JsonValueKind.True);
     }
 
@@ -75,12 +112,12 @@ internal sealed class Engine(string socket) : IDisposable
     public Task<Stream?> LogsAsync(string id, long since, CancellationToken cancel) => OpenAsync(
         $"containers/{Uri.EscapeDataString(id)}/logs?follow=1&stdout=1&stderr=1&timestamps=1&since={Number(since)}", cancel);
 
-    /// <summary>Returns the events of containers from a second on, as far as the engine remembers them, and then all new ones.</summary>
+    /// <summary>Returns the events of containers and services from a second on: those that the engine remembers, then new ones.</summary>
     /// <exception cref="IOException">The connection is broken.</exception>
     public async IAsyncEnumerable<ContainerEvent> EventsAsync(
         long since, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var filter = Uri.EscapeDataString("""{"type":["container"]}""");
+        var filter = Uri.EscapeDataString("""{"type":["container","service"]}""");
         await using var stream = await OpenAsync($"events?since={Number(since)}&filters={filter}", cancel)
             ?? throw new IOException("the engine returned no event stream");
         using var reader = new StreamReader(stream);
@@ -90,6 +127,13 @@ internal sealed class Engine(string socket) : IDisposable
         }
     }
 
+    /// <summary>Reads a time of the engine, as nanoseconds since 1970 UTC; null for the year 1, which means never.</summary>
+    public static long? TimeOf(string? text) =>
+        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+        && time.UtcDateTime.Year is >= 1970 and < 2100
+            ? (time - DateTimeOffset.UnixEpoch).Ticks * 100
+            : null;
+
     /// <inheritdoc />
     public void Dispose() => _http.Dispose();
 
@@ -97,14 +141,26 @@ internal sealed class Engine(string socket) : IDisposable
     {
         using var json = Parse(line);
         var root = json.RootElement;
-        if (Text(root, "Type") != "container") return null;
+        var type = Text(root, "Type");
+        if (type is not ("container" or "service")) return null;
         var actor = Part(root, "Actor");
         var about = Part(actor, "Attributes");
         var exit = Text(about, "exitCode") is { Length: > 0 } code ? code : Text(about, "containerExitCode"); // podman says the second.
         var action = Text(root, "Action");
         var end = action is "die" or "died" ? exit : null;
-        return new(Integer(root, "timeNano"), action, Text(actor, "ID"), Text(about, "name"), Text(about, "image"), end);
+        var one = new ContainerEvent(Integer(root, "timeNano"), action, Text(actor, "ID"), Text(about, "name"), Text(about, "image"), end);
+        return type == "container" ? one with { Swarm = TaskOf(about) } : one with
+        {
+            IsOfService = true,
+            Image = Text(about, "image.new"),
+            ReplicasOld = Text(about, "replicas.old"),
+            ReplicasNew = Text(about, "replicas.new"),
+        };
     }
+
+    private static SwarmTask? TaskOf(JsonElement labels) => Text(labels, "com.docker.swarm.service.id") is { Length: > 0 } service
+        ? new(Text(labels, "com.docker.swarm.task.id"), Text(labels, "com.docker.swarm.service.name"), service)
+        : null;
 
     private static async ValueTask<Stream> ConnectAsync(string path, CancellationToken cancel)
     {

@@ -58,6 +58,12 @@ internal sealed record SavedContainers(int Version, SourcePosition Events, IRead
     /// <summary>The present version.</summary>
     public const int Current = 1;
 
+    /// <summary>Gets the times of the events that came after the one at <see cref="Events"/>, although they are earlier.</summary>
+    public IReadOnlyList<long>? OutOfOrder { get; init; }
+
+    /// <summary>Gets the position of the records for the ledger; null if none were written.</summary>
+    public SavedRecorder? Ledger { get; init; }
+
     /// <summary>Reads a saved position.</summary>
     /// <param name="bytes">The contents of the file.</param>
     /// <param name="path">Its path, for the message.</param>

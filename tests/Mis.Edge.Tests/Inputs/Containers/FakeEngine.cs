@@ -101,6 +101,20 @@ internal sealed class FakeEngine(string socket) : IAsyncDisposable
         Tell(_containers[name], "start");
     });
 
+    public void Rename(string name, string to) => Change(() =>
+    {
+        _containers.Remove(name, out var container);
+        Tell(_containers[to] = container! with { Name = to }, "rename");
+    });
+
+    /// <summary>Reports the update of a service, with a time that is some nanoseconds in the past.</summary>
+    public void Scale(string name, long age) => Change(() =>
+    {
+        var about = new Dictionary<string, string> { ["name"] = name, ["replicas.old"] = "1", ["replicas.new"] = "3" };
+        var (place, actor) = (Next(), new { ID = "s1", Attributes = about });
+        _events.Add((place, JsonSerializer.Serialize(new { Type = "service", Action = "update", Actor = actor, timeNano = place - age })));
+    });
+
     public void Write(string name, string line, int source = 1, bool hasBreak = true) => Change(() =>
         _containers[name].Lines.Add((Next(), source, !hasBreak ? line : _containers[name].HasTerminal ? line + "\r\n" : line + "\n")));
 
