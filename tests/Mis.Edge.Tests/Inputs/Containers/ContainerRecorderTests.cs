@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Domain;
+using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs.Containers;
 using NSec.Cryptography;
 
