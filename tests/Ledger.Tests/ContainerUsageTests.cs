@@ -52,6 +52,17 @@ public sealed class ContainerUsageTests : IDisposable
     }
 
     [Fact]
+    public async Task Overlapping_outages_and_the_time_before_the_first_record_are_listed_once()
+    {
+        _it.Reconnect(complete: 10, 20, hasMissed: true);
+        _it.Reconnect(complete: 10, 25, hasMissed: true);
+        _it.Heartbeat(60);
+        Assert.Equal(
+            [(TestRecords.At(-5), TestRecords.At(0)), (TestRecords.At(10), TestRecords.At(25))],
+            (await _it.UsageAsync(from: -5, until: 60)).Silences.Select(one => (one.From, one.Until)));
+    }
+
+    [Fact]
     public async Task Repeated_records_and_events_that_a_crashed_edge_records_again_count_once()
     {
         var start = _it.Sign(new(ContainerRecord.OfContainer, "start", TestRecords.At(10)) { Id = "id-web", Name = "web" });

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Ledger;
 
 namespace Massif.Cli;
@@ -17,6 +18,8 @@ internal sealed record EdgeSignature(ContainerRecord Record, bool IsPinned)
         IsPinned
             ? "             This is the key of --edge-key."
             : "             The record itself names this key. Compare it with the edge's signature_key, or use --edge-key.",
+        // The signature covers only the record, not the other fields of its event.
+        $"signed text  {Rfc3339.ToString(Record.Time)} {Record.Type} {Record.Name ?? Record.Input}: {Record.Describe()}",
     ];
 
     /// <summary>Creates the option that pins the key.</summary>

@@ -72,12 +72,26 @@ public sealed record ContainerUsage(
             .OrderBy(row => row.Name, StringComparer.Ordinal)
             .ThenBy(row => row.Id, StringComparer.Ordinal)
             .ThenBy(row => row.Edge, StringComparer.Ordinal);
-        var blackouts = all.InOrder.SelectMany(series => series.Blackouts.Select(one => (Series: series, It: one))).ToList();
-        var silences = blackouts.Where(one => one.It.Gap is null)
-            .Select(one => new Silence(one.Series.Edge, one.Series.Input, Math.Max(one.It.From, from), Math.Min(one.It.Until, until)))
-            .Where(one => one.Until > one.From);
-        var gaps = blackouts.Where(one => one.It.From < until && one.It.Settled > from).Select(one => one.It.Gap).OfType<RecordProblem>();
+        var silences = all.InOrder.SelectMany(series => SilencesOf(series, from, until));
+        var gaps = all.InOrder.SelectMany(series => series.Blackouts)
+            .Where(one => one.From < until && one.Settled > from).Select(one => one.Gap).OfType<RecordProblem>();
         return new([.. rows], RowOf(default, used), until, [.. all.Keys], [.. silences], all.Repeated, [.. problems.All, .. gaps]);
+    }
+
+    /// <summary>Joins overlapping periods. The time before the series counts only if the bill's period has a start.</summary>
+    private static List<Silence> SilencesOf(RecordSeries series, long from, long until)
+    {
+        var silences = new List<Silence>();
+        var before = new Blackout(from == 0 ? series.Began : 0, series.Began, series.Began);
+        foreach (var one in series.Blackouts.Where(one => one.Gap is null).Prepend(before))
+        {
+            var (first, end) = (Math.Max(one.From, from), Math.Min(one.Until, until));
+            if (end <= first) continue;
+            if (silences is [.., var last] && first <= last.Until) silences[^1] = last with { Until = Math.Max(last.Until, end) };
+            else silences.Add(new(series.Edge, series.Input, first, end));
+        }
+
+        return silences;
     }
 
     private static (string? Name, string? Id, string? Edge) KeyOf(ContainerLife life, UsageGroup group) => group switch

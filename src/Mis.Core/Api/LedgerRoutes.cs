@@ -63,6 +63,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         {
             if (body.Index - (bundle * Tile.FullWidth) is var slot && (slot < 0 || slot >= leaves.Count)) return false;
             var leaf = Leaf.Parse(leaves[(int)slot]);
+            if (body.Matches(leaf) && leaf.Kind == LeafKind.Epoch) return true; // Public keys, which verify the records of edges.
             if (body.Matches(leaf)) return !call.Scope.IsRestricted || (leaf.Channel is { } channel && call.Scope.AllowsChannel(channel));
             Ledger.Scrubber.RequestPass();
             return false;

@@ -83,6 +83,7 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
     private async Task ConnectAsync(OwnDocker docker)
     {
         await RunAsync("domain", "add", "channel", "billing", "--ledger", "--yes");
+        await RunAsync("domain", "add", "operator", "customer", "--role", "analyst", "--channel", "billing", "--yes");
         It.ReadDescription();
         await It.InEpochAsync();
         await It.StopHereAsync("edge1");
@@ -106,7 +107,7 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
         Assert.Contains($"signed by    edge1, key {KeyOf("edge1")}", output, StringComparison.Ordinal);
         Assert.Equal(1, (await CommandLineTests.Run([.. verify, KeyOf("core1")])).Code);
 
-        // A sender imitates the event. The old bill can be reproduced, and the new one has the same rows.
+        // A sender imitates the event. The rows stay the same, and a customer reproduces the earlier bill.
         var imitation = output.Split('\n')[^2].Replace("hand", "imitation", StringComparison.Ordinal);
         await Senders.SendAsync(It.Listener("syslog-tcp"), [$"<30>Dec  1 10:00:00 edge1 massif: {imitation}"]);
         await Wait.UntilAsync(
@@ -114,7 +115,8 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
             () => "the imitation is not in the ledger");
         var (before, after) = (JsonElement.Parse(bill), JsonElement.Parse(await RunAsync("ledger", "usage", "--json")));
         Assert.Equal(before.GetProperty("rows").GetRawText(), after.GetProperty("rows").GetRawText());
-        Assert.Equal(bill, await RunAsync("ledger", "usage", "--json", "--size", before.GetProperty("size").GetRawText()));
+        string[] same = ["ledger", "usage", "--json", "--size", before.GetProperty("size").GetRawText()];
+        Assert.Equal(bill, (await CommandLineTests.Run([.. same, "--domain", Path.Combine(It.Home, "clients", "customer")])).Output);
 
         string KeyOf(string node) => SignedRecord.TextOf(It.Description.Find(node)!.EndToEndKeys.Signature);
     }

@@ -106,6 +106,14 @@ public sealed class ContainerRecorderTests : IAsyncDisposable
         Assert.Equal(["shop-web: create", "shop-web: start", "free: rename", "free: confirm running"], Told);
     }
 
+    [Fact]
+    public void An_agent_cannot_write_records()
+    {
+        var file = _directory.Write("agent.yaml", "send_to: edge.invalid:2514\ninputs: {containers: [{name: c, ledger: {channel: b}}]}\n");
+        var error = Assert.Single(Edge.Agent.AgentOptions.Load(file).Errors);
+        Assert.Contains("only supported on an edge", error.ToString(), StringComparison.Ordinal);
+    }
+
     private Task HeartbeatsAsync(int count) =>
         Wait.UntilAsync(() => Records.Count(one => one.Action == ContainerRecord.Heartbeat) >= count);
 
