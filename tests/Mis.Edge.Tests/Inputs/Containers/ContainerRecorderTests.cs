@@ -40,9 +40,9 @@ public sealed class ContainerRecorderTests : IAsyncDisposable
         {
             await HeartbeatsAsync(1);
             _engine.Run("shop-web");
-            _engine.Scale("shop-api", age: 6_000_000_000); // Out of order, late, and before the series.
-            _engine.Scale("shop-db", age: 20_000_000);
-            await Wait.UntilAsync(() => _sink.Texts.Contains("service shop-db: update, replicas 1 to 3"));
+            _engine.Scale("shop-db", age: 0);
+            _engine.Scale("shop-api", age: 6_000_000_000); // Late, and earlier than the event before it.
+            await Wait.UntilAsync(() => _sink.Texts.Contains("service shop-api: update, replicas 1 to 3"));
         }
 
         var first = Records;
