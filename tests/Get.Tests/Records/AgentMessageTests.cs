@@ -66,6 +66,7 @@ public sealed class AgentMessageTests
             Origin = "/srv/a \"b\" [c].log"u8.ToArray(),
             Labels = [MessageLabel.Of("unit", "shop.service")],
             LeftOutBytes = 7,
+            RecordChannel = "billing"u8.ToArray(),
             IsShipped = true,
             Text = "a \"text\""u8.ToArray(),
             Years = new(2020, 0),
@@ -73,8 +74,12 @@ public sealed class AgentMessageTests
         Assert.True(AgentMessage.TryRead(Write("x"u8, new(facts) { ReadAt = ReadAt }), out _, out var known));
 
         // The subject in an event is the one that the edge has checked. Bytes that were left out are counted at the agent.
-        // Only replayed logs have years, and an agent replays none.
-        string[] stay = [nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes), nameof(MessageFacts.Years)];
+        // Only replayed logs have years, and an agent replays none. Only an edge makes signed records.
+        string[] stay =
+        [
+            nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes), nameof(MessageFacts.Years),
+            nameof(MessageFacts.RecordChannel),
+        ];
         foreach (var property in typeof(MessageFacts).GetProperties().Where(one => one.CanWrite))
         {
             var (none, sent) = (Shown(property.GetValue(new MessageFacts())), Shown(property.GetValue(facts)));

@@ -10,7 +10,7 @@ namespace Massif.Mis.Edge.Tests.Members;
 /// <summary>What an edge sends to its members.</summary>
 public sealed class ParseRequestTests
 {
-    private static readonly string[] KeptAtEdge = ["Zones", "Failures", "Audit", "Years", "DefersTime"];
+    private static readonly string[] KeptAtEdge = ["Zones", "Failures", "Audit", "Years", "DefersTime", "RecordChannel"];
 
     private static readonly ReceiveContext Context = new()
     {
