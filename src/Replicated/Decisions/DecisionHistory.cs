@@ -18,6 +18,9 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     /// <summary>Most decisions that are kept.</summary>
     public const int Most = 1_000;
 
+    /// <summary>From feature level 2 on, how many automatic entries are kept in addition to <see cref="Most"/> decisions.</summary>
+    public const int AutomaticReserve = 200;
+
     private const int LinesMax = AlarmAction.AlarmsMax; // Of one decision.
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
     private const string RulePrefix = "rule "; // No operator has a name with a space.
@@ -74,10 +77,28 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
         entry = (entry with { Number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1, Details = details }).Rendered();
         if (domain.FeatureLevel == FeatureLevels.Level1) entry = entry with { Details = null, Proof = null };
         _decisions = _decisions.Add(entry);
-        if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
+        if (domain.FeatureLevel >= FeatureLevels.Level2) Trim();
+        else if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
         feed.Add(entry, text);
         return entry;
     }
+
+    /// <summary>Removes an entry if there are too many. Only a decision displaces a decision.</summary>
+    private void Trim()
+    {
+        if (_decisions.Count <= Most) return;
+        var automatic = _decisions.Count(IsAutomatic);
+        if (automatic > AutomaticReserve) _decisions = _decisions.RemoveAt(_decisions.FindIndex(IsAutomatic));
+        if (_decisions.Count(one => !IsAutomatic(one)) <= Most) return;
+        var many = Array.Find([DecisionKind.Alarms, DecisionKind.Commands], kind => _decisions.Count(one => IsOf(one, kind)) > ManyMost);
+        _decisions = _decisions.RemoveAt(_decisions.FindIndex(one => IsOf(one, many ?? one.Kind)));
+
+        static bool IsOf(PastDecision one, string kind) => one.Kind == kind && !IsAutomatic(one);
+    }
+
+    // No entry from feature level 1 has details or a proof.
+    private static bool IsAutomatic(PastDecision one) =>
+        IsOfRule(one) || one is { Kind: DecisionKind.Commands, Details: not null, Proof: null };
 
     private int OldestToDrop()
     {
