@@ -157,6 +157,12 @@ public sealed class CoreHost
     {
         if (!SignedText.TryParse(decision, out var text))
             return new(RejectionCodes.Malformed, "it is not a signed decision, or exceeds 512 KiB");
+        if (Claim.Is(text, _domain))
+        {
+            return Claim.Verify(text, _domain) ?? State.Audit!.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100)
+                ?? _replica.Order.Submit(decision);
+        }
+
         if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
         return State.Decisions.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100) ?? _replica.Order.Submit(decision);

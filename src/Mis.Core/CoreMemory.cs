@@ -52,6 +52,7 @@ internal static class CoreMemory
         bound.Add("API connections of clients", limits.ConnectionsMax, NodeLimits.WebConnectionBytes + ResponseLimiter.SmallBytes);
         bound.Add("API responses being created", limits.AnswersAtOnce,
             (2 * (limits.AnswerBytesMax + (JsonOfBatch * batch))) + (ApiAnswers.BatchesHeld * batch));
+        if (domain.FeatureLevel >= FeatureLevels.Level2) bound.Add("waiting audit records", 2, Client.AuditQueue.BytesMax);
         bound.Add("unread API responses", limits.AnswersWaitingBytesMax);
         bound.Add("searches", limits.SearchesAtOnce, EventArchive.SearchBytesMax);
         bound.Add("new blocks of the archive", 1, EventArchive.WriteBytesMax);

@@ -28,6 +28,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly OperatorCertificates _operators;
     private readonly NodeMembers _members;
     private readonly CoreLedger? _ledger;
+    private CoreAudit? _audit;
     private CoreApi? _api;
     private ArchiveKeeper? _archive;
     private VoterState _said = VoterState.Starting;
@@ -110,6 +111,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             }
 
             foreach (var service in node._ledger?.Services ?? []) node._runtime.Start(service);
+            node._audit = node._ledger is null ? null : new(config, logger);
+            if (node._audit is not null) node._runtime.Start(node._audit.Service);
             node._runtime.Start(node._members.Service);
             var trust = new DomainTrust(config.Domain, config.Identity.Authority);
             node._runtime.Start(await Service.OpenServerAsync(
@@ -120,6 +123,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                     trust,
                     model,
                     operators: node._operators,
+                    audit: node._audit?.Queue,
                     archive: node._archive is { } keeper ? () => keeper.Archive : null,
                     ledger: node._ledger)));
             return node;
@@ -135,6 +139,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     public async ValueTask DisposeAsync()
     {
         await _runtime.DisposeAsync();
+        _audit?.Dispose();
         _ledger?.Dispose();
         _keys.Dispose();
     }
@@ -192,6 +197,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         Metric.By("reason", "massif_api_refused_total", _api?.Refused ?? NoRefusals),
         _operators.ToMetric(),
         .. _members.Metrics(),
+        .. _audit?.Metrics() ?? [],
         .. _ledger?.Metrics() ?? [],
         .. _archive?.Metrics() ?? [],
         .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],

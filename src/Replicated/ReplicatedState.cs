@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.Audit;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
@@ -37,6 +38,7 @@ public sealed class ReplicatedState
         feed.Late = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, counters) : null;
         Ledger = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, () => feed.Position, ledger) : null;
         feed.Ledger = Ledger is null ? null : new(domain, Ledger);
+        Audit = Ledger is null ? null : new(domain, Ledger, counters);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters, domain);
@@ -59,7 +61,7 @@ public sealed class ReplicatedState
         // This order is part of the checkpoint format. The feed is last, because it collects what the others produce in a cut.
         IOrderedApplication?[] applications =
         [
-            Ledger, Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages,
+            Ledger, Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages, Audit,
             .. handlers.Select(handler => handler.State),
             feed,
         ];
@@ -89,6 +91,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the transparency log; null at feature level 1.</summary>
     public AgreedLedger? Ledger { get; }
+
+    /// <summary>Gets what records the claims of cores and consoles; null at feature level 1.</summary>
+    public AuditTrail? Audit { get; }
 
     /// <summary>Gets the history of decisions.</summary>
     public DecisionHistory History { get; }

@@ -1,5 +1,6 @@
 using System.Net;
 using Massif.Client;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.SignIn;
 
@@ -16,6 +17,12 @@ public sealed record ConsoleOptions(ClientOptions Client, IPEndPoint Listen, Sig
 
     /// <summary>Gets the key that signs decisions; null if the console only shows.</summary>
     public SigningKey? Key { get; init; }
+
+    /// <summary>Gets the domain, for a console without a key; null if it is unknown. The ledger page needs it.</summary>
+    public DomainDescription? Domain { get; init; }
+
+    /// <summary>Gets the audit records that an earlier console in this process has left; null to start with none.</summary>
+    public AuditQueue? Audit { get; init; }
 
     /// <summary>Gets the file that says what machines are worth (<see cref="AssetFile"/>); null for none. It may change.</summary>
     public string? Assets { get; init; }

@@ -4,6 +4,7 @@ using Massif.Client;
 using Massif.Hosting;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Assets;
+using Massif.WebConsole.Pages.Ledgers;
 using Massif.WebConsole.Pages.Live;
 using Massif.WebConsole.Pages.Map;
 using Massif.WebConsole.Pages.Search;
@@ -133,6 +134,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         app.MapGet("/session", () => "signed in\n"); // The gate answers 401 to others. A page asks it after a lost connection.
         app.MapGet("/assets/{name}", AssetFiles.Send);
         app.MapGet("/export", EventExport.SendAsync);
+        LedgerDownloads.Map(app);
         if (options.Team is { } team) TeamServices.Map(app, team);
         app.MapRazorComponents<App>().AddInteractiveServerRenderMode(render => render.ContentSecurityFrameAncestorsPolicy = null);
         return app;
@@ -165,6 +167,12 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddScoped<VisitorCommands>();
         services.AddScoped<VisitorWatch>();
         services.AddScoped<VisitorClient>();
+        services.AddScoped(provider => new VisitorLedger(
+            provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<Visitor>(), options.Key?.Domain ?? options.Domain));
+        services.AddSingleton(provider => new ConsoleAudit(
+            options.Audit ?? new(TimeProvider.System), provider.GetRequiredService<VotingClient>(), options.Key, options.Team?.Directory,
+            options.Time, options.Log));
+        services.AddHostedService(provider => provider.GetRequiredService<ConsoleAudit>());
         services.AddSingleton<EventCounts>();
         services.AddSingleton<LiveStreams>();
         services.AddSingleton<Sources>();
@@ -176,7 +184,9 @@ public sealed class ConsoleServer : IAsyncDisposable
             return;
         }
 
-        services.AddSingleton<IEntrance>(new LinkEntrance(options.SignIn ?? throw new ArgumentException("Missing key.", nameof(options))));
+        var signIn = options.SignIn ?? throw new ArgumentException("Missing key.", nameof(options));
+        services.AddSingleton<IEntrance>(
+            provider => new LinkEntrance(signIn, provider.GetRequiredService<ConsoleAudit>(), options.Key?.Id));
         services.AddSingleton<Visitor>(new KeyOwner(options.Key));
     }
 

@@ -51,11 +51,24 @@ public sealed class TeamPageTests : IAsyncLifetime
         await bob.Page.GetByLabel("bob, your account").ClickAsync();
         await bob.Page.GetByText("You are a viewer of this domain").WaitForAsync();
         await bob.CheckBothAsync("the account");
+        await bob.Page.GotoAsync($"{Address}/search?where=user.name+==+root");
+        await bob.Page.GetByLabel("Time", new() { Exact = true }).SelectOptionAsync("7d");
+        await bob.Page.WaitForURLAsync(url => url.Contains("range=7d", StringComparison.Ordinal));
+        await bob.Page.GetByRole(AriaRole.Link, new() { Name = "Ledger" }).ClickAsync();
+        await bob.Page.GetByText("Not available").WaitForAsync(); // These replicas serve none.
+        await bob.CheckBothAsync("the ledger");
+        await bob.Page.GetByLabel("bob, your account").ClickAsync();
         await bob.Page.GetByText("Sign out", new() { Exact = true }).ClickAsync();
         await bob.Page.GetByRole(AriaRole.Heading, new() { Name = "Sign in" }).WaitForAsync();
         await bob.Page.WaitForLoadStateAsync();
         await bob.Page.GetByText("Use a passkey").ClickAsync();
         await bob.Page.GetByLabel("bob, your account").WaitForAsync();
+
+        await _team.RestartAsync(); // It submits its records when it stops, or keeps them for the next start.
+        await Wait.UntilAsync(() => _team.Order.Audit.Count(record => record.Action == AuditAction.SignIn) == 3);
+        Assert.Equal(
+            ["alice sign_in", "bob sign_in", "bob search", "bob search", "bob sign_out", "bob sign_in"],
+            _team.Order.Audit.OrderBy(record => record.Time).Select(record => $"{record.User} {record.Action}"));
     }
 
     [ToolFact("chromium")]

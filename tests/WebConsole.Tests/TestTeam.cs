@@ -36,6 +36,8 @@ internal sealed class TestTeam : IAsyncDisposable
 
     public SigningKey Key => new(_domain, "console1", _consoleKey);
 
+    public Key OperatorKey => _operatorKey;
+
     public string Files => _directory.FullName;
 
     /// <summary>Gets the clock of the console.</summary>

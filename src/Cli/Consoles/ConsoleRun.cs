@@ -18,6 +18,7 @@ internal sealed class ConsoleRun
     private readonly ParseResult _parse;
     private readonly DomainSession _session;
     private readonly Func<DomainSession, ConsoleOptions> _options;
+    private readonly AuditQueue _audit = new(TimeProvider.System); // It outlives the restart for a new epoch.
 
     private ConsoleRun(ParseResult parse, DomainSession session, Func<DomainSession, ConsoleOptions> options) =>
         (_parse, _session, _options) = (parse, session, options);
@@ -85,6 +86,8 @@ internal sealed class ConsoleRun
                 {
                     Client = options.Client with { OnSlow = null },
                     Listen = new(options.Listen.Address, port ?? options.Listen.Port),
+                    Domain = _session.Domain,
+                    Audit = _audit,
                     Assets = Path.Combine(_session.Home, AssetFile.Name),
                     OwnRules = KnownRules.OrOwn(_session.Directory, null),
                     Log = line => Error.WriteLine(Output.Printable(line)),
@@ -113,6 +116,7 @@ internal sealed class ConsoleRun
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
+            if (_audit.WaitingBytes > 0) await Error.WriteLineAsync("WARNING: the cores have not confirmed the last audit records.");
             return ExitCodes.Ok; // Ctrl-C is the normal way to end this command.
         }
     }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Client;
 using Massif.Ledger;
 using static System.FormattableString;
 
@@ -40,17 +41,37 @@ internal static class LedgerCommand
 
     private static Command Prove()
     {
-        var id = new Argument<string>("id") { Description = "The ID of an alarm, or a unique prefix of it, or the ID of an event." };
+        var id = new Argument<string?>("id")
+        {
+            Description = "The ID of an alarm, or a unique prefix of it, or the ID of an event.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var index = new Option<long?>("--entry")
+        {
+            Description = "Instead of an ID, the index of an entry in massif ledger ls, such as an audit entry or a decision.",
+            HelpName = "INDEX",
+        };
         var file = OutOption("proof");
         var command = new Command(
             "prove",
             "Write a proof that the cores ordered an event, or raised an alarm. Anyone with the policy can check it offline. The proof " +
             "of an event contains all events of its channel in the same batch, unless the channel was added with --ledger.")
         {
-            id, file,
+            id, index, file,
         };
+        command.Validators.Add(result =>
+        {
+            var (hasId, hasIndex) = (result.GetResult(id)?.Tokens.Count > 0, result.GetResult(index) is not null);
+            if (hasId == hasIndex) result.AddError("Give either an ID or --entry.");
+        });
         return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
         {
+            if (parse.GetValue(index) is { } at)
+            {
+                var ofEntry = await LedgerBrowser.ProveAsync(ledger.Ledger, at, cancel);
+                return await WriteAsync(ledger.Session, parse.GetValue(file), ofEntry.ToString(), cancel);
+            }
+
             if (await ledger.ResolveAsync(parse.GetValue(id)!, cancel) is not { } full) return ExitCodes.Failed;
             var (proof, entry) = await ledger.Ledger.ProveAsync(full, cancel);
             if (entry.OtherEvents > 0)

@@ -18,9 +18,10 @@ internal static class LedgerListCommand
         kind.AcceptOnlyFromAmong([.. LeafKind.All]);
         var from = new Option<long>("--from") { Description = "Start at this index. Default: 0.", HelpName = "INDEX" };
         var json = new Option<bool>("--json") { Description = "Print one JSON object per entry, with its body." };
+        var audit = new AuditOptions();
         var command = new Command("ls", "List the entries of the ledger, oldest first. Each is verified against the newest checkpoint.")
         {
-            kind, from, json,
+            kind, from, audit.Since, audit.Until, audit.User, json,
         };
         command.Validators.Add(result =>
         {
@@ -29,7 +30,7 @@ internal static class LedgerListCommand
         return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
         {
             var reader = await ledger.Ledger.OpenAsync(await ledger.Ledger.GetCheckpointAsync(cancel), cancel);
-            var (first, wanted) = (parse.GetValue(from), parse.GetValue(kind));
+            var (first, wanted) = (Math.Max(parse.GetValue(from), await audit.FirstAsync(parse, reader, cancel)), parse.GetValue(kind));
             var erased = await reader.ReadErasedAsync(first, cancel);
             var entries = reader.ReadAsync(first, leaf => wanted is null ? leaf.Kind != LeafKind.Seal : leaf.Kind == wanted, cancel);
             await foreach (var entry in entries)
@@ -37,6 +38,7 @@ internal static class LedgerListCommand
                 var isErased = entry.Leaf.IsErasable && erased.Contains(entry.Index);
                 var missing = isErased ? "erased" : entry is { Body: null, Leaf.Commitment: not null } ? "unavailable" : null;
                 var shown = isErased ? entry with { Body = null } : entry;
+                if (!audit.Accepts(parse, shown)) continue;
                 if (parse.GetValue(json)) Output.PrintJson(parse, ToJson(shown, missing));
                 else await ledger.Session.Output.WriteLineAsync(Output.Printable(ToLine(shown, missing)));
             }
@@ -50,7 +52,8 @@ internal static class LedgerListCommand
 
     private static string ToLine(LedgerEntry entry, string? missing) => (
         Invariant($"{entry.Index,8}  {entry.Leaf.When:yyyy-MM-dd'T'HH:mm:ss'Z'}  {entry.Leaf.Kind,-8}  ")
-        + $"{IdOf(entry) ?? string.Join(' ', entry.Leaf.Fields)}{(missing is null ? "" : $" (body {missing})")}").TrimEnd();
+        + (AuditOptions.RecordOf(entry)?.Describe() ?? IdOf(entry) ?? string.Join(' ', entry.Leaf.Fields))
+        + $"{(missing is null ? "" : $" (body {missing})")}").TrimEnd();
 
     private static JsonObject ToJson(LedgerEntry entry, string? missing) => new()
     {

@@ -9,7 +9,7 @@ public static class DecisionApi
         {
             Description = "Once f + 1 cores have received the decision, it takes effect at the same position in the total order on all "
                 + "cores. Status 202 means that it is waiting to be ordered or has been applied; only the receipt proves the "
-                + "outcome.",
+                + "outcome. Cores and consoles also submit their audit records here (docs/internals/ledger.md).",
             Body = "The signed text (docs/internals/formats.md).",
             MediaType = null,
             Errors = [409, 413],

@@ -45,6 +45,9 @@ public static class RejectionCodes
     /// <summary>Its content is wrong, or does not fit the current state.</summary>
     public const string Invalid = "invalid";
 
+    /// <summary>A claim is in the ledger already. This is how its claimant learns the outcome.</summary>
+    public const string Recorded = "recorded";
+
     /// <summary>Too many decisions are waiting. Sending it again can succeed.</summary>
     public const string Busy = "busy";
 }

@@ -38,6 +38,9 @@ internal sealed class ApiRouter(
     /// <summary>Gets what every JSON response passes through.</summary>
     public ResponseLimiter Responses { get; } = new(limits, refused);
 
+    /// <summary>Gets what records the requests; null at feature level 1.</summary>
+    public ReadAudit? Audit { get; init; }
+
     /// <summary>Counts a rejected request.</summary>
     public void CountRejection(string reason) => refused(reason);
 
@@ -68,7 +71,9 @@ internal sealed class ApiRouter(
         {
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
             timeout.CancelAfter(limits.AnswerTimeout);
-            if (await AuthorizeAsync(context, endpoint, timeout.Token) is not { } scope) return;
+            var scope = await AuthorizeAsync(context, endpoint, timeout.Token);
+            Audit?.Record(context, endpoint, name => TextOf(context.Request, name), isAllowed: scope is not null);
+            if (scope is null) return;
             if (ApiParameter.Bind<TRequest>(name => TextOf(context.Request, name), out var error) is { } request)
             {
                 await handle(new(context, request, scope, timeout.Token));

@@ -4,6 +4,7 @@ using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Archive;
+using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -69,6 +70,7 @@ public sealed class CoreApi : IAsyncDisposable
     /// <param name="operators">Notes when the certificates of operators end; null if nobody asks for it.</param>
     /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
     /// <param name="ledger">The ledger; null at feature level 1.</param>
+    /// <param name="audit">Takes the records of reads; null at feature level 1.</param>
     /// <param name="cancel">Ends the attempt.</param>
     /// <exception cref="IOException">The address cannot be used, for example because another program uses the port.</exception>
     public static async Task<CoreApi> StartAsync(
@@ -80,6 +82,7 @@ public sealed class CoreApi : IAsyncDisposable
         OperatorCertificates? operators = null,
         Func<EventArchive?>? archive = null,
         CoreLedger? ledger = null,
+        AuditQueue? audit = null,
         CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(identity);
@@ -103,7 +106,10 @@ public sealed class CoreApi : IAsyncDisposable
             });
         });
         api._web = builder.Build();
-        var router = new ApiRouter(api._web, model, trust, limits, api.Refuse);
+        var router = new ApiRouter(api._web, model, trust, limits, api.Refuse)
+        {
+            Audit = audit is null ? null : new(audit, TimeProvider.System),
+        };
         ApiRoutes.Map(api._web, router, archive, ledger);
         api.Endpoints = router.Endpoints;
         try

@@ -41,7 +41,7 @@ internal static class DecisionRoutes
 
         if (await api.Model.DecideAsync(body.ToArray(), cancel) is { } rejection)
         {
-            api.CountRejection("decision");
+            if (rejection.Code != RejectionCodes.Recorded) api.CountRejection("decision");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, rejection.Message, rejection.Code);
             return;
         }

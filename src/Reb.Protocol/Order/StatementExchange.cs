@@ -18,7 +18,7 @@ internal sealed class StatementExchange(ReplicaId self, Quorums quorums)
 
     private readonly StatementNotice[] _notices = [.. Enumerable.Repeat(new StatementNotice(0, []), quorums.Replicas)];
     private Dictionary<CoreStatement, Attempt> _attempts = []; // One entry for each statement of this replica.
-    private ulong _wantedByOneCorrect, _wantedByMajority;
+    private ulong _wantedByOneCorrect, _wantedByMajority, _wantedForClaims;
     private Instant? _sendAt;
 
     /// <summary>Gets the notice of this replica.</summary>
@@ -44,6 +44,9 @@ internal sealed class StatementExchange(ReplicaId self, Quorums quorums)
         Store(self, Own with { Statements = statements });
         _sendAt = now;
     }
+
+    /// <summary>Requests cuts up to a height, for claims (T17).</summary>
+    public void Want(ulong height) => _wantedForClaims = height;
 
     /// <summary>Stores the newest notice of a replica.</summary>
     public void Store(ReplicaId replica, StatementNotice notice)
@@ -76,6 +79,7 @@ internal sealed class StatementExchange(ReplicaId self, Quorums quorums)
             wanted = Math.Max(wanted, height);
         }
 
+        wanted = Math.Max(wanted, _wantedForClaims);
         if (wanted > Own.WantedHeight)
         {
             Store(self, Own with { WantedHeight = wanted });

@@ -51,7 +51,7 @@ public sealed partial class TotalOrder
             .OfType<OrderReport>().Where(report => report.At == Position).ToList();
         var reports = SupportersFirst(received, now).Take(_quorums.Available).OrderBy(report => report.Replica.Index).ToImmutableArray();
         if (reports.Length < _quorums.Available) return null;
-        return new(Position, new(Position, _self, reports, _requests.FirstOrDefault()), changes, Certificate: null);
+        return new(Position, new(Position, _self, reports, _requests.FirstOrDefault() ?? _claims.First), changes, Certificate: null);
     }
 
     /// <summary>Goes to the highest view that a correct replica among the others has reached (T4).</summary>

@@ -42,6 +42,7 @@ public sealed partial class TotalOrder
     private bool _isNewCut;
 
     private readonly List<OrderRequest> _requests = []; // That wait for a cut.
+    private readonly ClaimQueue _claims = new();
     private readonly SortedSet<Fault> _faults = new(Fault.Order); // Of which this replica has evidence.
 
     // Who has sent decisions in this turn.
@@ -183,6 +184,16 @@ public sealed partial class TotalOrder
         if (_requests.Exists(waiting => waiting.Digest == request.Digest)) return Verdict.Duplicate;
         if (_requests.Count >= RequestsMax) return Verdict.Refused;
         _requests.Add(request);
+        return Verdict.Accepted;
+    }
+
+    /// <summary>Takes a claim, which goes into a cut that has no request of an operator (T17).</summary>
+    /// <remarks>A faulty claimant may tell only this replica, so the claim asks the others for cuts instead of starting one.</remarks>
+    public Verdict OnClaim(string claimant, OrderRequest claim)
+    {
+        if (Agreed.HasEnded) return Verdict.Old;
+        _claims.Put(claimant, claim);
+        _statements.Want(Agreed.Height + (ulong)_claims.Count);
         return Verdict.Accepted;
     }
 
@@ -333,6 +344,7 @@ public sealed partial class TotalOrder
         Agreed.Apply(value);
         _waiting.Enqueue(value);
         if (value.Request is { } request) _requests.RemoveAll(waiting => waiting.Digest == request.Digest);
+        _claims.Remove(value.Request);
         EndVotes();
     }
 

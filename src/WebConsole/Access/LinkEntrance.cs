@@ -1,11 +1,12 @@
 using System.Globalization;
+using Massif.Contracts;
 using Massif.Hosting;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.WebConsole.Access;
 
 /// <summary>The entrance of a console for one person: an address with a secret signs a browser in, until the console ends.</summary>
-internal sealed class LinkEntrance(SignInKey signIn) : IEntrance
+internal sealed class LinkEntrance(SignInKey signIn, ConsoleAudit audit, string? owner) : IEntrance
 {
     /// <inheritdoc />
     public bool IsOwnName(string host) => false;
@@ -18,6 +19,7 @@ internal sealed class LinkEntrance(SignInKey signIn) : IEntrance
         var request = context.Request;
         if (HttpMethods.IsGet(request.Method) && request.Query.TryGetValue("key", out var key) && signIn.Is(key))
         {
+            audit.Record(owner, AuditAction.SignIn, ("address", ConsoleAudit.AddressOf(context)));
             context.Response.Cookies.Append(
                 cookie, signIn.CookieText, new() { HttpOnly = true, SameSite = SameSiteMode.Strict, Path = "/" });
             context.Response.Redirect(WithoutKey(request));
@@ -26,6 +28,7 @@ internal sealed class LinkEntrance(SignInKey signIn) : IEntrance
 
         if (!signIn.IsCookieText(request.Cookies[cookie]))
         {
+            if (request.Query.ContainsKey("key")) audit.RecordFailure(context, null, "wrong_link");
             return RefusalPage.SendAsync(
                 context, 401, "Please sign in", "Open the URL that the console printed at startup. It ends with ?key= and a secret.");
         }

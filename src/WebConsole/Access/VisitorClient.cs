@@ -18,7 +18,8 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
         [DecisionKind.Alarms, DecisionKind.Commands, DecisionKind.Outputs];
 
     // The cores enforce the limit as well. The console still filters, because cores of version 0.1.0 ignore the user's name.
-    private VotingClient Cores => visitor is { Name: { } name, Channels.Count: > 0 } ? client.For(name) : client;
+    // It is sent for users without a limit too, for the cores' audit records.
+    private VotingClient Cores => visitor.Name is { } name ? client.For(name) : client;
 
     /// <summary>Gets the condition that limits the visitor; null if there is none.</summary>
     public string? Limit => visitor.Channels switch

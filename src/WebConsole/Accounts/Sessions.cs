@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Accounts;
@@ -37,6 +38,9 @@ internal sealed class Sessions : IDisposable
             if (record.Until > time.GetUtcNow()) Open(record);
     }
 
+    /// <summary>Gets what records the beginning and the end of each session.</summary>
+    public ConsoleAudit? Audit { get; init; }
+
     /// <summary>Raised when one begins or ends.</summary>
     public event Action? Changed;
 
@@ -57,6 +61,7 @@ internal sealed class Sessions : IDisposable
             Write();
         }
 
+        Audit?.Record(person, AuditAction.SignIn, ("address", address), ("browser", browser));
         foreach (var old in tooMany) old.End();
         Changed?.Invoke();
         return secret;
@@ -136,6 +141,7 @@ internal sealed class Sessions : IDisposable
             }
         }
 
+        Audit?.Record(session.Record.Person, AuditAction.SignOut, ("address", session.Record.Address), ("browser", session.Record.Browser));
         Changed?.Invoke();
     }
 

@@ -142,6 +142,7 @@ internal static partial class OpenIdSignIn
 
         if (person is null || services.GetRequiredService<PeopleWatch>().Find(person) is null)
         {
+            services.GetRequiredService<ConsoleAudit>().RecordFailure(ticket.HttpContext, person, "openid_unknown");
             await GoBackAsync(ticket, isTaken ? "openid-taken" : "openid-unknown");
             return;
         }
@@ -154,6 +155,7 @@ internal static partial class OpenIdSignIn
     {
         failure.HandleResponse();
         LogFailure(failure.HttpContext.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(Scheme), failure.Failure?.Message);
+        failure.HttpContext.RequestServices.GetRequiredService<ConsoleAudit>().RecordFailure(failure.HttpContext, null, "openid_failed");
         return GoBackAsync(failure, "openid-failed");
     }
 

@@ -1,10 +1,12 @@
 using System.Globalization;
 using Massif.Contracts;
+using Massif.WebConsole.Access;
 using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Massif.WebConsole.SignIn;
 
@@ -54,13 +56,13 @@ internal static class SignInRoutes
         var address = context.Connection.RemoteIpAddress!;
         if (wrong.Begin(name, address) is { } until)
         {
-            return Refuse(429, string.Create(
+            return Fail(context, accounts.Find(name)?.Name, "locked", 429, string.Create(
                 CultureInfo.InvariantCulture,
                 $"Too many failed attempts. Password sign-in is locked until {until:HH:mm} UTC. Passkeys still work."));
         }
 
         if (!Massif.WebConsole.Accounts.Passwords.Is(form.Password, accounts.Find(name)?.Password))
-            return Refuse(401, "Incorrect user name or password.");
+            return Fail(context, accounts.Find(name)?.Name, "wrong_password", 401, "Incorrect user name or password.");
         wrong.WasRight(name, address);
         return Begin(context, cookie, people, name);
     }
@@ -69,12 +71,12 @@ internal static class SignInRoutes
         PasskeyAnswer answer, HttpContext context, PasskeySignIn passkeys, PeopleWatch people, SessionCookie cookie) =>
         await passkeys.CheckAsync(context, answer) is { } account
             ? Begin(context, cookie, people, account.Name)
-            : Refuse(401, "This passkey is not registered with this console.");
+            : Fail(context, null, "unknown_passkey", 401, "This passkey is not registered with this console.");
 
     private static async Task<IResult> JoinAsync(
         JoinForm form, HttpContext context, Passwords passwords, Newcomers newcomers, OneTimeLinks links, SessionCookie cookie)
     {
-        if (links.Find(form.Key) is null) return Refuse(410, "This link has already been used or has expired.");
+        if (links.Find(form.Key) is null) return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
         var password = form.Password ?? "";
         if (Massif.WebConsole.Accounts.Passwords.MistakeIn(password, NameOf(form.Name)) is { } mistake) return Refuse(400, mistake);
         string hash;
@@ -105,7 +107,8 @@ internal static class SignInRoutes
                 : Refuse(403, "Please sign in again. Adding a passkey requires a recent sign-in.");
         }
 
-        if (links.Find(form.Key) is not { } link) return Refuse(410, "This link has already been used or has expired.");
+        if (links.Find(form.Key) is not { } link)
+            return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
         var name = link.Person ?? NameOf(form.Name);
         return Person.IsName(name)
             ? Results.Ok(await passkeys.AskForNewAsync(context, name, id: null))
@@ -135,13 +138,19 @@ internal static class SignInRoutes
 
     private static IResult Begin(HttpContext context, SessionCookie cookie, PeopleWatch people, string name)
     {
-        if (people.Find(name) is null) return Refuse(403, NotAllowed);
+        if (people.Find(name) is null) return Fail(context, name, "no_role", 403, NotAllowed);
         cookie.Begin(context, name);
         return Results.NoContent();
     }
 
     // What cannot be a name counts as one that nobody has.
     private static string NameOf(string? typed) => typed?.Trim().ToLowerInvariant() is { } name && Person.IsName(name) ? name : "";
+
+    private static IResult Fail(HttpContext context, string? user, string reason, int status, string why)
+    {
+        context.RequestServices.GetRequiredService<ConsoleAudit>().RecordFailure(context, user, reason);
+        return Refuse(status, why);
+    }
 
     private static IResult Refuse(int status, string why) => Results.Text(why, statusCode: status);
 }

@@ -26,7 +26,10 @@ internal static class TeamServices
         services.AddSingleton(options);
         services.AddSingleton(key);
         services.AddSingleton(new AccountStore(directory));
-        services.AddSingleton(provider => new Sessions(directory, provider.GetRequiredService<TimeProvider>(), log));
+        services.AddSingleton(provider => new Sessions(directory, provider.GetRequiredService<TimeProvider>(), log)
+        {
+            Audit = provider.GetRequiredService<ConsoleAudit>(),
+        });
         services.AddSingleton(provider => new OneTimeLinks(directory, provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton(provider => new PeopleWatch(
             provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<AccountStore>(),

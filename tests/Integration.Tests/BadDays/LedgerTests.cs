@@ -82,6 +82,7 @@ public sealed class LedgerTests : IAsyncLifetime
     {
         await AddLedgerChannelAsync();
         var ids = (await EntriesAsync("event", Payments)).ConvertAll(IdOf);
+        Assert.Equal(ids, (await PageBackwardAsync()).AsEnumerable().Reverse());
         foreach (var channel in new[] { "payments", "events" })
             await RunAsync("domain", "add", "operator", $"reads-{channel}", "--role", "analyst", "--channel", channel, "--yes");
         It.ReadDescription();
@@ -100,6 +101,21 @@ public sealed class LedgerTests : IAsyncLifetime
     }
 
     private static string IdOf(JsonElement entry) => entry.GetProperty("id").GetString()!;
+
+    /// <summary>Returns the IDs of all event entries, as the console reads them.</summary>
+    private async Task<List<string>> PageBackwardAsync()
+    {
+        var (ledger, ids) = (new Client.LedgerClient(It.Client, It.Description), new List<string>());
+        var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(default), default);
+        for (long? before = long.MaxValue; before is { } end;)
+        {
+            var page = await Client.LedgerBrowser.ReadNewestAsync(reader, end, 170, leaf => leaf.Channel is not null, _ => true, default);
+            ids.AddRange(page.Entries.Select(entry => Ledger.Subject.Of(entry.Body!.Value.Data.Span)!));
+            before = page.Older;
+        }
+
+        return ids;
+    }
 
     private async Task AddLedgerChannelAsync()
     {

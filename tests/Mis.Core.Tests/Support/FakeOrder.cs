@@ -38,6 +38,11 @@ internal sealed class FakeOrder(DomainDescription domain)
 
     public IReadOnlyList<PastDecision> History => State.History.Decisions;
 
+    public IReadOnlyList<AuditRecord> Audit => Query<AuditRecord[]>(_ => [.. _test.Ledger.Records]);
+
+    /// <summary>Gets or sets whether everything that is submitted is rejected for the moment.</summary>
+    public bool IsBusy { get; set; }
+
     /// <summary>Gets or sets what happens before a decision is processed, such as another client's decision.</summary>
     public Action<SignedText>? Before { get; set; }
 
@@ -82,11 +87,20 @@ internal sealed class FakeOrder(DomainDescription domain)
         lock (_gate)
         {
             if (!SignedText.TryParse(bytes, out var decision)) return new(RejectionCodes.Malformed, "it has no signature");
+            if (IsBusy) return new(RejectionCodes.Busy, "try again later");
+            if (Claim.Is(decision, domain)) return Claim.Verify(decision, domain) ?? State.Audit!.Admit(decision, Now) ?? Record(decision);
             if (_known.Contains(decision.Digest)) return null; // All replicas of a test share this order.
             Before?.Invoke(decision);
             if ((decision.Verify(domain) ?? State.Decisions.Admit(decision, Now)) is { } rejection) return rejection;
             _known.Add(decision.Digest);
             return _test.OrderAt(decision, Now);
         }
+    }
+
+    private Rejection? Record(SignedText claim)
+    {
+        State.Ledger!.BeginCut(Now);
+        State.Audit!.Decide(claim, Now);
+        return null;
     }
 }

@@ -1,6 +1,8 @@
 using System.Buffers;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
+using Massif.Ledger;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Ledgers;
@@ -12,7 +14,10 @@ namespace Massif.Tests.Support;
 internal sealed class TestState
 {
     public TestState(DomainDescription domain, RuleSet? rules = null, ILedgerStore? ledger = null) =>
-        State = new(domain, rules ?? RuleSet.Empty, Feed, Counters, ledger);
+        State = new(domain, rules ?? RuleSet.Empty, Feed, Counters, ledger ?? Ledger);
+
+    /// <summary>Gets the ledger, unless the test has a store of its own.</summary>
+    public MemoryLedger Ledger { get; } = new();
 
     public ReplicatedState State { get; }
 
@@ -57,5 +62,25 @@ internal sealed class MemoryFeed() : AgreedFeed(0)
 
     protected override void OnHeadMoved()
     {
+    }
+}
+
+/// <summary>Keeps the leaves of a ledger in memory, and its audit records.</summary>
+internal sealed class MemoryLedger : ILedgerStore
+{
+    public List<Leaf> Leaves { get; } = [];
+
+    public List<AuditRecord> Records { get; } = [];
+
+    public bool NeedsBegin => false;
+
+    public void Begin(string origin, long sealedSize, TreeEdge edge)
+    {
+    }
+
+    public void Add(long index, ReadOnlySpan<byte> leaf, ReadOnlySpan<byte> salted)
+    {
+        Leaves.Add(Leaf.Parse(leaf));
+        if (Leaves[^1].Kind == LeafKind.Audit) Records.Add(AuditRecord.Read(salted[Body.SaltLength..])!);
     }
 }

@@ -114,6 +114,9 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     /// <summary>Gets every batch in the order in which it was handed on.</summary>
     public List<(StreamIncarnation Incarnation, ulong Seq)> Ordered { get; } = [];
 
+    /// <summary>Gets the first byte of each request that was handed on.</summary>
+    public List<int> Requests { get; } = [];
+
     public Dictionary<ulong, Digest> Chains { get; } = [];
 
     /// <summary>Gets what a checkpoint behind each cut would hold.</summary>
@@ -279,6 +282,7 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
 
     public void EndCut(Cut cut, AgreedOrder state)
     {
+        if (cut.Request is { } request) Requests.Add(request.Bytes[0]);
         Chains[cut.Height] = cut.Chain;
         States[cut.Height] = state.Copy();
     }

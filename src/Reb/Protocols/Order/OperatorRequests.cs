@@ -13,7 +13,7 @@ internal sealed class OperatorRequests(DomainDescription domain)
     {
         refusal = "it is not a signed decision, or exceeds 512 KiB";
         if (!SignedText.TryParse(bytes, out var decision) || decision.Ends.Count > 0) return null;
-        refusal = decision.Refusal(domain) ?? "";
+        refusal = (Claim.Is(decision, domain) ? Claim.Verify(decision, domain)?.Message : decision.Refusal(domain)) ?? "";
         if (refusal.Length == 0 && decision.Kind == DecisionKind.Domain)
             refusal = string.Join("; ", NextDomain.Read(domain, decision).Errors.Select(error => $"{error.Key} {error.Message}".Trim()));
         return refusal.Length == 0 ? new([.. bytes], decision.Kind == DecisionKind.Domain, decision.ExpiresAt) : null;

@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Shared;
@@ -21,7 +22,7 @@ internal static class EventExport
     ];
 
     /// <summary>Answers <c>GET /export</c> with the parameters of a search and <c>format</c>.</summary>
-    public static async Task SendAsync(HttpContext context, VisitorClient client, TimeProvider clock)
+    public static async Task SendAsync(HttpContext context, VisitorClient client, TimeProvider clock, Visitor visitor, ConsoleAudit audit)
     {
         var query = context.Request.Query;
         var (where, mistake) = Condition.Read(query["where"]);
@@ -34,6 +35,7 @@ internal static class EventExport
 
         var (isTable, cancel) = (query["format"] == "csv", context.RequestAborted);
         var span = SearchSpan.Read(query["since"], query["until"], query["range"], clock.GetUtcNow());
+        audit.Record(visitor, AuditAction.Export, [("where", where), .. span.Details, ("format", isTable ? "csv" : "jsonl")]);
         var request = new SearchRequest
         {
             Where = where,

@@ -21,6 +21,9 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
 
     private const string RangeDefault = "1h";
 
+    /// <summary>Gets it as the details of an audit record.</summary>
+    internal (string, string?)[] Details => [("since", $"{Since.UtcDateTime:O}"), ("until", $"{Until.UtcDateTime:O}")];
+
     // No clock shows an earlier time, and times of events end in 2262. Without limits a reader could zoom out to before the year 1.
     private static readonly DateTimeOffset Earliest = DateTimeOffset.UnixEpoch;
     private static readonly DateTimeOffset Latest = new(2200, 1, 1, 0, 0, 0, TimeSpan.Zero);

@@ -1,0 +1,149 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
+using Massif.Replicated.Ledgers;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Audit;
+
+/// <summary>Appends the records of each <see cref="Claim"/> to the ledger, once and within the claimant's quota.</summary>
+/// <param name="domain">The domain in its current epoch.</param>
+/// <param name="ledger">The log.</param>
+/// <param name="counters">The metrics.</param>
+public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Counters counters) : IOrderedApplication
+{
+    /// <summary>The rate at which the quota of a claimant refills.</summary>
+    public const int BytesPerSecond = 2_000;
+
+    /// <summary>The quota of a claimant that has been idle.</summary>
+    public const int BurstBytes = 4_000_000;
+
+    /// <summary>What a claim and each of its records cost in addition to their text: a cut, and a leaf.</summary>
+    public const int ClaimBytes = 1_000, RecordBytes = 200;
+
+    /// <summary>How many claims of one claimant are remembered. Older ones are rejected as a whole.</summary>
+    public const int ClaimsKept = 32;
+
+    private const long NanosecondsPerByte = 1_000_000_000 / BytesPerSecond;
+
+    private List<ClaimAccount> _accounts = []; // In the order of their last claims.
+
+    /// <inheritdoc />
+    public string Name => "audit";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public bool IsStoredWhenEmpty => false;
+
+    /// <summary>Returns why a claim would be rejected in the current state; null if it would be recorded. Changes nothing.</summary>
+    /// <param name="claim">The claim, whose signature has been verified.</param>
+    /// <param name="time">This machine's time, nanoseconds since 1970 UTC.</param>
+    public Rejection? Admit(SignedText claim, long time)
+    {
+        ArgumentNullException.ThrowIfNull(claim);
+        return Check(claim, time, out _, out _);
+    }
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        if (!Claim.Is(decision, domain)) return;
+        if (Check(decision, time, out var account, out var records) is { } rejection)
+        {
+            counters.Of($"massif_audit_claims_rejected_total{{reason=\"{rejection.Code}\"}}").Add();
+            return;
+        }
+
+        long[] times = [.. account.Times.Append(decision.Time.UtcTicks).Order()];
+        account = times.Length > ClaimsKept ? account with { Floor = times[0], Times = times[1..] } : account with { Times = times };
+        _accounts = [.. _accounts.Where(other => other.Claimant != account.Claimant && Claim.IsKnown(other.Claimant, domain)), account];
+        // An operator's ID can be the name of a person, which a leaf must not contain.
+        var field = Claim.IsCore(account.Claimant) ? account.Claimant : "console";
+        foreach (var record in records) ledger.Add(LeafKind.Audit, [field], (record with { Claimant = account.Claimant }).ToJson());
+    }
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        if (_accounts.Count == 0) return;
+        using var json = new Utf8JsonWriter(destination);
+        JsonSerializer.Serialize(json, _accounts, ClaimJsonContext.Default.ListClaimAccount);
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        try
+        {
+            _accounts = state.IsEmpty ? [] : JsonSerializer.Deserialize(state, ClaimJsonContext.Default.ListClaimAccount) ?? [];
+        }
+        catch (JsonException wrong)
+        {
+            throw new FormatException("The state of the audit trail cannot be read.", wrong);
+        }
+    }
+
+    private static bool MayClaim(string claimant, AuditRecord record) =>
+        record.Claimant is null && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))
+        // A personal console has no users other than the owner of its key.
+        && (claimant.Split('/') is not ["operator", var owner] || record.User is null || record.User == owner);
+
+    /// <summary>Checks a claim, and returns the claimant's account with the cost deducted.</summary>
+    private Rejection? Check(SignedText claim, long time, out ClaimAccount account, out List<AuditRecord> records)
+    {
+        records = [];
+        account = _accounts.Find(known => known.Claimant == claim.Operator) ?? new(claim.Operator, 0, 0, []);
+        if (account.Times.Contains(claim.Time.UtcTicks)) return new(RejectionCodes.Recorded, "the claim is in the ledger");
+        if (claim.Time.UtcTicks <= account.Floor) return new(RejectionCodes.Superseded, "too many later claims have been recorded");
+        if (claim.IsAhead(time)) return new(RejectionCodes.Expired, "the claim is dated in the future; check the clocks");
+        var cost = ClaimBytes + claim.Text.Length + ((long)RecordBytes * claim.Text.AsSpan().Count('\n'));
+        account = account with { FullAt = Math.Max(account.FullAt, time) + (cost * NanosecondsPerByte) };
+        if (account.FullAt - time > BurstBytes * NanosecondsPerByte) return new(RejectionCodes.Busy, "the claimant's quota is used up");
+        foreach (var line in claim.Text[..^1].Split('\n'))
+        {
+            if (AuditRecord.Read(Encoding.UTF8.GetBytes(line)) is not { } record || !MayClaim(claim.Operator, record))
+                return Rejection.Invalid("a line is not an audit record that this claimant may make");
+            records.Add(record);
+        }
+
+        return null;
+    }
+}
+
+/// <summary>The replay check and the quota of one claimant.</summary>
+/// <param name="Claimant">Its name.</param>
+/// <param name="FullAt">The agreed time at which its quota is full again, in nanoseconds since 1970 UTC.</param>
+/// <param name="Floor">The time of the latest claim that is no longer remembered, in ticks.</param>
+/// <param name="Times">The times of its latest claims, in ticks and ascending.</param>
+internal sealed record ClaimAccount(string Claimant, long FullAt, long Floor, IReadOnlyList<long> Times);
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(List<ClaimAccount>))]
+internal sealed partial class ClaimJsonContext : JsonSerializerContext;

@@ -1,0 +1,98 @@
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Hosting;
+
+namespace Massif.WebConsole.Access;
+
+/// <summary>Records what the users of this console do, and submits it to the ledger. It needs a key and feature level 2.</summary>
+internal sealed class ConsoleAudit : BackgroundService
+{
+    /// <summary>How many failed sign-ins get a record in one window. Anyone can cause them, so the rest are counted.</summary>
+    public const int FailuresMax = 100;
+
+    private static readonly TimeSpan FailureWindow = TimeSpan.FromHours(1), FlushTimeout = TimeSpan.FromSeconds(1.5);
+
+    private readonly AuditQueue _queue;
+    private readonly AuditReporter? _reporter;
+    private readonly TimeProvider _clock;
+    private readonly string? _file;
+    private readonly Action<string>? _log;
+    private readonly Lock _gate = new();
+    private (DateTimeOffset Since, int Count) _failures;
+
+    /// <summary>Creates it. <paramref name="directory"/> keeps the waiting records while the console is stopped; null for none.</summary>
+    public ConsoleAudit(AuditQueue queue, VotingClient client, SigningKey? key, string? directory, TimeProvider clock, Action<string>? log)
+    {
+        (_queue, _clock, _log) = (queue, clock, log);
+        var owner = key?.Domain.Operators.FirstOrDefault(known => known.Id == key.Id);
+        if (key is not { Domain.FeatureLevel: >= FeatureLevels.Level2 } || owner is null || Claim.NameOf(owner) is not { } name) return;
+        _reporter = new(queue, client, key.Domain, name, key.Key) { Warn = log };
+        _file = directory is null ? null : Path.Combine(directory, AuditQueue.FileName);
+    }
+
+    /// <summary>Returns the address of the browser that sent a request.</summary>
+    public static string? AddressOf(HttpContext context) =>
+        context.Connection.RemoteIpAddress is { } address ? $"{(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address)}" : null;
+
+    /// <summary>Records an action of a visitor. Details without a value are left out.</summary>
+    public void Record(Visitor visitor, string action, params (string Name, string? Value)[] details) =>
+        Record(visitor.Signer.Split('/')[^1], action, details);
+
+    /// <summary>Records an action of a user.</summary>
+    public void Record(string? user, string action, params (string Name, string? Value)[] details) =>
+        Add(new(null, user), user, action, details);
+
+    /// <summary>Records a failed sign-in.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="user">The name if it has an account; otherwise null, because it may be a password in the wrong field.</param>
+    /// <param name="reason">Why it failed.</param>
+    public void RecordFailure(HttpContext context, string? user, string reason)
+    {
+        if (_reporter is null) return;
+        bool isWithinLimit;
+        lock (_gate)
+        {
+            var now = _clock.GetUtcNow();
+            if (now - _failures.Since >= FailureWindow) _failures = (now, 0);
+            isWithinLimit = _failures.Count < FailuresMax;
+            if (isWithinLimit) _failures.Count++;
+        }
+
+        if (isWithinLimit) Add(default, user, AuditAction.SignInFailed, [("address", AddressOf(context)), ("reason", reason)]);
+        else _queue.Omit(new(null, user), AuditAction.SignInFailed);
+    }
+
+    /// <inheritdoc />
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        if (_file is not null && _queue.Load(_file) is { } error) _log?.Invoke(error);
+        return base.StartAsync(cancellationToken);
+    }
+
+    /// <inheritdoc />
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await base.StopAsync(cancellationToken);
+        using var timeout = new CancellationTokenSource(FlushTimeout);
+        await (_reporter?.FlushAsync(timeout.Token) ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Saves what is still waiting. No request runs at this point.</summary>
+    public override void Dispose()
+    {
+        if (_file is not null && ExecuteTask is not null && _queue.Save(_file) is { } error) _log?.Invoke(error);
+        base.Dispose();
+    }
+
+    /// <inheritdoc />
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => _reporter?.RunAsync(stoppingToken) ?? Task.CompletedTask;
+
+    private void Add(AuditActor actor, string? user, string action, (string Name, string? Value)[] details)
+    {
+        if (_reporter is null) return;
+        var present = details.Where(one => !string.IsNullOrEmpty(one.Value)).ToDictionary(one => one.Name, one => one.Value!);
+        _queue.Add(actor, action, new(_clock.GetUtcNow(), action) { User = user, Details = present });
+    }
+}
