@@ -48,7 +48,7 @@ internal static class DemoCommand
         };
         var place = new Option<string?>("--out")
         {
-            Description = "Write events.jsonl and alarms.jsonl to this directory and keep them. Existing files are renamed.",
+            Description = "Write events.jsonl, alarms.jsonl and the proof to this directory and keep them. Existing files are renamed.",
             HelpName = "DIR",
         };
         var listenTls = new Option<bool>("--listen-tls")
@@ -64,7 +64,8 @@ internal static class DemoCommand
             "Run a demonstration domain with injected faults. Starts four replicas, two relays, an edge, and a gateway as separate " +
             "processes on this machine, and replays log lines. The demonstration kills the replica that forwards to the gateway, makes " +
             "a relay misbehave, restarts the replica, and verifies that no event is lost, forged, or reordered. The gateway writes each " +
-            "event and alarm exactly once, to events.jsonl and alarms.jsonl.\n\n" +
+            "event and alarm exactly once, to events.jsonl and alarms.jsonl. At the end, the demonstration writes a proof from the " +
+            "ledger and verifies it.\n\n" +
             "Exit status:\n0: All guarantees held.\n1: A guarantee was violated.\n2: Invalid arguments.")
         {
             input, rate, seconds, edges, live, plain, noFaults, listenTls, listenRelp, json, keep, place,

@@ -20,6 +20,12 @@ internal sealed class DemoOutputs(string directory)
     /// <summary>Gets the path of the file with all alarms.</summary>
     public string Alarms => Path.Combine(directory, "alarms.jsonl");
 
+    /// <summary>Gets the path of the proof from the ledger.</summary>
+    public string Proof => Path.Combine(directory, "demo.tlog-proof");
+
+    /// <summary>Gets the path of the policy that verifies it.</summary>
+    public string Policy => Path.Combine(directory, "ledger.policy");
+
     /// <summary>Gives the files of an earlier demonstration another name, so that this one begins new ones and nothing is lost.</summary>
     /// <returns>Why the directory cannot be used; null if it can.</returns>
     public string? PutAside()
@@ -27,7 +33,7 @@ internal sealed class DemoOutputs(string directory)
         try
         {
             Directory.CreateDirectory(directory);
-            foreach (var file in new[] { Events, Alarms }.Where(File.Exists))
+            foreach (var file in new[] { Events, Alarms, Proof, Policy }.Where(File.Exists))
             {
                 var written = File.GetLastWriteTimeUtc(file).ToString("yyyyMMdd-HHmmss.fffffff", CultureInfo.InvariantCulture);
                 File.Move(file, $"{file}.{written}");

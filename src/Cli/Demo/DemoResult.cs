@@ -57,6 +57,9 @@ internal sealed record DemoResult
     /// <summary>Gets the address of the web console, which ended with the demonstration.</summary>
     public string Console { get; init; } = "";
 
+    /// <summary>Gets the proof that was written and verified; null if that failed.</summary>
+    public DemoProof? Proof { get; init; }
+
     /// <summary>Gets the promises that were broken, in words; empty if all were kept.</summary>
     [JsonIgnore]
     public IReadOnlyList<string> Broken { get; init; } = [];

@@ -30,7 +30,7 @@ internal sealed class DemoRun : IDisposable
     private readonly DemoInput _input;
     private readonly DemoDomain _domain;
     private readonly DemoProcesses _processes = new();
-    private readonly IDomainObserver _observer;
+    private readonly DomainObserver _observer;
     private readonly DemoFeeder _feeder;
     private readonly DemoMonitor _monitor;
     private readonly FaultScript _script;
@@ -38,7 +38,7 @@ internal sealed class DemoRun : IDisposable
     private readonly IDemoView _view;
     private readonly List<string> _troubles = [];
 
-    private DemoRun(DemoRequest request, DemoInput input, DemoDomain domain, IDomainObserver observer, IDemoView view)
+    private DemoRun(DemoRequest request, DemoInput input, DemoDomain domain, DomainObserver observer, IDemoView view)
     {
         (_request, _input, _domain, _observer, _view) = (request, input, domain, observer, view);
         var planned = request.Planned(input.Lines);
@@ -73,7 +73,7 @@ internal sealed class DemoRun : IDisposable
 
             using var observer = new DomainObserver(domain);
             view.Say($"firewalls poll {observer.Decisions.Address} for the block list, with X-Api-Key: {observer.Decisions.Key}");
-            await using var console = await OpenConsoleAsync(observer.Client, view, cancel);
+            await using var console = await OpenConsoleAsync(observer.Client, domain, view, cancel);
             DemoResult? result;
             using (var run = new DemoRun(request, input, domain, observer, view)) result = await run.RunAsync(cancel);
             if (result is not null) result = result with
@@ -315,11 +315,13 @@ internal sealed class DemoRun : IDisposable
             await UntilAsync(async () => !(await ReadAsync()).AwaitsBlocks, cancel);
             var last = await _monitor.LookAsync(cancel);
             _view.Show(last);
+            var proof = await ProveAsync(last.Alarms is [var first, ..] ? first.Id : null, cancel);
             return DemoResult.From(
                 _feeder.Sent, _feeder.Digests(), audits, differences.Count == 0, last.Alarms, _script.Faults, _troubles) with
             {
                 Outputs = outputs,
                 Blocked = last.Blocks,
+                Proof = proof,
             };
         }
         finally
@@ -331,6 +333,19 @@ internal sealed class DemoRun : IDisposable
         {
             await _monitor.LookAsync(cancel);
             return _monitor.Reading!;
+        }
+    }
+
+    private async Task<DemoProof?> ProveAsync(string? alarm, CancellationToken cancel)
+    {
+        try
+        {
+            return await DemoProof.MakeAsync(_observer.Client, _domain, alarm, _outputs, cancel);
+        }
+        catch (Exception e) when (e is IOException or FormatException or UnauthorizedAccessException)
+        {
+            _troubles.Add($"there is no valid proof from the ledger: {e.Message}");
+            return null;
         }
     }
 
@@ -353,6 +368,7 @@ internal sealed class DemoRun : IDisposable
     {
         _monitor.Phase = result.Broken.Count == 0 ? "all guarantees held; you can try it now" : "GUARANTEE VIOLATED";
         _view.Say(DemoVerdict.Counted(result));
+        foreach (var line in result.Proof?.Lines(_domain.Directory) ?? []) _view.Say(line);
         foreach (var broken in result.Broken) _view.Say(broken);
         try
         {
@@ -383,10 +399,12 @@ internal sealed class DemoRun : IDisposable
     private string MisbehaveFile(string relay) => Path.Combine(_domain.Directory, $"{relay}.misbehave");
 
     /// <summary>Opens a web console that anybody on this machine can use who sees its address, as long as the demonstration runs.</summary>
-    private static async Task<ConsoleServer> OpenConsoleAsync(ClientOptions client, IDemoView view, CancellationToken cancel)
+    private static async Task<ConsoleServer> OpenConsoleAsync(
+        ClientOptions client, DemoDomain domain, IDemoView view, CancellationToken cancel)
     {
         var options = new ConsoleOptions(client, new(IPAddress.Loopback, 0), SignInKey.Create())
         {
+            Domain = domain.Domain,
             OwnRules = DemoDomain.Rules,
             Log = view.Say,
         };
@@ -428,7 +446,7 @@ internal sealed class DemoRun : IDisposable
         if (request.Json) Console.Out.WriteLine(result.ToJson());
         foreach (var line in DemoVerdict.Lines(result)) people.WriteLine(line);
         if (result.ExitCode == ExitCodes.Ok && !request.Keep && request.Out is null)
-            people.WriteLine("All demo files are removed. To keep them, use --keep, or --out DIR for the gateway's output.");
+            people.WriteLine("All demo files are removed. To keep them, use --keep, or --out DIR for the gateway's output and the proof.");
         return result.ExitCode;
     }
 

@@ -24,7 +24,7 @@ internal static class DemoVerdict
 
         if (result.Blocked.Count > 0)
             yield return $"{Count(result.Blocked.Count, "address", "addresses")} blocked in the simulated firewall";
-
+        foreach (var line in result.Proof?.Lines() ?? []) yield return line;
         yield return result.Broken.Count switch
         {
             0 => "All guarantees held.",

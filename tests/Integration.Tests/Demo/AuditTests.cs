@@ -85,7 +85,7 @@ public sealed class AuditTests
         Assert.Equal(
             [
                 "sent", "delivered", "lost", "duplicates", "internal", "late", "agree", "alarms", "faults", "outputs", "listeners",
-                "decisions", "blocked", "console",
+                "decisions", "blocked", "console", "proof",
             ],
             json.RootElement.EnumerateObject().Select(property => property.Name));
         Assert.Equal(4, json.RootElement.GetProperty("delivered").GetProperty("core1").GetInt64());

@@ -48,6 +48,10 @@ public sealed partial class DemoCommandTests : IDisposable
         Assert.Equal(
             ["192.0.2.66", "198.51.100.66", "198.51.100.67", "198.51.100.68", "198.51.100.69"], // The attackers, and nobody else.
             json.GetProperty("blocked").EnumerateArray().Select(block => block.GetProperty("address").GetString()).Order());
+        var proof = json.GetProperty("proof");
+        var verified = await Cli.CommandLineTests.Run(
+            "verify", $"{proof.GetProperty("file")}", "--policy", $"{proof.GetProperty("policy")}");
+        Assert.StartsWith($"VALID: alarm {proof.GetProperty("id")}", verified.Output, StringComparison.Ordinal);
         Assert.Equal([Out], Directory.GetDirectories(_temporary.Path)); // All others are removed after success.
 
         var outputs = json.GetProperty("outputs").EnumerateArray().ToList();
