@@ -21,10 +21,9 @@ public sealed class AuditTrailTests
         await using var it = new LiveDomain();
         await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
         await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
-        await ChangeAsync(it, "add", "channel", "payments");
         await ChangeAsync(it, "add", "console", "console1");
         await RunAsync(it, "user", "set", "bob", "viewer");
-        await RunAsync(it, "user", "set", "carol", "viewer", "--channel", "payments");
+        await RunAsync(it, "user", "set", "carol", "viewer", "--channel", "urgent");
         await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
         await it.AgreeAsync(alarms: 1);
         var alarm = (await it.Client.GetAlarmsAsync(default)).Alarms[0].Id;
