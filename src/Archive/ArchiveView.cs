@@ -75,10 +75,9 @@ public sealed class ArchiveView
         if (files.Count > taken) span = span with { First = Math.Max(span.First, files[taken][^1].Head.Last + 1) };
         List<ArchiveBlock> near = [.. files.Take(taken).SelectMany(blocks => blocks).OrderByDescending(block => block.Head.Last)];
         span = span with { First = Math.Max(span.First, CompleteFrom(span, near)) };
-        return span.First > span.Last
-            ? null
-            : new CopyReader(span).Read(near.Where(block => Overlaps(block.Head.First, block.Head.Last)))
-                with { SingleCoreUntil = SingleCoreUntil };
+        if (span.First > span.Last) return null;
+        var copy = new CopyReader(span).Read(near.Where(block => Overlaps(block.Head.First, block.Head.Last)));
+        return copy with { SingleCoreUntil = SingleCoreUntil };
 
         bool Overlaps(ulong first, ulong last) => first <= span.Last && last >= span.First;
     }

@@ -10,6 +10,23 @@ public sealed class SegmentReader(IDisk disk, string name)
     public byte[]? Read(RecordAddress address, out byte kind) =>
         Read(SegmentFormat.FileName(name, address.FileIndex), address, out kind, out var body) is null ? body : null;
 
+    /// <summary>Returns the intact records from an address on that fit into one read; none if the first one does not.</summary>
+    /// <exception cref="IOException">The disk cannot be read.</exception>
+    public IEnumerable<(byte Kind, ReadOnlyMemory<byte> Body)> ReadRun(RecordAddress address, int bytes)
+    {
+        var buffer = GC.AllocateUninitializedArray<byte>(bytes);
+        ReadOnlyMemory<byte> rest = buffer.AsMemory(0, ReadFully(SegmentFormat.FileName(name, address.FileIndex), address.Offset, buffer));
+        while (rest.Length >= SegmentFormat.RecordHeaderBytes
+            && SegmentFormat.TryReadRecordHeader(rest.Span[..SegmentFormat.RecordHeaderBytes], address, out var header)
+            && header.BodyBytes <= rest.Length - SegmentFormat.RecordHeaderBytes)
+        {
+            var body = rest.Slice(SegmentFormat.RecordHeaderBytes, header.BodyBytes);
+            if (Crc32C.Of(body.Span) != header.CheckOfBody) yield break;
+            yield return (header.Kind, body);
+            (rest, address) = (rest[(SegmentFormat.RecordHeaderBytes + body.Length)..], SegmentLog.After(address, body.Length));
+        }
+    }
+
     /// <summary>Reads and checks a record. Returns what is corrupt, and how many bytes; null if it is intact.</summary>
     internal (string Reason, int Bytes)? Read(string file, RecordAddress address, out byte kind, out byte[] body)
     {

@@ -18,10 +18,14 @@ internal static class BodyFile
     [ThreadStatic]
     private static ZstdSharp.Compressor? _compressor;
 
+    [ThreadStatic]
+    private static ArrayBufferWriter<byte>? _frame; // A new one for each bundle would keep the large object heap busy.
+
     /// <summary>Appends bodies.</summary>
     public static void Write(Stream file, IEnumerable<Body> bodies)
     {
-        var frame = new ArrayBufferWriter<byte>();
+        var frame = _frame ??= new();
+        frame.ResetWrittenCount();
         foreach (var body in bodies)
         {
             body.Write(frame);
@@ -87,12 +91,14 @@ internal static class BodyFile
 
     private static void WriteFrame(Stream file, ArrayBufferWriter<byte> frame)
     {
-        var stored = (_compressor ??= new(level: 1)).Wrap(frame.WrittenSpan);
+        var buffer = ArrayPool<byte>.Shared.Rent(ZstdSharp.Compressor.GetCompressBound(frame.WrittenCount));
+        var stored = buffer.AsSpan(0, (_compressor ??= new(level: 1)).Wrap(frame.WrittenSpan, buffer.AsSpan()));
         Span<byte> head = stackalloc byte[HeadLength];
         BinaryPrimitives.WriteInt32LittleEndian(head, stored.Length);
         BinaryPrimitives.WriteUInt64BigEndian(head[sizeof(int)..], Digest.Of(stored).A);
         file.Write(head);
         file.Write(stored);
+        ArrayPool<byte>.Shared.Return(buffer);
         frame.ResetWrittenCount();
     }
 }

@@ -26,7 +26,10 @@ internal readonly record struct StagedRecord(StagedKind Kind, long Number, ReadO
 /// <param name="staging">The log.</param>
 internal sealed class StagingReader(LedgerStaging staging)
 {
-    private byte[] _parts = [];
+    private const int RunBytes = 64 * 1024;
+
+    private readonly Queue<(byte Kind, ReadOnlyMemory<byte> Body)> _run = []; // The records from Next on.
+    private ReadOnlyMemory<byte> _parts;
 
     /// <summary>Gets the address of the next record.</summary>
     public RecordAddress Next { get; private set; }
@@ -37,29 +40,36 @@ internal sealed class StagingReader(LedgerStaging staging)
         if (Next.FileIndex == 0) Next = SegmentLog.FirstOf(staging.OldestFile);
         while (Next < end)
         {
-            var body = staging.Reader.Read(Next, out var kind);
-            if (body is null)
+            var found = ReadNext();
+            if (found is null)
             {
                 // A file is created after everything before it is durable. So what is unreadable then is the end, or corrupt.
                 if (Next.FileIndex == end.FileIndex || staging.Reader.Read(SegmentLog.FirstOf(end.FileIndex), out _) is null) return null;
-                body = staging.Reader.Read(Next, out kind);
+                found = ReadNext();
             }
 
-            if (body is null)
+            if (found is not var (kind, body))
             {
-                (Next, _parts) = (SegmentLog.FirstOf(Next.FileIndex + 1), []);
+                (Next, _parts) = (SegmentLog.FirstOf(Next.FileIndex + 1), default);
                 continue;
             }
 
             Next = SegmentLog.After(Next, body.Length);
-            if (_parts.Length > 0) body = [.. _parts, .. body];
-            _parts = (StagedKind)kind == StagedKind.Part ? body : [];
+            if (_parts.Length > 0) body = (byte[])[.. _parts.Span, .. body.Span];
+            _parts = (StagedKind)kind == StagedKind.Part ? body : default;
             if (_parts.Length > 0) continue;
-            var split = StagedRecord.HeadLength + BinaryPrimitives.ReadUInt16LittleEndian(body.AsSpan(sizeof(long)));
-            var text = body.AsMemory(StagedRecord.HeadLength..split);
-            return new((StagedKind)kind, BinaryPrimitives.ReadInt64LittleEndian(body), text, body.AsMemory(split));
+            var split = StagedRecord.HeadLength + BinaryPrimitives.ReadUInt16LittleEndian(body.Span[sizeof(long)..]);
+            return new(
+                (StagedKind)kind, BinaryPrimitives.ReadInt64LittleEndian(body.Span), body[StagedRecord.HeadLength..split], body[split..]);
         }
 
         return null;
+    }
+
+    private (byte Kind, ReadOnlyMemory<byte> Body)? ReadNext()
+    {
+        if (_run.Count == 0)
+            foreach (var record in staging.Reader.ReadRun(Next, RunBytes)) _run.Enqueue(record);
+        return _run.TryDequeue(out var first) ? first : staging.Reader.Read(Next, out var kind) is { } large ? (kind, large) : null;
     }
 }
