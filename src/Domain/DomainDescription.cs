@@ -45,6 +45,10 @@ public enum OperatorRole : byte
     /// <summary>Nothing alone: it signs for people, and each decision needs the role of that person.</summary>
     [JsonStringEnumMemberName("console")]
     Console,
+
+    /// <summary>No decisions: it keeps a copy of the ledger and endorses its checkpoints. Requires feature level 2.</summary>
+    [JsonStringEnumMemberName("holder")]
+    Holder,
 }
 
 /// <summary>A person or program whose signature counts in the domain.</summary>

@@ -109,7 +109,10 @@ internal static partial class DomainReader
             var channels = ChannelNames(item);
             if (channels.Length > 0 && level < FeatureLevels.Level2)
                 item.Error("channels", "requires feature level 2; run: massif domain upgrade");
-            else if (channels.Length > 0 && role != OperatorRole.Analyst) item.Error("channels", "applies only to the role analyst");
+            else if (channels.Length > 0 && role is not (OperatorRole.Analyst or OperatorRole.Holder))
+                item.Error("channels", "applies only to the role analyst or holder");
+            if (role == OperatorRole.Holder && level < FeatureLevels.Level2)
+                item.Error("role", "holder requires feature level 2; run: massif domain upgrade");
             item.End();
             operators.Add(new(id, role, key!) { Channels = channels, Organization = organization }); // Unused if there are errors.
         }

@@ -18,6 +18,8 @@ internal static class OperatorMembership
             return Refuse(session, $"The domain has no channel {unknown}.");
         if (channels.Length > 0 && session.Domain.FeatureLevel < FeatureLevels.Level2)
             return Refuse(session, "--channel requires feature level 2. Run: massif domain upgrade");
+        if (role == OperatorRole.Holder && session.Domain.FeatureLevel < FeatureLevels.Level2)
+            return Refuse(session, "--role holder requires feature level 2. Run: massif domain upgrade");
         var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
         var made = new List<NewOperator>();
         try

@@ -105,12 +105,13 @@ internal static class DomainCommand
         var rights = new Option<string?>("--role")
         {
             Description = "Role of an operator. An admin can sign any change and approve proposals; an analyst manages rules and alarms " +
-                "and proposes commands.",
+                "and proposes commands; a holder can only read and endorse the ledger.",
         };
-        rights.AcceptOnlyFromAmong("admin", "analyst");
+        rights.AcceptOnlyFromAmong("admin", "analyst", "holder");
         var channels = new Option<string[]>("--channel")
         {
-            Description = "Restrict an analyst to reading this channel. The cores enforce it, and the operator is read-only. Repeatable.",
+            Description = "Restrict an analyst or holder to reading this channel. The cores enforce it, and the operator is read-only. " +
+                "Repeatable.",
             HelpName = "NAME",
         };
         var address = new Option<string[]>("--address")
@@ -140,14 +141,14 @@ internal static class DomainCommand
         ports.AddTo(command, role);
         command.Validators.Add(result =>
         {
-            if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) != "analyst")
-                result.AddError("--channel applies only to an operator with --role analyst.");
+            if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) is not ("analyst" or "holder"))
+                result.AddError("--channel applies only to an operator with --role analyst or --role holder.");
             if (result.GetValue(ledger) && result.GetValue(role) != "channel") result.AddError("--ledger applies only to channels.");
             if (result.GetResult(organization) is not null && result.GetValue(role) is "member" or "partner" or "channel")
                 result.AddError("--organization applies only to nodes, operators, and consoles.");
             if (result.GetValue(spare) && result.GetValue(role) != "member") result.AddError("--spare applies only to members.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
-            result.AddError("An operator needs --role admin or --role analyst; --role applies only to operators.");
+            result.AddError("An operator needs --role admin, analyst or holder; --role applies only to operators.");
         });
         command.SetAction(async (parse, cancel) =>
         {

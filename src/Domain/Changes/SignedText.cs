@@ -155,6 +155,8 @@ public sealed record SignedText(
 
         if (domain.Operators.FirstOrDefault(known => known.Id == Signer) is not { } signer)
             return new(RejectionCodes.Unauthenticated, $"\"{Signer}\" is not an operator of this domain");
+        if (signer.Role == OperatorRole.Holder)
+            return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a holder of the ledger, which cannot sign decisions");
         if (signer.Role == OperatorRole.Console && PersonName is null)
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a console, which can sign only on behalf of a user");
         if (signer.Role != OperatorRole.Console && PersonName is not null)
