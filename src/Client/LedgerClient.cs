@@ -15,12 +15,19 @@ public sealed record CoreCopy(string Core, bool Cosigns, LedgerReport? Report)
     public bool IsCurrent => Cosigns && Report?.IncompleteFiles is not null;
 }
 
+/// <summary>A holder of the ledger.</summary>
+/// <param name="Holder">Its entry in the domain description.</param>
+/// <param name="Report">What it last said about its copy; null if no core has a report.</param>
+public sealed record HolderStatus(DomainOperator Holder, HolderReport? Report);
+
 /// <summary>Reads the ledger of a domain. It trusts only checkpoints that f + 1 cores have cosigned, and what they prove.</summary>
 /// <param name="client">The connections to the cores.</param>
 /// <param name="domain">The description with the keys of the cores.</param>
 /// <remarks>The methods throw <see cref="LedgerGapException"/> with the reason if the cores cannot provide something.</remarks>
 public sealed class LedgerClient(VotingClient client, DomainDescription domain)
 {
+    private const int EndorsedHeadsMax = 8; // A faulty holder can endorse trees that do not exist.
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100), SealTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>Gets the cores as sources of tiles and bodies.</summary>
@@ -29,30 +36,73 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
     /// <summary>Gets a callback for the name of a core that returned false data, and what the data was.</summary>
     public Action<string, string>? OnFalseData { get; init; }
 
+    /// <summary>Gets a callback for a result that is valid but may be out of date.</summary>
+    public Action<string>? OnWarning { get; init; }
+
     /// <summary>Returns the newest checkpoint. It waits for the open block, to cover everything ordered before the call.</summary>
     public async Task<Checkpoint> GetCheckpointAsync(CancellationToken cancel)
     {
-        if (domain.FeatureLevel < FeatureLevels.Level2) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
         var (began, covering) = (TimeProvider.System.GetTimestamp(), (long?)null);
         while (true)
         {
-            var reports = (await AskAllAsync(LedgerApi.Status.Path, cancel))
-                .Select(one => ReportOf(one.Response)).OfType<LedgerReport>().ToList();
-            if (reports.Count <= client.Options.Faults)
-                throw new LedgerGapException("fewer than f + 1 cores responded; see: massif status");
+            var reports = await GetReportsAsync(cancel);
             // The f largest numbers may be lies.
             covering ??= Math.Max(1, reports.Select(one => one.CoveringSize).OrderDescending().ElementAt(client.Options.Faults));
-            foreach (var size in reports.Select(one => one.Size).OrderDescending().Skip(client.Options.Faults).Distinct())
-                if (size >= covering && await CollectAsync(size, cancel) is { } checkpoint) return checkpoint;
-            if (TimeProvider.System.GetElapsedTime(began) > SealTimeout)
-            {
-                throw new LedgerGapException(reports.TrueForAll(one => one.Origin is null)
-                    ? "the ledger is empty, because the cores have not ordered anything yet; see: massif status"
-                    : "no current checkpoint has the cosignatures of f + 1 cores; see: massif status");
-            }
-
+            if (await CollectNewestAsync(reports, covering.Value, cancel) is { } checkpoint) return checkpoint;
+            if (TimeProvider.System.GetElapsedTime(began) > SealTimeout) throw NoCheckpoint(reports);
             await Task.Delay(Pause, cancel);
         }
+    }
+
+    /// <summary>Returns the newest checkpoint without waiting for the open block.</summary>
+    public async Task<Checkpoint> PollCheckpointAsync(CancellationToken cancel)
+    {
+        var reports = await GetReportsAsync(cancel);
+        return await CollectNewestAsync(reports, 1, cancel) ?? throw NoCheckpoint(reports);
+    }
+
+    /// <summary>Returns every holder of the domain with its newest report, whose signature is verified.</summary>
+    public async Task<IReadOnlyList<HolderStatus>> GetHoldersAsync(CancellationToken cancel)
+    {
+        var holders = DomainPolicy.HoldersOf(domain);
+        if (holders.Count == 0) return [];
+        var reports = (await AskAllAsync(LedgerApi.Holders.Path, cancel))
+            .Select(one => one.Response.Bytes is { } json ? ApiJson.TryRead<HolderReports>(json) : null)
+            .SelectMany(one => one?.Reports.Take(holders.Count) ?? [])
+            .Distinct().Select(text => HolderReport.Open(text, domain)).OfType<HolderReport>().ToList();
+        return [.. holders.Select(own => new HolderStatus(own, reports.Where(one => one.Holder == own.Id).MaxBy(one => one.Time)))];
+    }
+
+    /// <summary>Sends the signed report of a holder to all cores.</summary>
+    public async Task<IReadOnlyList<PostAnswer>> SubmitAsync(string report, CancellationToken cancel)
+    {
+        var body = Encoding.UTF8.GetBytes(report);
+        return await SendAllAsync(
+            (core, end) => core.PostAsync(LedgerApi.Endorse.Path, body, end), core => new(core, false, "no response"), cancel);
+    }
+
+    /// <summary>Returns the next description of a recovery after which fewer than f + 1 of the known cores remain; else null.</summary>
+    /// <remarks>
+    /// One core's word is not enough, because a signed description may never have been adopted. Its new cores prove that it was.
+    /// </remarks>
+    public async Task<SignedText?> FindRecoveryAsync(CancellationToken cancel)
+    {
+        foreach (var (_, response) in await AskAllAsync(DecisionApi.NextDescription.PathFor(new(domain.Epoch)), cancel))
+        {
+            if (response.Bytes is not { } json || ApiJson.TryRead<DescriptionResponse>(json) is not { } offered
+                || !SignedText.TryParse(offered.Description, out var signed)
+                || NextDomain.Read(domain, signed).Domain is not { RestartState: not null } next)
+            {
+                continue;
+            }
+
+            using var cores = new VotingClient(ClientOptions.For(next, client.Options.Certificate));
+            var responses = await new LedgerClient(cores, next).AskAllAsync(LedgerApi.Status.Path, cancel);
+            if (responses.Count(one => one.Response.Bytes is not null && next.Find(one.Core)!.Since == next.Epoch) > next.Quorums.Faults)
+                return signed;
+        }
+
+        return null;
     }
 
     /// <summary>Returns for each core whether it cosigns a checkpoint, and its report. A core that is behind gets some time.</summary>
@@ -64,7 +114,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             while (true)
             {
                 var (id, response) = (core.Address.Id, await core.GetBytesAsync(LedgerApi.Checkpoint.PathFor(new(head.Size)), cancel));
-                if (response is { Bytes: null, IsAbsent: false }) return new CoreCopy(id, false, null);
+                if (response is { Bytes: null, ErrorStatus: null }) return new CoreCopy(id, false, null);
                 var cosigns = response.Bytes is { } note && Checkpoint.Parse(Encoding.UTF8.GetString(note)) is { } one
                     && one.Head == head && IsSignedBy(id, one);
                 var copy = new CoreCopy(id, cosigns, ReportOf(await core.GetBytesAsync(LedgerApi.Status.Path, cancel)));
@@ -82,7 +132,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         return new(await sources.OpenAsync(checkpoint.Head, cancel), sources);
     }
 
-    /// <summary>Returns a verified proof of an event, or of the newest revision of an alarm.</summary>
+    /// <summary>Returns a verified proof of an event, or of the newest revision of an alarm, with the endorsements at hand.</summary>
     public async Task<(Proof Proof, ProvenEntry Entry)> ProveAsync(string id, CancellationToken cancel)
     {
         var checkpoint = await GetCheckpointAsync(cancel);
@@ -103,11 +153,46 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             }
         }
 
-        // An entry of its own discloses less than a seal.
-        if (proofs.Count > 0) return proofs.MaxBy(one => (one.Proof.Data.Sealed is null, one.Proof.Index));
+        if (proofs.Count > 0)
+        {
+            // An entry of its own discloses less than a seal.
+            var (best, entry) = proofs.MaxBy(one => (one.Proof.Data.Sealed is null, one.Proof.Index));
+            if (entry.Kind == LeafKind.Alarm && proofs.Count(one => one.Proof.Index == best.Index) <= client.Options.Faults)
+                OnWarning?.Invoke("fewer than f + 1 cores confirmed that this is the newest revision of the alarm");
+            return (await EndorseAsync(best, null, cancel), entry);
+        }
+
         var reason = responses.Where(one => one.Response.IsAbsent).GroupBy(one => one.Response.Error)
             .FirstOrDefault(alike => alike.Count() > client.Options.Faults)?.Key;
         throw new LedgerGapException(reason?.Split(": ", 2)[^1] ?? "no core returned a valid proof; see: massif ledger status");
+    }
+
+    /// <summary>Moves a proof to the checkpoint that most holders and witnesses have cosigned, and adds their cosignatures.</summary>
+    /// <param name="proof">A verified proof. It is returned if no holder has endorsed its entry.</param>
+    /// <param name="policy">Limits the cosignatures to those that it knows; null to add all.</param>
+    /// <param name="cancel">Cancels the requests.</param>
+    public async Task<Proof> EndorseAsync(Proof proof, Policy? policy, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(proof);
+        var reports = (await GetHoldersAsync(cancel)).Select(holder => holder.Report).OfType<HolderReport>();
+        foreach (var (head, cosignatures) in Endorsements.Covering(proof, reports, domain, policy).Take(EndorsedHeadsMax))
+        {
+            if (await CollectAsync(head.Size, cancel) is not { } signed || signed.Head != head) continue;
+            var signatures = signed.Signatures.Concat(cosignatures).Take(Checkpoint.SignaturesMax);
+            var endorsed = proof with { Checkpoint = new(head, [.. signatures]) };
+            try
+            {
+                if (head == proof.Checkpoint.Head) return endorsed.WithChecksum();
+                var path = await (await OpenAsync(signed, cancel)).Tree.PathAsync(Merkle.InclusionRanges(proof.Index, head.Size), cancel);
+                return (endorsed with { Path = path }).WithChecksum();
+            }
+            catch (LedgerGapException)
+            {
+                // The cores lack a tile for this size. The proof is valid without endorsements.
+            }
+        }
+
+        return proof;
     }
 
     /// <summary>Returns the indexes of all entries of an alarm or an event whose bodies are not erased.</summary>
@@ -127,6 +212,27 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         }
 
         return found;
+    }
+
+    private static LedgerGapException NoCheckpoint(List<LedgerReport> reports) => new(reports.TrueForAll(one => one.Origin is null)
+        ? "the ledger is empty, because the cores have not ordered anything yet; see: massif status"
+        : "no current checkpoint has the cosignatures of f + 1 cores; see: massif status");
+
+    private async Task<List<LedgerReport>> GetReportsAsync(CancellationToken cancel)
+    {
+        if (domain.FeatureLevel < FeatureLevels.Level2) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
+        var responses = await AskAllAsync(LedgerApi.Status.Path, cancel);
+        var reports = responses.Select(one => ReportOf(one.Response)).OfType<LedgerReport>().ToList();
+        if (reports.Count > client.Options.Faults) return reports;
+        var (core, failed) = responses.First(one => ReportOf(one.Response) is null);
+        throw new LedgerGapException($"fewer than f + 1 cores responded ({core}: {failed.Error ?? "invalid JSON"}); see: massif status");
+    }
+
+    private async Task<Checkpoint?> CollectNewestAsync(List<LedgerReport> reports, long smallest, CancellationToken cancel)
+    {
+        foreach (var size in reports.Select(one => one.Size).OrderDescending().Skip(client.Options.Faults).Distinct())
+            if (size >= smallest && await CollectAsync(size, cancel) is { } checkpoint) return checkpoint;
+        return null;
     }
 
     /// <summary>Returns the checkpoint of a size with the signatures of all cores that agree; null if they are fewer than f + 1.</summary>
@@ -155,25 +261,32 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         && new NoteKey(head.Origin, NoteKeyType.Log, key).Verifies(log, head)
         && DomainPolicy.CosignerKey(domain, core, key).Verifies(cosignature, head);
 
-    /// <summary>Asks all cores. The last f get only a short time after the others have responded.</summary>
-    private async Task<IReadOnlyList<(string Core, BinaryResponse Response)>> AskAllAsync(string path, CancellationToken cancel)
+    private async Task<IReadOnlyList<(string Core, BinaryResponse Response)>> AskAllAsync(string path, CancellationToken cancel) =>
+        await SendAllAsync(
+            async (core, end) => (core.Address.Id, await core.GetBytesAsync(path, end)),
+            core => (core, new BinaryResponse(null, "no response")),
+            cancel);
+
+    /// <summary>Sends a request to all cores. The last f get only a short time after the others have responded.</summary>
+    private async Task<T[]> SendAllAsync<T>(
+        Func<ReplicaConnection, CancellationToken, Task<T>> send, Func<string, T> onTimeout, CancellationToken cancel)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var requests = client.Connections.Select(AskAsync).ToList();
+        var requests = client.Connections.Select(SendAsync).ToList();
         for (var open = requests; open.Count > client.Options.Faults; open = [.. open.Where(request => !request.IsCompleted)])
             await Task.WhenAny(open);
         end.CancelAfter(client.Options.Timeout);
         return await Task.WhenAll(requests);
 
-        async Task<(string, BinaryResponse)> AskAsync(ReplicaConnection core)
+        async Task<T> SendAsync(ReplicaConnection core)
         {
             try
             {
-                return (core.Address.Id, await core.GetBytesAsync(path, end.Token));
+                return await send(core, end.Token);
             }
             catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
             {
-                return (core.Address.Id, new(null, "no response"));
+                return onTimeout(core.Address.Id);
             }
         }
     }

@@ -173,7 +173,7 @@ internal sealed class ReplicaConnection : IDisposable
             using var response = await _http.SendAsync(request, timeout.Token);
             return response.IsSuccessStatusCode
                 ? new(await response.Content.ReadAsByteArrayAsync(timeout.Token), null)
-                : new(null, await RefusalAsync(response, timeout.Token), response.StatusCode == HttpStatusCode.NotFound);
+                : new(null, await RefusalAsync(response, timeout.Token), response.StatusCode);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

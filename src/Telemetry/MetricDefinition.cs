@@ -24,6 +24,9 @@ public enum MetricRoles
 
     /// <summary>Agents.</summary>
     Agent = 16,
+
+    /// <summary>Holders of the ledger.</summary>
+    Holder = 32,
 }
 
 /// <summary>The catalog entry of a metric.</summary>

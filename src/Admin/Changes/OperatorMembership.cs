@@ -48,6 +48,7 @@ internal static class OperatorMembership
             var homes = string.Join(", ", made.Select(one => Path.Combine(session.Home, one.Folder, one.Id)));
             var use = role == OperatorRole.Console
                 ? "To start it, see docs/detect/console.md."
+                : role == OperatorRole.Holder ? "Move it to the holder, who runs massif ledger keep. See docs/operate/holders.md."
                 : "Copy it to its owner, who uses it with --domain. Then delete key.pem here: whoever has it can sign as its owner.";
             return await new DomainChange(session, yes).RunAsync(next, made, $"Created {homes}. {use}", cancel);
         }

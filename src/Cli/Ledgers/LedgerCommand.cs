@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Client;
+using Massif.Domain;
 using Massif.Ledger;
 using static System.FormattableString;
 
@@ -13,15 +13,19 @@ internal static class LedgerCommand
     public static Command Create() => new Command(
         "ledger", "Prove alarms and events to a third party, and inspect the transparency log. Requires feature level 2.")
     {
-        Status(), LedgerListCommand.Create(), Prove(), WritePolicy(), LedgerEraseCommand.Create(),
-        LedgerHistoryCommand.Create(), LedgerUsageCommand.Create(),
+        Status(), LedgerListCommand.Create(), LedgerProveCommand.Create(), WritePolicy(), LedgerEraseCommand.Create(),
+        LedgerKeepCommand.Create(), LedgerHistoryCommand.Create(), LedgerUsageCommand.Create(),
     }.WithExamples("massif ledger status", "massif ledger prove 3fa85f64 --out alarm.tlog-proof");
 
     private static Command Status() => LedgerSession.Bind(
-        new("status", "Show the newest checkpoint and each core's copy. Exits with 1 unless all cosign and have complete copies."),
+        new(
+            "status",
+            "Show the newest checkpoint and the copies of the cores and holders. Exits with 1 unless all cores cosign and have " +
+            "complete copies, and no holder reports a fork."),
         async (parse, ledger, cancel) =>
         {
-            var head = (await ledger.Ledger.GetCheckpointAsync(cancel)).Head;
+            var checkpoint = await ledger.Ledger.GetCheckpointAsync(cancel);
+            var head = checkpoint.Head;
             await ledger.Session.Output.WriteLineAsync(
                 Invariant($"origin   {head.Origin}\nentries  {head.Size}\nroot     {Base64Text.Of(head.Root)}\n"));
             var table = new TextTable("CORE", "COSIGNED", "ENTRIES", "CORRUPT FILES", "RESTORED", "INCOMPLETE");
@@ -34,86 +38,85 @@ internal static class LedgerCommand
             }
 
             table.Print(parse);
-            return copies.All(copy => copy is { Cosigns: true, Report.IncompleteFiles: 0 }) ? ExitCodes.Ok : ExitCodes.Failed;
-
-            static string Text(long? number) => number is null ? "-" : Invariant($"{number}");
+            return await PrintHoldersAsync(parse, ledger, checkpoint, cancel)
+                && copies.All(copy => copy is { Cosigns: true, Report.IncompleteFiles: 0 }) ? ExitCodes.Ok : ExitCodes.Failed;
         }).WithExamples("massif ledger status");
-
-    private static Command Prove()
-    {
-        var id = new Argument<string?>("id")
-        {
-            Description = "The ID of an alarm, or a unique prefix of it, or the ID of an event.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var index = new Option<long?>("--entry")
-        {
-            Description = "Instead of an ID, the index of an entry in massif ledger ls, such as an audit entry or a decision.",
-            HelpName = "INDEX",
-        };
-        var file = OutOption("proof");
-        var command = new Command(
-            "prove",
-            "Write a proof that the cores ordered an event, or raised an alarm. Anyone with the policy can check it offline. The proof " +
-            "of an event contains all events of its channel in the same batch, unless the channel was added with --ledger.")
-        {
-            id, index, file,
-        };
-        command.Validators.Add(result =>
-        {
-            var (hasId, hasIndex) = (result.GetResult(id)?.Tokens.Count > 0, result.GetResult(index) is not null);
-            if (hasId == hasIndex) result.AddError("Give either an ID or --entry.");
-        });
-        return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
-        {
-            if (parse.GetValue(index) is { } at)
-            {
-                var ofEntry = await LedgerBrowser.ProveAsync(ledger.Ledger, at, cancel);
-                return await WriteAsync(ledger.Session, parse.GetValue(file), ofEntry.ToString(), cancel);
-            }
-
-            if (await ledger.ResolveAsync(parse.GetValue(id)!, cancel) is not { } full) return ExitCodes.Failed;
-            var (proof, entry) = await ledger.Ledger.ProveAsync(full, cancel);
-            if (entry.OtherEvents > 0)
-                ledger.Session.Say(Invariant($"WARNING: the proof also discloses other events of the same batch: {entry.OtherEvents}."));
-            return await WriteAsync(ledger.Session, parse.GetValue(file), proof.ToString(), cancel);
-        }).WithExamples("massif ledger prove 3fa85f64 --out alarm.tlog-proof", "massif ledger prove edge1/1/42/0 --out event.tlog-proof");
-    }
 
     private static Command WritePolicy()
     {
-        var file = OutOption("policy");
+        var file = LedgerOutput.CreateOption("policy");
+        var holders = new Option<bool>("--holders") { Description = "Also require the endorsements of a majority of the holders." };
+        var witnesses = new Option<string[]>("--witness")
+        {
+            Description = "Also require the cosignatures of a majority of these outside witnesses. Repeatable.",
+            HelpName = "KEY",
+        };
         var command = new Command(
             "policy",
             "Write the policy that verifies proofs: the identity of the log and the public keys of the cores, f + 1 of which must " +
             "cosign. It contains no secrets. Write a new one after cores or their keys change, and after massif domain recover.")
         {
-            file,
+            file, holders, witnesses,
         };
-        return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
+        command.Validators.Add(result =>
         {
-            var origin = (await ledger.Ledger.GetCheckpointAsync(cancel)).Head.Origin;
-            return await WriteAsync(ledger.Session, parse.GetValue(file), DomainPolicy.TextOf(ledger.Session.Domain, origin), cancel);
-        }).WithExamples("massif ledger policy --out ledger.policy");
+            foreach (var token in result.GetResult(witnesses)?.Tokens.Where(token => Witness.ParseKey(token.Value) is null) ?? [])
+                result.AddError($"--witness is {token.Value}; expected an Ed25519 cosignature key in the form NAME+ID+KEY.");
+        });
+        var options = new LedgerOptions(command, policyHelp: null);
+        command.SetAction((parse, cancel) => options.RunAsync(
+            parse,
+            async cores => await WriteAsync(parse, cores.Session.Domain, await cores.Ledger.GetCheckpointAsync(cancel), cancel),
+            (copy, domain) => WriteAsync(parse, domain!, copy.Checkpoint, cancel),
+            cancel));
+        return command.WithExamples("massif ledger policy --out ledger.policy", "massif ledger policy --holders --out strict.policy");
+
+        async Task<int> WriteAsync(ParseResult parse, DomainDescription domain, Checkpoint checkpoint, CancellationToken cancel)
+        {
+            var required = parse.GetValue(holders) ? DomainPolicy.HoldersOf(domain) : [];
+            if (parse.GetValue(holders) && required.Count == 0) return LedgerOutput.Reject(parse, LedgerOutput.NoHolders);
+            var keys = (parse.GetValue(witnesses) ?? []).Distinct().Select(text => Witness.ParseKey(text)!);
+            var text = DomainPolicy.TextOf(domain, checkpoint.Head.Origin, required, [.. keys]);
+            try
+            {
+                Policy.Parse(text);
+            }
+            catch (FormatException)
+            {
+                return LedgerOutput.Reject(parse, "Each --witness needs a name and a key that no other signer has.");
+            }
+
+            return await LedgerOutput.WriteAsync(parse, parse.GetValue(file), text, cancel);
+        }
     }
 
-    private static Option<string?> OutOption(string what) =>
-        new("--out") { Description = $"File to write the {what} to. Default: standard output.", HelpName = "FILE" };
-
-    private static async Task<int> WriteAsync(DomainSession session, string? file, string text, CancellationToken cancel)
+    /// <summary>Prints a row for each holder. Returns false if one reports a fork, or endorses another tree than the cores.</summary>
+    private static async Task<bool> PrintHoldersAsync(ParseResult parse, LedgerSession ledger, Checkpoint newest, CancellationToken cancel)
     {
-        try
+        var holders = await ledger.Ledger.GetHoldersAsync(cancel);
+        if (holders.Count == 0) return true;
+        var table = new TextTable("HOLDER", "ENDORSED", "LAST REPORT", "CORRUPT FILES", "RESTORED", "INCOMPLETE", "CHANNELS");
+        var (tree, forks) = ((await ledger.Ledger.OpenAsync(newest, cancel)).Tree, new List<string>());
+        foreach (var (holder, report) in holders)
         {
-            if (file is null or "-") await session.Output.WriteAsync(text);
-            else await File.WriteAllTextAsync(file, text, cancel);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            session.Say($"Cannot write {file}: {error.Message}");
-            return ExitCodes.Usage;
+            var head = report?.Head;
+            var age = report is null ? "never" : Invariant($"{Math.Max(0, (DateTimeOffset.UtcNow - report.Time).TotalSeconds):0} s ago");
+            table.Row(
+                holder.Id, head is not null && head.Origin != tree.Head.Origin ? "other origin" : Text(head?.Size), age,
+                Text(report?.CorruptFiles), Text(report?.RestoredFiles), Text(report?.IncompleteFiles),
+                holder.Channels.Count == 0 ? "all" : string.Join(", ", holder.Channels));
+            var isComparable = head?.Origin == tree.Head.Origin && head.Size <= tree.Head.Size;
+            if (report?.Fork is { } reason)
+                forks.Add($"FORK: {holder.Id} has rejected a checkpoint: {reason}.");
+            else if (isComparable && await tree.HashAsync(new(0, head!.Size), cancel) != head.Root)
+                forks.Add(Invariant($"FORK: {holder.Id} endorses other entries than the first {head.Size} of the cores."));
         }
 
-        if (file is not (null or "-")) session.Say($"Wrote {file}.");
-        return ExitCodes.Ok;
+        await ledger.Session.Output.WriteLineAsync();
+        table.Print(parse);
+        forks.ForEach(ledger.Session.Say);
+        return forks.Count == 0;
     }
+
+    private static string Text(long? number) => number is null ? "-" : Invariant($"{number}");
 }

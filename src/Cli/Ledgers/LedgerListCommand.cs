@@ -27,9 +27,9 @@ internal static class LedgerListCommand
         {
             if (result.GetResult(from)?.Tokens is [{ Value: ['-', ..] }]) result.AddError("--from must not be negative.");
         });
-        return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
+        return LedgerView.Bind(command, async (parse, ledger, cancel) =>
         {
-            var reader = await ledger.Ledger.OpenAsync(await ledger.Ledger.GetCheckpointAsync(cancel), cancel);
+            var reader = ledger.Reader;
             var (first, wanted) = (Math.Max(parse.GetValue(from), await audit.FirstAsync(parse, reader, cancel)), parse.GetValue(kind));
             var erased = await reader.ReadErasedAsync(first, cancel);
             var entries = reader.ReadAsync(first, leaf => wanted is null ? leaf.Kind != LeafKind.Seal : leaf.Kind == wanted, cancel);
@@ -40,7 +40,7 @@ internal static class LedgerListCommand
                 var shown = isErased ? entry with { Body = null } : entry;
                 if (!audit.Accepts(parse, shown)) continue;
                 if (parse.GetValue(json)) Output.PrintJson(parse, ToJson(shown, missing));
-                else await ledger.Session.Output.WriteLineAsync(Output.Printable(ToLine(shown, missing)));
+                else await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Printable(ToLine(shown, missing)));
             }
 
             return ExitCodes.Ok;

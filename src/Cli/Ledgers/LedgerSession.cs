@@ -17,26 +17,36 @@ internal sealed record LedgerSession(DomainSession Session, VotingClient Client,
     {
         var domain = OperatorAccess.DomainOption();
         command.Add(domain);
-        command.SetAction(async (parse, cancel) =>
-        {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            var ledger = new LedgerClient(client, session.Domain)
-            {
-                OnFalseData = (core, what) => session.Say($"WARNING: {core} returned false data, which was ignored: {what}."),
-            };
-            try
-            {
-                return await run(parse, new(session, client, ledger), cancel);
-            }
-            catch (LedgerGapException missing)
-            {
-                session.Say($"{char.ToUpperInvariant(missing.Message[0])}{missing.Message[1..]}");
-                return ExitCodes.Failed;
-            }
-        });
+        command.SetAction((parse, cancel) => RunAsync(parse, parse.GetValue(domain)!, cores => run(parse, cores, cancel), cancel));
         return command;
     }
+
+    /// <summary>Connects to the cores of a domain directory, and runs an action.</summary>
+    public static async Task<int> RunAsync(ParseResult parse, string domain, Func<LedgerSession, Task<int>> run, CancellationToken cancel)
+    {
+        if (await OperatorAccess.OpenSessionAsync(parse, domain, cancel) is not { } session) return ExitCodes.Usage;
+        using var client = session.Connect();
+        var ledger = new LedgerClient(client, session.Domain)
+        {
+            OnFalseData = (core, what) => session.Say($"WARNING: {core} returned false data, which was ignored: {what}."),
+            OnWarning = warning => session.Say($"WARNING: {warning}."),
+        };
+        try
+        {
+            return await run(new(session, client, ledger));
+        }
+        catch (LedgerGapException missing)
+        {
+            session.Say(SentenceOf(missing));
+            return ExitCodes.Failed;
+        }
+    }
+
+    /// <summary>Returns the message of an error with a capital first letter.</summary>
+    public static string SentenceOf(Exception error) => $"{char.ToUpperInvariant(error.Message[0])}{error.Message[1..]}";
+
+    /// <summary>Returns the error for a malformed ID.</summary>
+    public static string NotAnId(string id) => $"\"{id}\" is neither an alarm ID nor an event ID (EDGE/INCARNATION/BATCH/INDEX).";
 
     /// <summary>Returns the full ID of an event or an alarm; null after printing why there is none.</summary>
     /// <remarks>A full alarm ID is not looked up, because the ledger keeps alarms that the cores' list has dropped.</remarks>
@@ -46,7 +56,7 @@ internal sealed record LedgerSession(DomainSession Session, VotingClient Client,
         if (EventId.TryParse(id, out var one)) return one.ToString();
         if (Cep.AlarmId.TryParse(id, out var alarm)) return alarm.ToString();
         if (id.Length > 0 && id.All(char.IsAsciiHexDigit)) return (await AlarmChoice.FindAsync(Client, [id], Session.Say, cancel))?[0].Id;
-        Session.Say($"\"{id}\" is neither an alarm ID nor an event ID (EDGE/INCARNATION/BATCH/INDEX).");
+        Session.Say(NotAnId(id));
         return null;
     }
 }

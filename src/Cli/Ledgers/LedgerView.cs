@@ -9,13 +9,26 @@ namespace Massif.Cli;
 /// <param name="Messages">Prints a line on standard error.</param>
 internal sealed record LedgerView(Checkpoint Checkpoint, LedgerReader Reader, Action<string> Messages)
 {
-    /// <summary>Adds the options that select the ledger, and an action. Missing data is reported, with exit code 1.</summary>
-    public static Command Bind(Command command, Func<ParseResult, LedgerView, CancellationToken, Task<int>> run) =>
-        LedgerSession.Bind(command, async (parse, cores, cancel) =>
+    /// <summary>Adds the options that select the cores or a copy, and an action. Missing data is reported, with exit code 1.</summary>
+    public static Command Bind(Command command, Func<ParseResult, LedgerView, CancellationToken, Task<int>> run)
+    {
+        var options = new LedgerOptions(command, "With --copy: verify the copy with this policy, instead of the keys in the domain.");
+        command.Validators.Add(result =>
         {
-            var checkpoint = await cores.Ledger.GetCheckpointAsync(cancel);
-            return await run(parse, new(checkpoint, await cores.Ledger.OpenAsync(checkpoint, cancel), cores.Session.Say), cancel);
+            if (result.GetResult(options.Policy) is not null && result.GetResult(options.Copy) is null)
+                result.AddError("--policy applies only with --copy.");
         });
+        command.SetAction((parse, cancel) => options.RunAsync(
+            parse,
+            async cores =>
+            {
+                var checkpoint = await cores.Ledger.GetCheckpointAsync(cancel);
+                return await run(parse, new(checkpoint, await cores.Ledger.OpenAsync(checkpoint, cancel), cores.Session.Say), cancel);
+            },
+            (copy, _) => run(parse, copy, cancel),
+            cancel));
+        return command;
+    }
 
     /// <summary>Prints a message on standard error.</summary>
     public void Say(string message) => Messages(message);

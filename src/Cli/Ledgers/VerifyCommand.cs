@@ -51,7 +51,9 @@ internal static class VerifyCommand
         return command.WithExamples("massif verify alarm.tlog-proof --policy ledger.policy");
     }
 
-    private static T Read<T>(string what, string path, Func<string, T> parse)
+    /// <summary>Reads a proof or a policy.</summary>
+    /// <exception cref="FormatException">It cannot be read; the message names the file and the cause.</exception>
+    public static T Read<T>(string what, string path, Func<string, T> parse)
     {
         try
         {

@@ -24,6 +24,9 @@ public abstract record ApiEndpoint(string Id, string Path, string Summary)
     /// <summary>Gets whether a reader who is restricted to some channels may call it. Its handler must then filter the response.</summary>
     public bool AllowsRestrictedReaders { get; init; }
 
+    /// <summary>Gets whether an operator with the role <c>holder</c> may call it.</summary>
+    public bool AllowsHolders { get; init; }
+
     /// <summary>Gets the HTTP method.</summary>
     public string Method => Body is null ? "GET" : "POST";
 

@@ -84,6 +84,7 @@ public static class DecisionApi
     public static ApiEndpoint<EpochRequest, DescriptionResponse> NextDescription { get; } =
         new("getDescription", "/v1/domain/{epoch}", "Get the signed domain description that follows an epoch")
         {
+            AllowsHolders = true,
             Errors = [404],
             AllowsRestrictedReaders = true,
         };

@@ -16,6 +16,7 @@ public static class LedgerApi
         {
             Errors = [404],
             AllowsRestrictedReaders = true,
+            AllowsHolders = true,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/checkpoint</c>.</summary>
@@ -27,6 +28,7 @@ public static class LedgerApi
             MediaType = Text,
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            AllowsHolders = true,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/tile/{path}</c>.</summary>
@@ -38,6 +40,7 @@ public static class LedgerApi
             MediaType = Binary,
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            AllowsHolders = true,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/bodies</c>.</summary>
@@ -50,6 +53,7 @@ public static class LedgerApi
             MediaType = Binary,
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            AllowsHolders = true,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/proof</c>.</summary>
@@ -60,12 +64,39 @@ public static class LedgerApi
             MediaType = Text,
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            AllowsHolders = true,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/entries</c>.</summary>
     public static ApiEndpoint<LedgerEntriesRequest, LedgerEntries> Entries { get; } =
         new("findLedgerEntries", "/v1/ledger/entries", "Find the ledger entries of an alarm or an event") { Errors = [400, 404] };
+
+    /// <summary>Gets <c>GET /v1/ledger/holders</c>.</summary>
+    public static ApiEndpoint<Empty, HolderReports> Holders { get; } =
+        new("getLedgerHolders", "/v1/ledger/holders", "Get the last report of each holder of the ledger")
+        {
+            Description = "Each report is signed by its holder, and contains its newest endorsements.",
+            Errors = [404],
+            AllowsRestrictedReaders = true,
+            AllowsHolders = true,
+        };
+
+    /// <summary>Gets <c>POST /v1/ledger/endorsements</c>.</summary>
+    public static ApiEndpoint<Empty, Empty> Endorse { get; } =
+        new("endorseLedger", "/v1/ledger/endorsements", "Submit the report of a holder, with its endorsements")
+        {
+            Description = "Only a holder may call it. The report replaces the previous one of that holder.",
+            Body = "The signed report, of at most 128 KiB.",
+            MediaType = null,
+            Errors = [400, 404, 413],
+            AllowsRestrictedReaders = true,
+            AllowsHolders = true,
+        };
 }
+
+/// <summary>The reports of the holders that a core has.</summary>
+/// <param name="Reports">The last signed report of each holder: a line of JSON, and a line with its signature.</param>
+public sealed record HolderReports(IReadOnlyList<string> Reports);
 
 /// <summary>The status of one core's copy of the ledger.</summary>
 /// <param name="Origin">The identity of the log; absent while the ledger is empty.</param>

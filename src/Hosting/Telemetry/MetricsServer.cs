@@ -28,8 +28,12 @@ public interface ITelemetrySource
     /// <summary>Returns the health of the node.</summary>
     ValueTask<NodeHealth> CheckAsync(CancellationToken cancel);
 
-    /// <summary>Returns another page of this node, as JSON; null if there is none with this path.</summary>
+    /// <summary>Returns another page of this node; null if there is none with this path.</summary>
+    /// <exception cref="IOException">The page is temporarily unavailable.</exception>
     ValueTask<byte[]?> ReadPageAsync(string path, CancellationToken cancel) => new((byte[]?)null);
+
+    /// <summary>Returns the media type of such a page.</summary>
+    string MediaTypeOf(string path) => "application/json";
 }
 
 /// <summary>Time limits of a <see cref="MetricsServer"/>.</summary>
@@ -133,13 +137,17 @@ public sealed class MetricsServer : IAsyncDisposable
             else if (path is "/healthz" or "/readyz")
                 await WriteHealthAsync(context, await source.CheckAsync(cancel.Token).AsTask().WaitAsync(cancel.Token), path);
             else if (await source.ReadPageAsync(path ?? "", cancel.Token).AsTask().WaitAsync(cancel.Token) is { } page)
-                await WritePageAsync(context, page);
+                await WritePageAsync(context, page, source.MediaTypeOf(path ?? ""));
             else
                 await WriteAsync(context, StatusCodes.Status404NotFound, "not found: use /metrics, /healthz or /readyz\n");
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
             await WriteAsync(context, StatusCodes.Status503ServiceUnavailable, "the node's main loop is not responding\n");
+        }
+        catch (IOException) when (!context.Response.HasStarted)
+        {
+            await WriteAsync(context, StatusCodes.Status503ServiceUnavailable, "temporarily unavailable\n");
         }
     }
 
@@ -149,9 +157,9 @@ public sealed class MetricsServer : IAsyncDisposable
         return context.Response.WriteAsync(PrometheusText.Write(metrics));
     }
 
-    private static Task WritePageAsync(HttpContext context, byte[] page)
+    private static Task WritePageAsync(HttpContext context, byte[] page, string mediaType)
     {
-        context.Response.ContentType = "application/json";
+        context.Response.ContentType = mediaType;
         return context.Response.Body.WriteAsync(page).AsTask();
     }
 

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Massif.Ledger;
 
 /// <summary>A place that may have parts of a ledger: a core, or a directory. Nothing that it returns is trusted.</summary>
@@ -17,15 +19,27 @@ public interface ILedgerSource
 }
 
 /// <summary>Gets verified data from the first of several sources that has it. Thread-safe.</summary>
-/// <param name="sources">The sources. The one that last succeeded is asked first, so that a dead one costs one timeout.</param>
+/// <remarks>
+/// The source that last succeeded is asked first. One that was slow is asked last for a hundred times as long as it took, so that
+/// neither a dead source nor one that trickles valid data delays the others for long.
+/// </remarks>
+/// <param name="sources">The sources.</param>
 public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
 {
+    private const int PenaltyFactor = 100;
+
+    private static readonly TimeSpan Slow = TimeSpan.FromMilliseconds(250);
+
+    private readonly ConcurrentDictionary<ILedgerSource, (long At, TimeSpan Took)> _delays = new();
     private volatile ILedgerSource? _preferred;
 
     /// <summary>Gets a callback for the name of a source that returned false data, and what the data was.</summary>
     public Action<string, string>? OnFalseData { get; init; }
 
-    private IEnumerable<ILedgerSource> InOrder => sources.OrderBy(source => source != _preferred);
+    /// <summary>Gets the clock that measures the sources.</summary>
+    public TimeProvider Clock { get; init; } = TimeProvider.System;
+
+    private IEnumerable<ILedgerSource> InOrder => sources.OrderBy(DelayOf).ThenBy(source => source != _preferred);
 
     /// <summary>Returns the tree of a trusted head.</summary>
     /// <exception cref="LedgerGapException">No source has its partial tiles.</exception>
@@ -34,8 +48,10 @@ public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
         ArgumentNullException.ThrowIfNull(head);
         foreach (var source in InOrder)
         {
+            var began = Clock.GetTimestamp();
             var tiles = (await Task.WhenAll(Tile.PartialOf(head.Size).Where(tile => tile.Level != 0)
                 .Select(async tile => (tile, await source.GetTileAsync(tile, cancel))))).ToDictionary();
+            Record(source, Clock.GetElapsedTime(began));
             if (tiles.ContainsValue(null)) continue;
             if (TreeEdge.From(head.Size, tiles.GetValueOrDefault) is { } edge && edge.ComputeRoot() == head.Root)
             {
@@ -55,7 +71,10 @@ public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
         ArgumentNullException.ThrowIfNull(isValid);
         foreach (var source in InOrder)
         {
-            if (await source.GetTileAsync(tile, cancel) is not { } bytes) continue;
+            var began = Clock.GetTimestamp();
+            var bytes = await source.GetTileAsync(tile, cancel);
+            Record(source, Clock.GetElapsedTime(began));
+            if (bytes is null) continue;
             if (isValid(bytes))
             {
                 _preferred = source;
@@ -75,20 +94,32 @@ public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
         var found = new Dictionary<long, Body>();
         foreach (var alike in leaves.GroupBy(leaf => leaf.Value.Kind == LeafKind.Seal, leaf => leaf.Key))
         {
-            foreach (var source in InOrder)
+            var progress = new Dictionary<ILedgerSource, (long Next, TimeSpan Took)>();
+            while (InOrder.FirstOrDefault(source => FirstWanted(source) is not null) is { } source)
             {
-                for (var next = 0L;
-                    alike.Where(index => index >= next && !found.ContainsKey(index)).Min(index => (long?)index) is { } first;)
-                {
-                    var bodies = await source.GetBodiesAsync(first, alike.Key, cancel);
-                    if (bodies.Count == 0 || !TryTake(source, bodies, leaves, found)) break;
-                    next = Math.Max(first, bodies.Max(body => Math.Min(body.Index, first + Tile.FullWidth))) + 1;
-                }
+                var (first, began) = (FirstWanted(source)!.Value, Clock.GetTimestamp());
+                var bodies = await source.GetBodiesAsync(first, alike.Key, cancel);
+                var next = bodies.Count == 0 || !TryTake(source, bodies, leaves, found)
+                    ? long.MaxValue
+                    : Math.Max(first, bodies.Max(body => Math.Min(body.Index, first + Tile.FullWidth))) + 1;
+                progress[source] = (next, progress.GetValueOrDefault(source).Took + Clock.GetElapsedTime(began));
+                Record(source, progress[source].Took);
             }
+
+            long? FirstWanted(ILedgerSource source) => alike
+                .Where(index => index >= progress.GetValueOrDefault(source).Next && !found.ContainsKey(index)).Min(index => (long?)index);
         }
 
         return found;
     }
+
+    private void Record(ILedgerSource source, TimeSpan took)
+    {
+        if (took > Slow) _delays[source] = (Clock.GetTimestamp(), took);
+    }
+
+    private TimeSpan DelayOf(ILedgerSource source) =>
+        _delays.TryGetValue(source, out var last) && Clock.GetElapsedTime(last.At) < last.Took * PenaltyFactor ? last.Took : TimeSpan.Zero;
 
     private bool TryTake(
         ILedgerSource source, IReadOnlyList<Body> bodies, IReadOnlyDictionary<long, Leaf> leaves, Dictionary<long, Body> found)

@@ -13,6 +13,9 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <summary>One response with bodies ends after this many bytes.</summary>
     public const int ResponseBytes = 2 * 1024 * 1024;
 
+    /// <summary>For how many days a copy keeps the bodies of seals, unless an archive needs them.</summary>
+    public const int SealDaysDefault = 30;
+
     private const string Damaged = "damaged";
 
     private readonly HashSet<string> _unsynced = [];
@@ -67,6 +70,26 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
 
     /// <summary>Creates or replaces a file atomically.</summary>
     public void Write(string name, ReadOnlyMemory<byte> bytes) => Replace(name, file => file.Write(bytes.Span));
+
+    /// <summary>Creates or replaces a file, so that even a power failure leaves either version. All earlier writes are synced.</summary>
+    public void Commit(string name, ReadOnlyMemory<byte> bytes)
+    {
+        Sync();
+        Replace(name, file =>
+        {
+            file.Write(bytes.Span);
+            file.Flush(flushToDisk: true);
+        });
+        Sync();
+    }
+
+    /// <summary>Returns the names of all files below a folder.</summary>
+    public IEnumerable<string> NamesIn(string folder) => Directory.Exists(PathOf(folder))
+        ? Directory.EnumerateFiles(PathOf(folder), "*", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(directory, path))
+        : [];
+
+    /// <summary>Deletes the damaged version of a file.</summary>
+    public void DeleteDamaged(string name) => Delete($"{Damaged}/{name}");
 
     /// <summary>Deletes a file, and its damaged version.</summary>
     public void Delete(string name)
@@ -131,12 +154,9 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
         {
             KeepBodies(bundle, ofSeals: false, body => !indexes.Contains(body.Index));
             Delete(SubjectsOf(bundle));
-            Delete($"{Damaged}/{NameOf(bundle, ofSeals: false)}");
-            if (!Directory.Exists(PathOf(Damaged))) return;
+            DeleteDamaged(NameOf(bundle, ofSeals: false));
             // The damage may be that a file had the contents of another.
-            var names = Directory.GetFiles(PathOf(Damaged), "*", SearchOption.AllDirectories)
-                .Select(path => Path.GetRelativePath(directory, path));
-            foreach (var name in names.Where(name => HasAnyBody(name, indexes))) Delete(name);
+            foreach (var name in NamesIn(Damaged).Where(name => HasAnyBody(name, indexes)).ToList()) Delete(name);
         }
     }
 
@@ -198,7 +218,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     {
         lock (Gate)
         {
-            var (path, temporary) = (Prepare(name), PathOf(".new"));
+            var (path, temporary) = (Prepare(name), Prepare("tmp/new")); // It can contain bodies, so others must not read it.
             using (var file = File.Create(temporary)) write(file);
             File.Move(temporary, path, overwrite: true);
             _unsynced.Add(path);

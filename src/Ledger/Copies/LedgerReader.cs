@@ -29,11 +29,14 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
         long first, Func<Leaf, bool> filter, [EnumeratorCancellation] CancellationToken cancel)
     {
         for (var bundle = first / Tile.FullWidth; bundle < tree.Bundles; bundle++)
-        {
-            var leaves = (await ParseAsync(bundle, cancel)).Where(one => one.Index >= first && filter(one.Leaf)).ToList();
-            var bodies = await sources.FetchBodiesAsync(leaves.Where(one => one.Leaf.Commitment is not null).ToDictionary(), cancel);
-            foreach (var (index, leaf) in leaves) yield return new(index, leaf, bodies.TryGetValue(index, out var body) ? body : null);
-        }
+            foreach (var entry in await ReadBundleAsync(bundle, first, filter, cancel)) yield return entry;
+    }
+
+    /// <summary>Returns the entries that a filter accepts, newest first.</summary>
+    public async IAsyncEnumerable<LedgerEntry> ReadBackwardAsync(Func<Leaf, bool> filter, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        for (var bundle = tree.Bundles - 1; bundle >= 0; bundle--)
+            foreach (var entry in (await ReadBundleAsync(bundle, 0, filter, cancel)).Reverse()) yield return entry;
     }
 
     /// <summary>Returns one leaf.</summary>
@@ -76,6 +79,13 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
         var first = await FindFirstAsync(leaf => leaf.Position >= position, cancel);
         await foreach (var (index, leaf, body) in ReadAsync(first, leaf => leaf.Kind == LeafKind.Seal, cancel))
             yield return (new(index, leaf), body is { } found ? Seal.BatchesOf(found.Data.Span) : null);
+    }
+
+    private async Task<IEnumerable<LedgerEntry>> ReadBundleAsync(long bundle, long first, Func<Leaf, bool> filter, CancellationToken cancel)
+    {
+        var leaves = (await ParseAsync(bundle, cancel)).Where(one => one.Index >= first && filter(one.Leaf)).ToList();
+        var bodies = await sources.FetchBodiesAsync(leaves.Where(one => one.Leaf.Commitment is not null).ToDictionary(), cancel);
+        return leaves.Select(one => new LedgerEntry(one.Index, one.Leaf, bodies.TryGetValue(one.Index, out var body) ? body : null));
     }
 
     private async Task<IEnumerable<(long Index, Leaf Leaf)>> ParseAsync(long bundle, CancellationToken cancel) =>

@@ -17,6 +17,10 @@ public enum RepairStep
 public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Action<RepairStep, string> report)
 {
     private readonly HashSet<long> _erased = []; // Guarded by the lock of the files.
+    private readonly SortedSet<long> _unread = []; // Bundles whose last check failed. Used by one pass at a time.
+
+    /// <summary>Gets the last bundle whose leaves could not be read; -1 if there is none. It may erase anything before it.</summary>
+    public long LastUnread => _unread.Count == 0 ? -1 : _unread.Max;
 
     /// <summary>Gets the function that says whether the copy keeps the body of a leaf. Other bodies are deleted.</summary>
     public Func<Leaf, bool> Keeps { get; init; } = static _ => true;
@@ -76,15 +80,21 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <param name="trusted">The tree.</param>
     /// <param name="first">The leaf. The first pass must start at 0, to find all erasures.</param>
     /// <param name="cancel">Ends the pass. It changes nothing after that.</param>
-    public async Task<long> CheckAsync(TileTree trusted, long first, CancellationToken cancel)
+    public Task<long> CheckAsync(TileTree trusted, long first, CancellationToken cancel) =>
+        CheckAsync(trusted, new LeafRange(first, long.MaxValue), cancel);
+
+    /// <summary>Checks the bundles that contain some leaves. Returns how many of their files are still incomplete.</summary>
+    /// <remarks>All later leaves of the tree must have been checked before, because they may be erasures.</remarks>
+    public async Task<long> CheckAsync(TileTree trusted, LeafRange range, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(trusted);
         var (tree, incomplete) = (trusted.With(FetchAsync), 0L);
+        var (first, last) = (range.First / Tile.FullWidth, Math.Min(tree.Bundles - 1, (range.End - 1) / Tile.FullWidth));
         // All leaves come first, because an erasure follows what it erases.
-        for (var bundle = first / Tile.FullWidth; bundle < tree.Bundles; bundle++)
+        for (var bundle = first; bundle <= last; bundle++)
             incomplete += await CountGapsAsync(CheckLeavesAsync(tree, bundle, cancel));
         // New bodies are needed sooner than old ones.
-        for (var bundle = tree.Bundles - 1; bundle >= first / Tile.FullWidth; bundle--)
+        for (var bundle = last; bundle >= first; bundle--)
             incomplete += await CountGapsAsync(CheckBodiesAsync(tree, bundle, cancel));
         return incomplete;
     }
@@ -103,6 +113,7 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
 
     private async Task<int> CheckLeavesAsync(TileTree tree, long bundle, CancellationToken cancel)
     {
+        _unread.Add(bundle);
         var leaves = await tree.ReadBundleAsync(bundle, cancel);
         if (leaves.Count == Tile.FullWidth)
         {
@@ -111,7 +122,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
             await CheckFileAsync(name, own => own.SequenceEqual(hashes), () => Task.FromResult<byte[]?>(hashes), cancel);
         }
 
-        await EraseAsync(tree, leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Erase)).SelectMany(leaf => Leaf.Parse(leaf).Erases), cancel);
+        var erases = leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Erase)).SelectMany(leaf => Leaf.Parse(leaf).Erases);
+        await EraseAsync(tree, erases, cancel);
+        _unread.Remove(bundle);
         return 0;
     }
 
@@ -129,7 +142,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     {
         var lacking = RemoveInvalid(bundle, ofSeals, leaves, size, cancel);
         if (lacking.Count == 0) return 0;
-        var fetched = await sources.FetchBodiesAsync(lacking, cancel);
+        // A source may still have a body whose erasure is in a bundle that this copy cannot read.
+        var wanted = bundle > LastUnread ? lacking : lacking.Where(one => !one.Value.IsErasable).ToDictionary();
+        var fetched = await sources.FetchBodiesAsync(wanted, cancel);
         if (fetched.Count == 0) return 1;
         lock (files.Gate)
         {
@@ -151,6 +166,8 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
             var lacking = leaves.Where(one => one.Value.Commitment is not null && one.Value.Kind == LeafKind.Seal == ofSeals
                 && !_erased.Contains(one.Key) && Keeps(one.Value)).ToDictionary();
             var (isCorrupt, hasSurplus) = (false, false);
+            if (ofSeals && leaves.Values.Any(leaf => leaf.Kind == LeafKind.Seal && !Keeps(leaf)))
+                files.DeleteDamaged(LedgerFiles.NameOf(bundle, ofSeals));
             foreach (var body in files.ReadBodies(bundle, ofSeals, () => isCorrupt = true).Where(body => !IsNewer(body)))
             {
                 if (!IsValid(body)) isCorrupt = true;

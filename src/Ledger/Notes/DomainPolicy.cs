@@ -6,19 +6,29 @@ namespace Massif.Ledger;
 
 /// <summary>Derives the keys and the policy of a domain's ledger from its description.</summary>
 /// <remarks>
-/// A policy accepts the signature of any one log key, so each core is also a witness, and f + 1 of them are required. Cores
-/// sign with the keys that the description pins. Their other signatures start with a zero byte within the first four, which a note cannot.
+/// A policy accepts the signature of any one log key, so each core is also a witness, and f + 1 of them are required. Cores and holders
+/// sign with the keys that the description pins. Their other signatures have a zero byte among the first four, which a note cannot.
 /// </remarks>
 public static class DomainPolicy
 {
-    /// <summary>Returns the key with which a core cosigns.</summary>
+    /// <summary>The start of the key names of all cores and holders.</summary>
+    public const string NamePrefix = "massif/";
+
+    /// <summary>Returns the holders of a domain.</summary>
+    public static IReadOnlyList<DomainOperator> HoldersOf(DomainDescription domain)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        return [.. domain.Operators.Where(one => one.Role == OperatorRole.Holder)];
+    }
+
+    /// <summary>Returns the key with which a core or a holder cosigns.</summary>
     public static NoteKey CosignerKey(DomainDescription domain, string id, PublicKey key)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        return new($"massif/{domain.Name}/{id}", NoteKeyType.Cosigner, key);
+        return new($"{NamePrefix}{domain.Name}/{id}", NoteKeyType.Cosigner, key);
     }
 
-    /// <summary>Returns a checkpoint with the log signature and the cosignature of a core.</summary>
+    /// <summary>Returns a checkpoint with the log signature and the cosignature of a core or a holder.</summary>
     public static Checkpoint Sign(DomainDescription domain, string id, Key secret, TreeHead head, DateTimeOffset time)
     {
         ArgumentNullException.ThrowIfNull(secret);
@@ -31,21 +41,36 @@ public static class DomainPolicy
     public static Policy OfCores(DomainDescription domain, string origin) => Policy.Parse(TextOf(domain, origin));
 
     /// <summary>Returns the text of that policy.</summary>
-    public static string TextOf(DomainDescription domain, string origin)
+    public static string TextOf(DomainDescription domain, string origin) => TextOf(domain, origin, [], []);
+
+    /// <summary>Returns the text of a policy that also requires a majority of some holders, and a majority of some witnesses.</summary>
+    public static string TextOf(
+        DomainDescription domain, string origin, IReadOnlyList<DomainOperator> holders, IReadOnlyList<NoteKey> witnesses)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        static string NameOf(DomainNode core) => core.Id == "none" ? "None" : core.Id; // The format reserves this name.
-        string[] lines =
-        [
-            Invariant($"# Ledger of the Massif domain {domain.Name}, with the cores of epoch {domain.Epoch}."),
-            .. domain.Replicas.Select(core => $"log {new NoteKey(origin, NoteKeyType.Log, core.EndToEndKeys.Signature)}"),
-            "",
-            .. domain.Replicas.Select(core => $"witness {NameOf(core)} {CosignerKey(domain, core.Id, core.EndToEndKeys.Signature)}"),
-            // The group's name is capitalized, so that it cannot collide with an ID.
-            Invariant($"group Cores {domain.Quorums.OneCorrect} {string.Join(' ', domain.Replicas.Select(NameOf))}"),
-            "",
-            "quorum Cores",
-        ];
+        ArgumentNullException.ThrowIfNull(holders);
+        ArgumentNullException.ThrowIfNull(witnesses);
+        List<string> lines = [Invariant($"# Ledger of the Massif domain {domain.Name}, with the cores of epoch {domain.Epoch}.")];
+        lines.AddRange(domain.Replicas.Select(core => $"log {new NoteKey(origin, NoteKeyType.Log, core.EndToEndKeys.Signature)}"));
+        var groups = new List<string>();
+        Add("Cores", domain.Quorums.OneCorrect, [.. domain.Replicas.Select(core => Member(core.Id, core.EndToEndKeys.Signature))]);
+        Add("Holders", (holders.Count / 2) + 1, [.. holders.Select(holder => Member(holder.Id, holder.Key))]);
+        Add("Witnesses", (witnesses.Count / 2) + 1, [.. witnesses.Select(key => (key.Name, key))]);
+        lines.Add("");
+        if (groups.Count > 1) lines.Add($"group All all {string.Join(' ', groups)}");
+        lines.Add($"quorum {(groups.Count > 1 ? "All" : groups[0])}");
         return string.Concat(lines.Select(line => line + "\n"));
+
+        // The format reserves the name "none".
+        (string, NoteKey) Member(string id, PublicKey key) => (id == "none" ? "None" : id, CosignerKey(domain, id, key));
+
+        // Group names are capitalized, so that they cannot collide with IDs.
+        void Add(string group, int threshold, List<(string Name, NoteKey Key)> members)
+        {
+            if (members.Count == 0) return;
+            lines.AddRange(["", .. members.Select(member => $"witness {member.Name} {member.Key}")]);
+            lines.Add(Invariant($"group {group} {threshold} {string.Join(' ', members.Select(member => member.Name))}"));
+            groups.Add(group);
+        }
     }
 }

@@ -87,7 +87,7 @@ public sealed class TileTree
         var above = await ReadAsync(Tile.In(Head.Size, Math.Max(0, tile.Level) + 1, index)!.Value, cancel);
         var root = Digest.Read(above.AsSpan((int)offset * Digest.Length));
         var bytes = await _fetch(tile, bytes => tile.HashesOf(bytes) is { } hashes && Merkle.Root(hashes) == root, cancel)
-            ?? throw new LedgerGapException($"no valid copy of {tile.Path} is available");
+            ?? throw new LedgerGapException($"no valid copy of {tile.Path} is available") { IsDamage = true };
         if (tile.Level <= 0) return bytes;
         if (_upper.Count >= CachedMax) _upper.Clear();
         return _upper[tile] = bytes;
@@ -95,4 +95,8 @@ public sealed class TileTree
 }
 
 /// <summary>A part of the ledger is missing or corrupt everywhere that it was looked for.</summary>
-public sealed class LedgerGapException(string message) : IOException(message);
+public sealed class LedgerGapException(string message) : IOException(message)
+{
+    /// <summary>Gets whether the data exists, and only this copy cannot provide it until it is checked or repaired.</summary>
+    public bool IsDamage { get; init; }
+}

@@ -92,6 +92,8 @@ internal sealed class ApiRouter(
     /// <summary>Returns what the client may read; null after sending status 403.</summary>
     private async Task<ReadScope?> AuthorizeAsync(HttpContext context, ApiEndpoint endpoint, CancellationToken cancel)
     {
+        if (!endpoint.AllowsHolders && trust.IsHolder(ApiClients.Of(context).Operator))
+            return await ForbidAsync(context, "a holder may read only the ledger");
         var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(trust.ChannelsOf(id)) : ReadScope.All;
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
         {

@@ -5,6 +5,7 @@ using Massif.Contracts;
 using Massif.Ledger;
 using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Massif.Mis.Core.Api;
 
@@ -26,8 +27,9 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
                 ? bytes
                 : throw new LedgerGapException("no such tile"));
         Map(LedgerApi.Bodies, ReadBodiesAsync);
-        Map(LedgerApi.Proof, async call => Encoding.UTF8.GetBytes(
-            $"{await new LedgerLookup(Ledger, api.Model, call.Scope).ProveAsync(call.Request.Id, call.Request.Size, call.Cancel)}"));
+        Map(LedgerApi.Proof, ProveAsync);
+        api.MapJson(LedgerApi.Holders, _ => Task.FromResult(ledger is null ? null : new HolderReports(ledger.Holders.ReadAll())));
+        api.Map(LedgerApi.Endorse, call => EndorseAsync(call.Context, call.Cancel));
         Map(LedgerApi.Entries, async call => JsonSerializer.SerializeToUtf8Bytes(
             new LedgerEntries(await new LedgerLookup(Ledger, api.Model, call.Scope).FindEntriesAsync(call.Request.Id, call.Cancel)),
             ApiJson.Options));
@@ -45,13 +47,56 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
             }
             catch (LedgerGapException missing)
             {
-                await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status404NotFound, missing.Message);
+                var status = missing.IsDamage ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status404NotFound;
+                await ApiAnswers.ErrorAsync(call.Context, status, missing.Message);
             }
         });
 
+    private async Task<byte[]> ProveAsync(ApiCall<ProofRequest> call)
+    {
+        var proof = await new LedgerLookup(Ledger, api.Model, call.Scope).ProveAsync(call.Request.Id, call.Request.Size, call.Cancel);
+        // The seals name every batch, so these proofs would let a holder read the whole journal.
+        return proof.Data.Sealed is not null && Ledger.Holders.Find(ApiClients.Of(call.Context).Operator) is not null
+            ? throw new LedgerGapException("a holder can prove only events that have their own entries")
+            : Encoding.UTF8.GetBytes($"{proof}");
+    }
+
+    private async Task EndorseAsync(HttpContext context, CancellationToken cancel)
+    {
+        if (await TryEndorseAsync(context, cancel) is not var (status, error))
+        {
+            context.Response.StatusCode = StatusCodes.Status202Accepted;
+            return;
+        }
+
+        api.CountRejection("endorsement");
+        await ApiAnswers.ErrorAsync(context, status, error);
+    }
+
+    private async Task<(int Status, string Error)?> TryEndorseAsync(HttpContext context, CancellationToken cancel)
+    {
+        if (ledger is null) return (StatusCodes.Status404NotFound, LedgerApi.NeedsUpgrade);
+        if (ledger.Holders.Find(ApiClients.Of(context).Operator) is not { } holder)
+            return (StatusCodes.Status403Forbidden, "only a holder may endorse the ledger");
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = HolderReport.BytesMax;
+        using var body = new MemoryStream();
+        try
+        {
+            await context.Request.Body.CopyToAsync(body, cancel);
+        }
+        catch (BadHttpRequestException)
+        {
+            return (StatusCodes.Status413PayloadTooLarge, "a report must not exceed 128 KiB");
+        }
+
+        return ledger.Holders.TryStore(holder, body.ToArray())
+            ? null
+            : (StatusCodes.Status400BadRequest, "this is not a report with the signature of this holder");
+    }
+
     private async Task<byte[]> ReadBodiesAsync(ApiCall<LedgerBodiesRequest> call)
     {
-        if (Ledger.Scrubber.MayKeepErased) throw new LedgerGapException("this core is checking its copy");
+        if (Ledger.Scrubber.MayKeepErased) throw new LedgerGapException("this core is checking its copy") { IsDamage = true };
         var (bundle, ofSeals) = (call.Request.First / Tile.FullWidth, call.Request.What == "seals");
         var leaves = await Ledger.Current.Reader.Tree.ReadBundleAsync(bundle, call.Cancel);
         var bytes = new ArrayBufferWriter<byte>();

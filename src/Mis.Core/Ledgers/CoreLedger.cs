@@ -12,8 +12,6 @@ namespace Massif.Mis.Core.Ledgers;
 /// <summary>The copy of the ledger on a core, with the services that maintain it and the key that signs it.</summary>
 public sealed class CoreLedger : IDisposable
 {
-    private const int SealDaysDefault = 30;
-
     private readonly NodeConfig _config;
     private readonly LedgerStaging _staging;
     private readonly VotingClient _client;
@@ -24,10 +22,11 @@ public sealed class CoreLedger : IDisposable
         (_config, _staging) = (config, staging);
         _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate));
         var archive = config.Options.Core!.Archive;
-        var days = archive?.Channels.Select(channel => channel.Days).Append(archive.Days).Max() ?? SealDaysDefault;
+        var days = archive?.Channels.Select(channel => channel.Days).Append(archive.Days).Max() ?? LedgerFiles.SealDaysDefault;
         var peers = new LedgerClient(_client, config.Domain).Cores.Where(core => core.Name != config.Self.Id);
         Scrubber = new(new(Path.Combine(config.Options.DataDirectory, "ledger")), [.. peers], TimeSpan.FromDays(days), logger);
         _keeper = new(staging, Scrubber);
+        Holders = new(config.Domain, Scrubber.Files);
     }
 
     /// <summary>Gets the services to run. While the keeper fails, the staging log grows, so it counts for the node's health.</summary>
@@ -36,6 +35,9 @@ public sealed class CoreLedger : IDisposable
 
     /// <summary>Gets what verifies and repairs the copy.</summary>
     internal LedgerScrubber Scrubber { get; }
+
+    /// <summary>Gets the reports of the holders.</summary>
+    internal HolderBoard Holders { get; }
 
     /// <summary>Gets the ledger as this core can serve it.</summary>
     /// <exception cref="LedgerGapException">It has none yet.</exception>

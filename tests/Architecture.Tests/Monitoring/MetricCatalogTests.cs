@@ -10,7 +10,8 @@ public sealed partial class MetricCatalogTests
         MetricHelp.Groups.SelectMany(group => group.Metrics).ToDictionary(metric => metric.Name);
 
     // Only projects that run in a node export metrics. The others read them.
-    private static readonly string[] Exporters = ["Telemetry", "Reb", "Hosting", "Mis.Edge", "Mis.Core", "Replicated", "Outputs"];
+    private static readonly string[] Exporters =
+        ["Telemetry", "Reb", "Hosting", "Ledger", "Mis.Edge", "Mis.Core", "Replicated", "Outputs"];
 
     private static readonly string Code = string.Concat(Repository.Sources()
         .Where(source => Exporters.Contains(source.Project.Name) && Path.GetFileName(source.Path) != "MetricHelp.cs")

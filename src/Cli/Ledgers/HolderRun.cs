@@ -1,0 +1,173 @@
+using Massif.Admin;
+using Massif.Client;
+using Massif.Domain;
+using Massif.Hosting;
+using Massif.Ledger;
+using Massif.Telemetry;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary>Schedules the work of a holder: it follows the domain, polls the cores, scrubs, asks witnesses and reports.</summary>
+internal sealed class HolderRun : ITelemetrySource, IDisposable
+{
+    private const string Epochs = "epochs", Copy = "copy", Cores = "cores", Witnesses = "witnesses", Reports = "reports";
+
+    private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1), Heartbeat = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PassPause = TimeSpan.FromMinutes(1), RetryPause = TimeSpan.FromSeconds(15);
+
+    private readonly DomainSession _session;
+    private readonly Holder _holder;
+    private readonly IReadOnlyList<Witness> _witnesses;
+    private readonly HttpClient _http = HttpClients.Create(TimeSpan.FromSeconds(10), new SocketsHttpHandler { AllowAutoRedirect = false });
+    private readonly Dictionary<string, string> _errors = []; // By activity; each is printed when it changes.
+    private readonly Dictionary<string, long> _due = [];
+    private VotingClient _client;
+    private LedgerClient _ledger;
+    private volatile string? _trouble = "the copy is being checked";
+
+    /// <summary>Connects a holder to the cores of its domain.</summary>
+    public HolderRun(DomainSession session, Holder holder, IReadOnlyList<Witness> witnesses)
+    {
+        (_session, _holder, _witnesses) = (session, holder, witnesses);
+        _http.MaxResponseContentBufferSize = Witness.ResponseBytesMax;
+        (_client, _ledger) = Connect();
+    }
+
+    /// <summary>Checks and updates the copy, and returns the exit code.</summary>
+    public async Task<int> OnceAsync(CancellationToken cancel)
+    {
+        await RoundAsync(waits: true, cancel);
+        if (_holder.Checkpoint?.Head is { } head)
+            await _session.Output.WriteLineAsync(Invariant($"Endorsed {head.Size} entries of {head.Origin}."));
+        if (_errors.Count == 0 && _trouble is { } trouble) _session.Say($"WARNING: {trouble}.");
+        return _trouble is null ? ExitCodes.Ok : ExitCodes.Failed;
+    }
+
+    /// <summary>Runs until it is cancelled.</summary>
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        for (NoteKey? announced = null; ; await Task.Delay(Poll, cancel))
+        {
+            await RoundAsync(waits: false, cancel);
+            if (_holder.LogKey is not { } key || key == announced) continue;
+            announced = key;
+            await _session.Output.WriteLineAsync(Invariant($"Following {key.Name} from {_holder.Checkpoint!.Head.Size} entries on."));
+            await _session.Output.WriteLineAsync($"Log key for witnesses: {key}");
+        }
+    }
+
+    /// <inheritdoc />
+    public ValueTask<IReadOnlyList<Metric>> CollectAsync(CancellationToken cancel) => new(_holder.Metrics());
+
+    /// <inheritdoc />
+    public ValueTask<NodeHealth> CheckAsync(CancellationToken cancel) =>
+        new(_trouble is { } trouble ? new NodeHealth(false, Output.Printable(trouble)) : new(true, "ok"));
+
+    /// <inheritdoc />
+    public async ValueTask<byte[]?> ReadPageAsync(string path, CancellationToken cancel) =>
+        await _holder.ReadAsync(path.TrimStart('/'), cancel);
+
+    /// <inheritdoc />
+    public string MediaTypeOf(string path) =>
+        path.EndsWith("/checkpoint", StringComparison.Ordinal) ? "text/plain; charset=utf-8" : "application/octet-stream";
+
+    /// <inheritdoc />
+    public void Dispose()
+    {
+        _client.Dispose();
+        _http.Dispose();
+    }
+
+    private async Task RoundAsync(bool waits, CancellationToken cancel)
+    {
+        var before = _holder.Checkpoint;
+        await TryAsync(Epochs, () => FollowDomainAsync(cancel));
+        await TryAsync(Copy, async () =>
+        {
+            var isDue = _holder.IsInPass || IsDue(Copy);
+            if (isDue) Postpone(Copy, _holder.Incomplete > 0 ? RetryPause : PassPause);
+            await _holder.ScrubAsync(isDue, cancel);
+        });
+        Func<CancellationToken, Task<Checkpoint>> fetch = waits ? _ledger.GetCheckpointAsync : _ledger.PollCheckpointAsync;
+        if (IsDue(Cores)) await TryAsync(Cores, async () => await _holder.FollowAsync(await fetch(cancel), cancel));
+        await TryAsync(Witnesses, () => AskWitnessesAsync(cancel));
+        if (!ReferenceEquals(before, _holder.Checkpoint) || IsDue(Reports)) await TryAsync(Reports, () => ReportAsync(cancel));
+        _trouble = _holder.Fork is { } fork ? $"there is evidence of a fork: {fork}"
+            : _errors.Values.FirstOrDefault()
+            ?? (_holder.Incomplete > 0 ? Invariant($"files that no reachable core can complete: {_holder.Incomplete}") : null);
+    }
+
+    /// <summary>Installs newer descriptions before each poll, so that the keys of retired cores stop counting.</summary>
+    private async Task FollowDomainAsync(CancellationToken cancel)
+    {
+        while (await NextDescriptionAsync(cancel) is { } next)
+        {
+            if (NextDomain.Read(_session.Domain, next) is (null, var errors))
+                throw new LedgerGapException($"the description of the next epoch is not valid for this program: {errors[0]}");
+            _session.Take(next);
+            _client.Dispose();
+            (_client, _ledger) = Connect();
+            _due[Copy] = 0; // The channels of this holder may have changed.
+            _session.Say(Invariant($"The domain is in epoch {_session.Domain.Epoch}."));
+        }
+    }
+
+    private async Task<SignedText?> NextDescriptionAsync(CancellationToken cancel) =>
+        await _client.GetDescriptionAfterAsync(_session.Domain.Epoch, cancel) is { } text && SignedText.TryParse(text, out var next) ? next
+        : _errors.ContainsKey(Cores) || !_due.ContainsKey(Reports) ? await _ledger.FindRecoveryAsync(cancel)
+        : null;
+
+    private async Task AskWitnessesAsync(CancellationToken cancel)
+    {
+        var asked = _witnesses.Where(witness => IsDue($"{witness.Key}")).ToList();
+        var errors = await _holder.AskAsync(_http, asked, cancel);
+        foreach (var witness in asked)
+        {
+            var error = errors.GetValueOrDefault(witness);
+            if (error is not null) Postpone($"{witness.Key}", RetryPause);
+            Note($"{witness.Key}", error is null ? null : $"the witness {witness.Key.Name} has not cosigned: {error}");
+        }
+    }
+
+    private async Task ReportAsync(CancellationToken cancel)
+    {
+        Postpone(Reports, Heartbeat);
+        var rejections = (await _ledger.SubmitAsync(_holder.SignReport(_witnesses), cancel)).Where(one => one.Trouble is not null).ToList();
+        if (_client.Options.Replicas.Count - rejections.Count < _client.Options.OneCorrect)
+            throw new LedgerGapException($"fewer than f + 1 cores accepted the report ({rejections[0].Replica}: {rejections[0].Trouble})");
+    }
+
+    private (VotingClient, LedgerClient) Connect()
+    {
+        var client = new VotingClient(_session.Client with { OnSlow = null });
+        var ledger = new LedgerClient(client, _session.Domain);
+        _holder.Connect(_session.Domain, ledger.Cores);
+        return (client, ledger);
+    }
+
+    private async Task TryAsync(string activity, Func<Task> work)
+    {
+        try
+        {
+            await work();
+            Note(activity, null);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            if (error is LedgerForkException) Postpone(activity, RetryPause);
+            Note(activity, error.Message);
+        }
+    }
+
+    private void Note(string activity, string? error)
+    {
+        if (error == _errors.GetValueOrDefault(activity)) return;
+        if (error is null && _errors.Remove(activity, out var resolved)) _session.Say($"Resolved: {resolved.TrimEnd('.')}.");
+        else _session.Say($"ERROR: {(_errors[activity] = error!).TrimEnd('.')}.");
+    }
+
+    private bool IsDue(string activity) => Environment.TickCount64 >= _due.GetValueOrDefault(activity);
+
+    private void Postpone(string activity, TimeSpan pause) => _due[activity] = Environment.TickCount64 + (long)pause.TotalMilliseconds;
+}

@@ -1,0 +1,111 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Ledger;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif ledger prove</c>: writes the proof of an alarm or an event.</summary>
+internal sealed class LedgerProveCommand
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500), WaitDefault = TimeSpan.FromSeconds(30);
+
+    private readonly Argument<string> _id =
+        new("id") { Description = "The ID of an alarm, or a unique prefix of it, or the ID of an event." };
+
+    private readonly Option<string?> _file = LedgerOutput.CreateOption("proof");
+    private readonly Option<string?> _wait = new("--wait")
+    {
+        Description = "Wait at most this long, such as 2m, until the proof satisfies --policy, or else until a majority of the holders " +
+            "have endorsed it. Default: 30s with --policy, and otherwise no waiting.",
+        HelpName = "DURATION",
+    };
+
+    /// <summary>Creates the command.</summary>
+    public static Command Create()
+    {
+        var prove = new LedgerProveCommand();
+        var command = new Command(
+            "prove",
+            "Write a proof that the cores ordered an event, or raised an alarm. Anyone with the policy can check it offline. The proof " +
+            "of an event contains all events of its channel in the same batch, unless the channel was added with --ledger. It " +
+            "includes the endorsements of holders and witnesses that the cores have.")
+        {
+            prove._id, prove._file, prove._wait,
+        };
+        var options = new LedgerOptions(command, "Write the proof only if it satisfies this policy.");
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(prove._wait)?.Tokens is not [{ Value: var text }]) return;
+            if (TypedTime.ParseDuration(text) is null) result.AddError($"--wait is {text}; expected a duration such as 30s or 2m.");
+            else if (result.GetResult(options.Copy) is not null) result.AddError("--wait does not apply with --copy.");
+        });
+        command.SetAction(async (parse, cancel) => options.TryReadPolicy(parse, out var policy)
+            ? await options.RunAsync(
+                parse, cores => prove.FromCoresAsync(parse, cores, policy, cancel), (copy, _) => prove.FromCopyAsync(parse, copy, cancel),
+                cancel)
+            : ExitCodes.Usage);
+        return command.WithExamples(
+            "massif ledger prove 3fa85f64 --out alarm.tlog-proof",
+            "massif ledger prove edge1/1/42/0 --out event.tlog-proof",
+            "massif ledger prove 3fa85f64 --policy strict.policy --out alarm.tlog-proof");
+    }
+
+    private static List<string> EndorsersOf(Proof proof, DomainDescription domain) =>
+    [
+        .. DomainPolicy.HoldersOf(domain)
+            .Where(one => proof.Checkpoint.Signatures.Any(DomainPolicy.CosignerKey(domain, one.Id, one.Key).IsNamedBy))
+            .Select(one => one.Id),
+    ];
+
+    private async Task<int> FromCoresAsync(ParseResult parse, LedgerSession ledger, Policy? policy, CancellationToken cancel)
+    {
+        var (domain, limit) = (ledger.Session.Domain, parse.GetValue(_wait) is { } text ? TypedTime.ParseDuration(text) : null);
+        var holders = DomainPolicy.HoldersOf(domain).Select(holder => holder.Id).ToList();
+        if (limit is not null && policy is null && holders.Count == 0) return LedgerOutput.Reject(parse, LedgerOutput.NoHolders);
+        if (await ledger.ResolveAsync(parse.GetValue(_id)!, cancel) is not { } full) return ExitCodes.Failed;
+        var (proof, entry) = await ledger.Ledger.ProveAsync(full, cancel);
+        var (began, canImprove) = (TimeProvider.System.GetTimestamp(), holders.Count > 0);
+        canImprove &= policy?.Keys.Any(key => key.Name == proof.Checkpoint.Head.Origin) != false;
+        while (canImprove && Lack() is not null && TimeProvider.System.GetElapsedTime(began) < (limit ?? WaitDefault))
+        {
+            await Task.Delay(Pause, cancel);
+            proof = await ledger.Ledger.EndorseAsync(proof, policy, cancel);
+        }
+
+        var endorsers = EndorsersOf(proof, domain);
+        var witnesses = proof.Checkpoint.Signatures.Select(line => line.Name)
+            .Where(name => !name.StartsWith(DomainPolicy.NamePrefix, StringComparison.Ordinal));
+        SayNames("Endorsed by", endorsers);
+        SayNames("Not endorsed by", [.. holders.Except(endorsers)]);
+        SayNames("Witnessed by", [.. witnesses]);
+        if (Lack() is { } lack) throw new LedgerGapException($"no proof was written, because {lack}; see: massif ledger status");
+        if (entry.OtherEvents > 0)
+            ledger.Session.Say(Invariant($"WARNING: the proof also discloses other events of the same batch: {entry.OtherEvents}."));
+        return await LedgerOutput.WriteAsync(parse, parse.GetValue(_file), proof.ToString(), cancel);
+
+        string? Lack() => policy is not null ? policy.Check(proof.Checkpoint)
+            : limit is not null && EndorsersOf(proof, domain).Count <= holders.Count / 2 ? "no majority of the holders has endorsed it"
+            : null;
+
+        void SayNames(string title, List<string> names)
+        {
+            if (names.Count > 0) ledger.Session.Say($"{title}: {string.Join(", ", names)}.");
+        }
+    }
+
+    private async Task<int> FromCopyAsync(ParseResult parse, LedgerView copy, CancellationToken cancel)
+    {
+        var id = parse.GetValue(_id)!.Trim();
+        var isEvent = EventId.TryParse(id, out var one);
+        if (!isEvent && (id.Length == 0 || !id.All(char.IsAsciiHexDigit))) throw new LedgerGapException(LedgerSession.NotAnId(id));
+        var (proof, unread) = await CopyReader.ProveAsync(
+            copy.Checkpoint, copy.Reader, isEvent ? LeafKind.Event : LeafKind.Alarm, isEvent ? one.ToString() : id, cancel);
+        if (!isEvent && unread > 0)
+            copy.Say(Invariant($"WARNING: this may not be the newest revision. Later alarm entries that the copy cannot read: {unread}."));
+        return await LedgerOutput.WriteAsync(parse, parse.GetValue(_file), proof.ToString(), cancel);
+    }
+}
