@@ -38,6 +38,10 @@ tests:
       - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
       - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_journal_damage_total{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_ledger_incomplete_files{domain="d", instance="core1"}', values: 0x10 3x10 0x38}
+      - {series: 'massif_restarts_total{domain="d", instance="core1", service="ledger"}', values: 0x10 1x49}
+      - {series: 'massif_ledger_forked{domain="d", instance="bank"}', values: 0x60}
+      - {series: 'massif_ledger_sync_age_seconds{domain="d", instance="bank"}', values: 1x60}
       - {series: 'massif_output_stuck{domain="d", instance="gateway1", output="siem"}', values: 0x60}
       - {series: 'massif_output_refused_records{domain="d", instance="gateway1", output="siem"}', values: 0x60}
       - {series: 'massif_enforcer_stuck{domain="d", instance="edge1", enforcer="nft"}', values: 0x60}
@@ -414,6 +418,31 @@ tests:
       - expr: *firing
         eval_time: 65m
         exp_samples: []
+
+  - name: ledger incomplete and not written
+    interval: 1m
+    input_series:
+      - {series: 'massif_ledger_incomplete_files{domain="d", instance="core1"}', values: 2x30}
+      - {series: 'massif_restarts_total{domain="d", instance="core2", service="ledger"}', values: 0+2x30}
+      - {series: 'massif_restarts_total{domain="d", instance="core2", service="link-core1"}', values: 0+2x30}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="MassifLedgerIncomplete", domain="d", instance="core1"}', value: 1}
+          - {labels: '{alertname="MassifLedgerNotWritten", domain="d", instance="core2", service="ledger"}', value: 1}
+
+  - name: a holder rejects a fork and falls behind
+    interval: 1m
+    input_series:
+      - {series: 'massif_ledger_forked{domain="d", instance="bank"}', values: 1x20}
+      - {series: 'massif_ledger_sync_age_seconds{domain="d", instance="bank"}', values: 0+60x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="MassifLedgerForked", domain="d", instance="bank"}', value: 1}
+          - {labels: '{alertname="MassifHolderBehind", domain="d", instance="bank"}', value: 1}
 
   - name: output stalled
     interval: 1m

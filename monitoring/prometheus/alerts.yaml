@@ -277,6 +277,43 @@ groups:
           description: "The core found damaged records when it started during the last hour."
           runbook: docs/operate/runbook.md#massifjournaldamaged
 
+      - alert: MassifLedgerIncomplete
+        expr: massif_ledger_incomplete_files > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The ledger of {{ $labels.instance }} is incomplete"
+          description: "{{ $value }} files are missing or corrupt, and no reachable core has them."
+          runbook: docs/operate/runbook.md#massifledgerincomplete
+
+      - alert: MassifLedgerNotWritten
+        expr: increase(massif_restarts_total{service="ledger"}[10m]) > 2
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot write its ledger"
+          description: "The core signs no new checkpoints, and its staging log grows."
+          runbook: docs/operate/runbook.md#massifledgernotwritten
+
+      - alert: MassifLedgerForked
+        expr: massif_ledger_forked == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "Holder {{ $labels.instance }} has evidence of a fork"
+          description: "The cores signed a checkpoint that contradicts one that the holder has endorsed."
+          runbook: docs/operate/runbook.md#massifledgerforked
+
+      - alert: MassifHolderBehind
+        expr: massif_ledger_sync_age_seconds > 900
+        labels:
+          severity: warning
+        annotations:
+          summary: "Holder {{ $labels.instance }} is not following the ledger"
+          description: "It has accepted no checkpoint for {{ $value | humanizeDuration }}."
+          runbook: docs/operate/runbook.md#massifholderbehind
+
   - name: massif-outputs
     rules:
       - alert: MassifOutputStalled

@@ -38,6 +38,18 @@ public sealed class ErasureTests : IDisposable
     }
 
     [Fact]
+    public async Task A_body_is_not_fetched_while_the_bundle_with_its_erasure_is_unreadable()
+    {
+        using var lagging = new TestCopy();
+        await lagging.FillAsync(_ledger);
+        _ledger.AddErasure(Erased);
+        _ledger.Grow(300);
+        Assert.NotEqual(0, await _copy.RepairFrom(lagging.Files).CheckAsync(_ledger.Tree, 0, default));
+        Assert.Contains("log/tile/entries/000", _copy.Names);
+        Assert.Empty(Traces());
+    }
+
+    [Fact]
     public async Task The_other_entries_can_still_be_proved_from_the_copy()
     {
         await _copy.FillAsync(_ledger);

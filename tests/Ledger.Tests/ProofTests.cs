@@ -39,7 +39,7 @@ public sealed class ProofTests
     {
         var record = EpochRecord.Read(Verify((await _ledger.ProveAsync(0, _checkpoint)).ToString()).Content.Span);
         Assert.Equal(("test", 1u, 1), (record.Domain, record.Epoch, record.F));
-        Assert.Equal("core core core core admin", string.Join(' ', record.Members.Select(one => one.Role)));
+        Assert.Equal("core core core core admin holder holder holder", string.Join(' ', record.Members.Select(one => one.Role)));
     }
 
     [Theory]

@@ -45,7 +45,7 @@ public sealed class RepairTests : IDisposable
         var good = _copy.Names.ToDictionary(name => name, name => _copy.Files.Read(name)!);
         for (var seed = 0; seed < 300; seed++)
         {
-            var changed = Change(new(seed), seed % 5, [.. good.Keys]);
+            var changed = _copy.Change(new(seed), seed % 5, [.. good.Keys]);
             var error = await Record.ExceptionAsync(async () => await CountTrueBodiesAsync(await _copy.OpenAsync(_ledger.Tree.Head)));
             Assert.True(error is null or LedgerGapException, $"seed {seed}: {error}");
             _copy.Steps.Clear();
@@ -111,12 +111,42 @@ public sealed class RepairTests : IDisposable
     public async Task A_source_that_serves_false_data_is_named_and_skipped(string what)
     {
         var named = new List<(string, string)>();
-        var sources = new LedgerSources([new FalseSource(_ledger, what), _ledger]) { OnFalseData = (who, data) => named.Add((who, data)) };
+        var sources = new LedgerSources([new FalseSource(_ledger, what), _ledger])
+        {
+            OnFalseData = (who, data) => named.Add((who, data)),
+            Clock = new TestClock(),
+        };
         var tree = await sources.OpenAsync(_ledger.Tree.Head, default);
         Assert.Equal(0, await new LedgerRepair(_copy.Files, sources, (_, _) => { }).CheckAsync(tree, 0, default));
         Assert.Equal([("false", what)], named);
         var own = new LedgerSources([_copy.Files]) { OnFalseData = (_, data) => Assert.Fail(data) };
         Assert.Equal(530, await CountTrueBodiesAsync(new(tree.With(own.FetchAsync), own)));
+    }
+
+    [Theory]
+    [InlineData(9_000, 9_000)]
+    [InlineData(0, 100)]
+    public async Task A_source_that_trickles_valid_data_delays_a_pass_only_briefly(int tileMs, int bodyMs)
+    {
+        var clock = new TestClock();
+        var slow = new SlowSource(_ledger, isTile => clock.Advance(TimeSpan.FromMilliseconds(isTile ? tileMs : bodyMs)));
+        var repair = new LedgerRepair(_copy.Files, new([slow, _ledger]) { Clock = clock }, (_, _) => { });
+        Assert.Equal(0, await repair.CheckAsync(_ledger.Tree, 0, default));
+        Assert.InRange(clock.GetElapsedTime(0).TotalSeconds, 0.1, 9);
+        var alone = new LedgerSources([slow]) { Clock = clock };
+        Assert.Equal(530, await CountTrueBodiesAsync(new(_ledger.Tree, alone)));
+    }
+
+    [Fact]
+    public async Task The_damaged_version_of_a_file_with_seals_expires_with_them()
+    {
+        await _copy.FillAsync(_ledger);
+        _copy.Flip("seals/000", ^1);
+        await _copy.FillAsync(_ledger);
+        Assert.Contains("damaged/seals/000", _copy.Names);
+        var repair = new LedgerRepair(_copy.Files, new([_ledger]), (_, _) => { }) { Keeps = leaf => leaf.Kind != "seal" };
+        await repair.CheckAsync(_ledger.Tree, 0, default);
+        Assert.DoesNotContain(_copy.Names, name => name.Contains("seals", StringComparison.Ordinal));
     }
 
     /// <summary>Reads everything, and fails if anything differs from the ledger.</summary>
@@ -137,33 +167,22 @@ public sealed class RepairTests : IDisposable
         return bodies;
     }
 
-    private HashSet<string> Change(Random random, int kind, string[] names)
+    /// <summary>Serves a ledger with a delay, and one body per response.</summary>
+    private sealed class SlowSource(TestLedger ledger, Action<bool> delay) : ILedgerSource
     {
-        random.Shuffle(names);
-        var (path, bytes) = (_copy.Files.PathOf(names[0]), _copy.Files.Read(names[0])!);
-        switch (kind)
+        public string Name => "slow";
+
+        public Task<byte[]?> GetTileAsync(Tile tile, CancellationToken cancel)
         {
-            case 0:
-                bytes[random.Next(random.Next(2) == 0 ? 16 : bytes.Length)] ^= (byte)(1 << random.Next(8)); // Often in a header.
-                File.WriteAllBytes(path, bytes);
-                break;
-            case 1:
-                File.WriteAllBytes(path, bytes[..random.Next(bytes.Length)]);
-                break;
-            case 2:
-                File.Delete(path);
-                break;
-            case 3:
-                var more = new byte[random.Next(1, 65)];
-                random.NextBytes(more);
-                File.AppendAllBytes(path, more);
-                break;
-            default:
-                _copy.Swap(names[0], names[1]);
-                return [names[0], names[1]];
+            delay(true);
+            return ledger.GetTileAsync(tile, cancel);
         }
 
-        return [names[0]];
+        public async Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel)
+        {
+            delay(false);
+            return [.. (await ledger.GetBodiesAsync(first, ofSeals, cancel)).Take(1)];
+        }
     }
 
     /// <summary>Serves a ledger with one well-formed but false part.</summary>

@@ -50,5 +50,35 @@ internal sealed class TestCopy : IDisposable
         File.WriteAllBytes(Files.PathOf(other), first);
     }
 
+    /// <summary>Changes one or two of some files in one of five ways, and returns their names.</summary>
+    public HashSet<string> Change(Random random, int kind, string[] names)
+    {
+        random.Shuffle(names);
+        var (path, bytes) = (Files.PathOf(names[0]), Files.Read(names[0])!);
+        switch (kind)
+        {
+            case 0:
+                bytes[random.Next(random.Next(2) == 0 ? 16 : bytes.Length)] ^= (byte)(1 << random.Next(8)); // Often in a header.
+                File.WriteAllBytes(path, bytes);
+                break;
+            case 1:
+                File.WriteAllBytes(path, bytes[..random.Next(bytes.Length)]);
+                break;
+            case 2:
+                File.Delete(path);
+                break;
+            case 3:
+                var more = new byte[random.Next(1, 65)];
+                random.NextBytes(more);
+                File.AppendAllBytes(path, more);
+                break;
+            default:
+                Swap(names[0], names[1]);
+                return [names[0], names[1]];
+        }
+
+        return [names[0]];
+    }
+
     public void Dispose() => System.IO.Directory.Delete(Directory, recursive: true);
 }

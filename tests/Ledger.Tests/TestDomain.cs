@@ -25,6 +25,9 @@ internal sealed class TestDomain
             Operators =
             [
                 new("admin", OperatorRole.Admin, PublicKeyOf("admin")),
+                new("holder1", OperatorRole.Holder, PublicKeyOf("holder1")),
+                new("holder2", OperatorRole.Holder, PublicKeyOf("holder2")),
+                new("customer", OperatorRole.Holder, PublicKeyOf("customer")) { Channels = ["events"] },
             ],
         };
         Policy = DomainPolicy.OfCores(Description, Origin);
@@ -49,7 +52,7 @@ internal sealed class TestDomain
         return new(head, [all[0][0], .. all.Select(own => own[1])]);
     }
 
-    private Key KeyOf(string id) =>
+    public Key KeyOf(string id) =>
         Key.Import(SignatureAlgorithm.Ed25519, SHA256.HashData(Encoding.UTF8.GetBytes($"{_seed} {id}")), KeyBlobFormat.RawPrivateKey);
 
     private PublicKey PublicKeyOf(string id)

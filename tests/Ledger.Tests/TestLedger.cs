@@ -12,6 +12,7 @@ internal sealed class TestLedger : ILedgerSource
     private readonly TreeEdge _edge = new();
     private readonly Dictionary<Tile, byte[]> _full = [];
     private readonly SaltSource _salts = new(default);
+    private string _origin = TestDomain.Origin;
     private TileTree? _tree;
     private ulong _position;
     private ulong _sealed;
@@ -22,7 +23,7 @@ internal sealed class TestLedger : ILedgerSource
 
     public SortedDictionary<long, Body> Bodies { get; } = [];
 
-    public TileTree Tree => _tree ??= new(TestDomain.Origin, _edge, (tile, _, _) => Task.FromResult(_full.GetValueOrDefault(tile)));
+    public TileTree Tree => _tree ??= new(_origin, _edge, (tile, _, _) => Task.FromResult(_full.GetValueOrDefault(tile)));
 
     /// <summary>Returns a ledger whose every tenth leaf seals one batch with that index as its seq. The others are alarms.</summary>
     public static TestLedger Of(int size)
@@ -53,6 +54,27 @@ internal sealed class TestLedger : ILedgerSource
     }
 
     public long AddAlarm(string id) => Add(LeafKind.Alarm, Encoding.UTF8.GetBytes($$"""{"id":"{{id}}","user":"mallory"}"""));
+
+    /// <summary>Starts a new origin, as a disaster recovery does.</summary>
+    public TestLedger Recover(string origin)
+    {
+        var ended = Tree.Head;
+        _origin = origin;
+        Add(LeafKind.Restart, null, ended.Origin, $"{ended.Size}", Base64Text.Of(ended.Root));
+        return this;
+    }
+
+    /// <summary>Adds alarms, and a seal after each nine.</summary>
+    public TestLedger Grow(int leaves, string name = "later")
+    {
+        for (var i = 1; i <= leaves; i++)
+        {
+            if (i % 10 == 0) AddSeal((ulong)Leaves.Count, Batch(("events", name)));
+            else AddAlarm($"{name}-{Leaves.Count}");
+        }
+
+        return this;
+    }
 
     public long AddErasure(params long[] indexes) => Add(LeafKind.Erase, null, [.. indexes.Select(index => $"{index}")]);
 

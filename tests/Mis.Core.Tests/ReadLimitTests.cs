@@ -77,6 +77,22 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     }
 
     [Fact]
+    public async Task A_holder_may_call_only_the_ledger_and_follow_the_domain()
+    {
+        string[] allowed = ["getLedger", "getCheckpoint", "getTile", "getLedgerBodies", "getProof", "getLedgerHolders", "getDescription"];
+        foreach (var endpoint in core.Endpoints.Where(endpoint => endpoint.Method == "GET"))
+        {
+            var (status, _) = await GetAsync(core.Holder, string.Join('/', endpoint.Path.Split('/').Select(Fill)));
+            Assert.True(allowed.Contains(endpoint.Id) == (status != HttpStatusCode.Forbidden), $"{endpoint.Path}: {status}");
+        }
+
+        using var decision = await core.Holder.PostAsync(new Uri(DecisionApi.Submit.Path, UriKind.Relative), null);
+        Assert.Equal(HttpStatusCode.Forbidden, decision.StatusCode);
+
+        static string Fill(string part) => part.StartsWith('{') ? "1" : part;
+    }
+
+    [Fact]
     public async Task Naming_a_user_never_widens_the_scope()
     {
         Assert.Equal(HttpStatusCode.Forbidden, (await GetAsync(core.Admin, "/v1/alarms", "nobody")).Status);
@@ -116,10 +132,15 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
 
         internal HttpClient Auditor { get; private set; } = null!;
 
+        internal HttpClient Holder { get; private set; } = null!;
+
+        internal IReadOnlyList<ApiEndpoint> Endpoints => _api.Endpoints;
+
         public async Task InitializeAsync()
         {
             var domain = _certificates.With(
-                new("operator", OperatorRole.Admin, null!), new("auditor", OperatorRole.Analyst, null!) { Channels = ["payments"] });
+                new("operator", OperatorRole.Admin, null!), new("auditor", OperatorRole.Analyst, null!) { Channels = ["payments"] },
+                new("holder", OperatorRole.Holder, null!));
             const string Users = """
                 people:
                   - {name: ann, role: administrator}
@@ -142,6 +163,7 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
                 archive: () => _archive.Archive);
             Admin = TestHttp.Client(_api.Endpoint, _certificates.Operator());
             Auditor = TestHttp.Client(_api.Endpoint, _certificates.Certificate("operator", "auditor"));
+            Holder = TestHttp.Client(_api.Endpoint, _certificates.Certificate("operator", "holder"));
         }
 
         public async Task DisposeAsync()
@@ -154,6 +176,7 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
         {
             Admin.Dispose();
             Auditor.Dispose();
+            Holder.Dispose();
             _certificates.Dispose();
         }
     }

@@ -46,7 +46,7 @@ internal sealed class LedgerKeepCommand
         });
         command.SetAction(keep.RunAsync);
         return command.WithExamples(
-            "massif ledger keep /srv/ledger --domain auditor --listen 127.0.0.1:7800",
+            "massif ledger keep /srv/ledger --domain auditor --listen 127.0.0.1:7900",
             "massif ledger keep /srv/ledger --domain auditor --once");
     }
 
@@ -62,7 +62,7 @@ internal sealed class LedgerKeepCommand
         if (result.GetResult(_listen)?.Tokens is [{ Value: var address }])
         {
             if (!IPEndPoint.TryParse(address, out _) || !address.Contains(':', StringComparison.Ordinal))
-                yield return $"--listen is {address}; expected an address and a port, such as 127.0.0.1:7800.";
+                yield return $"--listen is {address}; expected an address and a port, such as 127.0.0.1:7900.";
             if (result.GetResult(_once) is { Implicit: false }) yield return "--listen does not apply with --once.";
         }
 

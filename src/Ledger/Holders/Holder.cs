@@ -45,6 +45,9 @@ public sealed class Holder
         _endorser.Load(_files);
     }
 
+    /// <summary>Gets the clock by which the bodies of seals expire.</summary>
+    public TimeProvider Clock { get; init; } = TimeProvider.System;
+
     /// <summary>Gets the last endorsed checkpoint; null if there is none.</summary>
     public Checkpoint? Checkpoint => _endorser.Checkpoint;
 
@@ -232,14 +235,14 @@ public sealed class Holder
 
     private bool Keeps(Leaf leaf) => _channels.Count > 0
         ? leaf.Channel is { } channel && _channels.Contains(channel)
-        : leaf.Kind != LeafKind.Seal || TimeProvider.System.GetUtcNow() - leaf.When < TimeSpan.FromDays(LedgerFiles.SealDaysDefault);
+        : leaf.Kind != LeafKind.Seal || Clock.GetUtcNow() - leaf.When < TimeSpan.FromDays(LedgerFiles.SealDaysDefault);
 
     private void EndOrigin(Checkpoint own, long shared, string origin)
     {
         var folder = _evidence.KeepOrigin(own, shared, _endorser.Policy);
         _log(shared < own.Head.Size
-            ? Invariant($"WARNING: a recovery started the origin {origin} and dropped the endorsed entries {shared} to {own.Head.Size - 1}.")
-                + $" They are kept in {folder}."
+            ? $"WARNING: a recovery started the origin {origin}, and dropped the endorsed entries "
+                + Invariant($"{shared} to {own.Head.Size - 1}. They are kept in {folder}.")
             : $"A recovery started the origin {origin}, which has all endorsed entries. The last checkpoint is kept in {folder}.");
         (_published, _copy) = (null, NewCopy());
         _suspects.Clear();

@@ -100,6 +100,44 @@ public sealed class LedgerTests : IAsyncLifetime
         Assert.Equal((0, ""), await TryAsync("ledger", "prove", ids[1]) is var other ? (other.Code, other.Error) : default);
     }
 
+    [Fact]
+    public async Task Holders_endorse_proofs_and_their_copies_serve_without_any_core()
+    {
+        await RunAsync("domain", "add", "operator", "bank", "court", "--role", "holder", "--yes");
+        It.ReadDescription();
+        await It.InEpochAsync();
+        string[] KeepOf(string id) => ["ledger", "keep", It.At(id), "--once", "--domain", Path.Combine(It.Home, "clients", id)];
+        Assert.Equal(2, (await TryAsync("ledger", "keep", It.At("bank"), "--once")).Code);
+        await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
+        var alarm = (await EntriesAsync("alarm", 1))[0];
+        var (id, body) = (IdOf(alarm), JsonSerializer.Deserialize<JsonElement>(alarm.GetProperty("body").GetString()!));
+        var eventId = body.GetProperty("events")[0].GetString()!;
+
+        // Holders that have never run do not affect the default policy.
+        await RunAsync("ledger", "policy", "--out", It.At("policy"));
+        await ProveAsync(eventId);
+        await RunAsync("ledger", "policy", "--holders", "--out", It.At("policy"));
+        Assert.Contains("0 of the 2 required cosignatures of Holders", (await VerifyAsync("proof")).Error, StringComparison.Ordinal);
+        Assert.Equal(1, (await TryAsync("ledger", "prove", eventId, "--wait", "1s")).Code);
+
+        // The two end at different sizes, and the proof uses one that both have signed.
+        Assert.Equal(0, (await CommandLineTests.Run(KeepOf("bank"))).Code);
+        await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.Numbered("later", 1));
+        await It.DeliveredAsync("later", 1, It.Cores);
+        Assert.Equal(0, (await CommandLineTests.Run(KeepOf("court"))).Code);
+        Assert.Contains("bank, court", await ProveAsync(eventId), StringComparison.Ordinal);
+        Assert.Matches(@"\nbank +\d+ +\d+ s ago +0 +0 +0 +all", (await TryAsync("ledger", "status")).Output);
+        var denied = await CommandLineTests.Run(["ledger", "prove", eventId, "--domain", Path.Combine(It.Home, "clients", "bank")]);
+        Assert.Contains("holder can prove only events that have their own entries", denied.Error, StringComparison.Ordinal);
+
+        foreach (var core in It.Cores) await It.StopHereAsync(core);
+        await RunAsync("ledger", "policy", "--copy", It.At("bank"), "--out", It.At("policy"));
+        string[] copy = ["--copy", It.At("bank"), "--policy", It.At("policy")];
+        Assert.Contains(id, (await CommandLineTests.Run(["ledger", "ls", .. copy])).Output, StringComparison.Ordinal);
+        Assert.Equal(0, (await CommandLineTests.Run(["ledger", "prove", id[..8], "--out", It.At("proof"), .. copy])).Code);
+        Assert.Contains("ssh-bruteforce", (await VerifyAsync("proof")).Output, StringComparison.Ordinal);
+    }
+
     private static string IdOf(JsonElement entry) => entry.GetProperty("id").GetString()!;
 
     /// <summary>Returns the IDs of all event entries, as the console reads them.</summary>
