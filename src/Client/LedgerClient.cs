@@ -81,13 +81,15 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             (core, end) => core.PostAsync(LedgerApi.Endorse.Path, body, end), core => new(core, false, "no response"), cancel);
     }
 
-    /// <summary>Returns the next description of a recovery after which fewer than f + 1 of the known cores remain; else null.</summary>
+    /// <summary>Returns the next description of a recovery after which fewer than f + 1 of the known cores respond; else null.</summary>
     /// <remarks>
     /// One core's word is not enough, because a signed description may never have been adopted. Its new cores prove that it was.
     /// </remarks>
     public async Task<SignedText?> FindRecoveryAsync(CancellationToken cancel)
     {
-        foreach (var (_, response) in await AskAllAsync(DecisionApi.NextDescription.PathFor(new(domain.Epoch)), cancel))
+        var known = await AskAllAsync(DecisionApi.NextDescription.PathFor(new(domain.Epoch)), cancel);
+        if (known.Count(one => one.Response is not { Bytes: null, ErrorStatus: null }) > client.Options.Faults) return null;
+        foreach (var (_, response) in known)
         {
             if (response.Bytes is not { } json || ApiJson.TryRead<DescriptionResponse>(json) is not { } offered
                 || !SignedText.TryParse(offered.Description, out var signed)

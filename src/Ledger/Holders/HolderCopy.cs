@@ -50,7 +50,7 @@ internal sealed class HolderCopy
                 continue;
             }
 
-            File.Delete(_files.PathOf(name));
+            Delete(name);
         }
 
         bool IsExpected(Tile? tile) => tile is { } one && (partials.Contains(one) || Tile.In(tree.Head.Size, one.Level, one.Index) == one);
@@ -107,7 +107,7 @@ internal sealed class HolderCopy
     {
         foreach (var name in _files.NamesIn("log/tile").ToList())
         {
-            if (TileOf(name) is { } tile && !(Tile.In(size, tile.Level, tile.Index)?.Width >= tile.Width)) File.Delete(_files.PathOf(name));
+            if (TileOf(name) is { } tile && !(Tile.In(size, tile.Level, tile.Index)?.Width >= tile.Width)) Delete(name);
         }
 
         for (var bundle = size / Tile.FullWidth; bundle <= bundles; bundle++)
@@ -129,6 +129,13 @@ internal sealed class HolderCopy
                 .Where(width => width == tile.Width || tile.Level > 0 || Leaf.IsOf(leaves[width - 1], LeafKind.Seal))
                 .Select(width => tile with { Width = width })),
         ];
+    }
+
+    private void Delete(string name)
+    {
+        File.Delete(_files.PathOf(name));
+        var folder = Path.GetDirectoryName(_files.PathOf(name))!;
+        if (!Directory.EnumerateFileSystemEntries(folder).Any()) Directory.Delete(folder);
     }
 
     private async Task CheckPartialsAsync(TileTree tree, IEnumerable<Tile> tiles, CancellationToken cancel)
