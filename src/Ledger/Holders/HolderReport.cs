@@ -45,8 +45,8 @@ public sealed record HolderReport(
         if (text.Length > BytesMax || text.Split('\n') is not [var json, var encoded, ""]) return null;
         try
         {
-            return JsonSerializer.Deserialize<HolderReport>(json, Json) is
-                { Witnesses.Count: <= WitnessesMax, Checkpoints.Count: <= CheckpointsMax } report
+            return JsonSerializer.Deserialize<HolderReport>(json, Json) is { } report
+                && report.Witnesses.Count <= WitnessesMax && report.Checkpoints.Count <= CheckpointsMax
                 && !report.Witnesses.Concat(report.Checkpoints).Contains(null)
                 && DomainPolicy.HoldersOf(domain).FirstOrDefault(holder => holder.Id == report.Holder) is { } signer
                 && Base64Text.ToBytes(encoded) is { } signature
