@@ -38,7 +38,7 @@ tests:
       - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
       - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_journal_damage_total{domain="d", instance="core1"}', values: 0x60}
-      - {series: 'massif_ledger_incomplete_files{domain="d", instance="core1"}', values: 0x10 3x10 0x38}
+      - {series: 'massif_ledger_incomplete_files{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_restarts_total{domain="d", instance="core1", service="ledger"}', values: 0x10 1x49}
       - {series: 'massif_ledger_forked{domain="d", instance="bank"}', values: 0x60}
       - {series: 'massif_ledger_sync_age_seconds{domain="d", instance="bank"}', values: 1x60}

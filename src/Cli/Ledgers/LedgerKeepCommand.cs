@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using System.Net;
 using Massif.Admin;
 using Massif.Domain;
@@ -56,7 +57,7 @@ internal sealed class LedgerKeepCommand
         return new(Path.Combine(directory, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
     }
 
-    private IEnumerable<string> ErrorsOf(System.CommandLine.Parsing.CommandResult result)
+    private IEnumerable<string> ErrorsOf(CommandResult result)
     {
         if (result.GetResult(_directory)?.Tokens is [{ Value: "" }]) yield return "The directory must not be empty.";
         if (result.GetResult(_listen)?.Tokens is [{ Value: var address }])
