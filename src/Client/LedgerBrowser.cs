@@ -46,18 +46,17 @@ public static class LedgerBrowser
 
     /// <summary>Returns the proof of the entry at an index.</summary>
     /// <exception cref="LedgerGapException">There is no such entry, or its body is not available.</exception>
-    public static async Task<Proof> ProveAsync(LedgerClient ledger, long index, CancellationToken cancel)
+    public static async Task<Proof> ProveAsync(Checkpoint checkpoint, LedgerReader reader, long index, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(ledger);
-        var checkpoint = await ledger.GetCheckpointAsync(cancel);
+        ArgumentNullException.ThrowIfNull(checkpoint);
+        ArgumentNullException.ThrowIfNull(reader);
         if (index < 0 || index >= checkpoint.Head.Size)
             throw new LedgerGapException(FormattableString.Invariant($"the ledger has the entries 0 to {checkpoint.Head.Size - 1}"));
-        var reader = await ledger.OpenAsync(checkpoint, cancel);
         var (_, leaf, found) = await reader.ReadAsync(index, cancel);
         if (leaf.Commitment is null) throw new LedgerGapException($"an entry of the kind {leaf.Kind} has no body to prove");
         if (leaf.IsErasable && (await reader.ReadErasedAsync(index, cancel)).Contains(index))
             throw new LedgerGapException("this entry has been erased");
-        var body = found ?? throw new LedgerGapException("no core returned the body of this entry; you may not have permission to read it");
+        var body = found ?? throw new LedgerGapException("the body of this entry is not available; you may not have permission to read it");
         var data = new ProofData(Encoding.ASCII.GetString(leaf.ToBytes()), body.Salted[..Body.SaltLength], body.Data);
         var path = await reader.Tree.PathAsync(Merkle.InclusionRanges(index, checkpoint.Head.Size), cancel);
         return new Proof(data, index, path, checkpoint).WithChecksum();

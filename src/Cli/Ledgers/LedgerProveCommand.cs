@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
@@ -13,8 +14,17 @@ internal sealed class LedgerProveCommand
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500), WaitDefault = TimeSpan.FromSeconds(30);
 
-    private readonly Argument<string> _id =
-        new("id") { Description = "The ID of an alarm, or a unique prefix of it, or the ID of an event." };
+    private readonly Argument<string?> _id = new("id")
+    {
+        Description = "The ID of an alarm, or a unique prefix of it, or the ID of an event.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private readonly Option<long?> _entry = new("--entry")
+    {
+        Description = "Instead of an ID, the index of an entry in massif ledger ls, such as an audit entry or a decision.",
+        HelpName = "INDEX",
+    };
 
     private readonly Option<string?> _file = LedgerOutput.CreateOption("proof");
     private readonly Option<string?> _wait = new("--wait")
@@ -34,11 +44,13 @@ internal sealed class LedgerProveCommand
             "of an event contains all events of its channel in the same batch, unless the channel was added with --ledger. It " +
             "includes the endorsements of holders and witnesses that the cores have.")
         {
-            prove._id, prove._file, prove._wait,
+            prove._id, prove._entry, prove._file, prove._wait,
         };
         var options = new LedgerOptions(command, "Write the proof only if it satisfies this policy.");
         command.Validators.Add(result =>
         {
+            if (result.GetResult(prove._id)?.Tokens.Count > 0 == (result.GetResult(prove._entry) is not null))
+                result.AddError("Give either an ID or --entry.");
             if (result.GetResult(prove._wait)?.Tokens is not [{ Value: var text }]) return;
             if (TypedTime.ParseDuration(text) is null) result.AddError($"--wait is {text}; expected a duration such as 30s or 2m.");
             else if (result.GetResult(options.Copy) is not null) result.AddError("--wait does not apply with --copy.");
@@ -61,13 +73,27 @@ internal sealed class LedgerProveCommand
             .Select(one => one.Id),
     ];
 
+    private async Task<(Proof Proof, int OtherEvents)?> FindAsync(ParseResult parse, LedgerSession session, CancellationToken cancel)
+    {
+        var ledger = session.Ledger;
+        if (parse.GetValue(_entry) is { } index)
+        {
+            var checkpoint = await ledger.GetCheckpointAsync(cancel);
+            var ofEntry = await LedgerBrowser.ProveAsync(checkpoint, await ledger.OpenAsync(checkpoint, cancel), index, cancel);
+            return (await ledger.EndorseAsync(ofEntry, null, cancel), 0);
+        }
+
+        if (await session.ResolveAsync(parse.GetValue(_id)!, cancel) is not { } full) return null;
+        var (proof, entry) = await ledger.ProveAsync(full, cancel);
+        return (proof, entry.OtherEvents);
+    }
+
     private async Task<int> FromCoresAsync(ParseResult parse, LedgerSession ledger, Policy? policy, CancellationToken cancel)
     {
         var (domain, limit) = (ledger.Session.Domain, parse.GetValue(_wait) is { } text ? TypedTime.ParseDuration(text) : null);
         var holders = DomainPolicy.HoldersOf(domain).Select(holder => holder.Id).ToList();
         if (limit is not null && policy is null && holders.Count == 0) return LedgerOutput.Reject(parse, LedgerOutput.NoHolders);
-        if (await ledger.ResolveAsync(parse.GetValue(_id)!, cancel) is not { } full) return ExitCodes.Failed;
-        var (proof, entry) = await ledger.Ledger.ProveAsync(full, cancel);
+        if (await FindAsync(parse, ledger, cancel) is not var (proof, otherEvents)) return ExitCodes.Failed;
         var (began, canImprove) = (TimeProvider.System.GetTimestamp(), holders.Count > 0);
         canImprove &= policy?.Keys.Any(key => key.Name == proof.Checkpoint.Head.Origin) != false;
         while (canImprove && Lack() is not null && TimeProvider.System.GetElapsedTime(began) < (limit ?? WaitDefault))
@@ -83,8 +109,8 @@ internal sealed class LedgerProveCommand
         SayNames("Not endorsed by", [.. holders.Except(endorsers)]);
         SayNames("Witnessed by", [.. witnesses]);
         if (Lack() is { } lack) throw new LedgerGapException($"no proof was written, because {lack}; see: massif ledger status");
-        if (entry.OtherEvents > 0)
-            ledger.Session.Say(Invariant($"WARNING: the proof also discloses other events of the same batch: {entry.OtherEvents}."));
+        if (otherEvents > 0)
+            ledger.Session.Say(Invariant($"WARNING: the proof also discloses other events of the same batch: {otherEvents}."));
         return await LedgerOutput.WriteAsync(parse, parse.GetValue(_file), proof.ToString(), cancel);
 
         string? Lack() => policy is not null ? policy.Check(proof.Checkpoint)
@@ -99,6 +125,12 @@ internal sealed class LedgerProveCommand
 
     private async Task<int> FromCopyAsync(ParseResult parse, LedgerView copy, CancellationToken cancel)
     {
+        if (parse.GetValue(_entry) is { } index)
+        {
+            var ofEntry = await LedgerBrowser.ProveAsync(copy.Checkpoint, copy.Reader, index, cancel);
+            return await LedgerOutput.WriteAsync(parse, parse.GetValue(_file), ofEntry.ToString(), cancel);
+        }
+
         var id = parse.GetValue(_id)!.Trim();
         var isEvent = EventId.TryParse(id, out var one);
         if (!isEvent && (id.Length == 0 || !id.All(char.IsAsciiHexDigit))) throw new LedgerGapException(LedgerSession.NotAnId(id));

@@ -37,6 +37,9 @@ internal sealed class VisitorLedger(VotingClient client, Visitor visitor, Domain
     /// <inheritdoc cref="LedgerClient.GetCopiesAsync"/>
     public Task<IReadOnlyList<CoreCopy>> GetCopiesAsync(TreeHead head, CancellationToken cancel) => Ledger.GetCopiesAsync(head, cancel);
 
+    /// <inheritdoc cref="LedgerClient.GetHoldersAsync"/>
+    public Task<IReadOnlyList<HolderStatus>> GetHoldersAsync(CancellationToken cancel) => Ledger.GetHoldersAsync(cancel);
+
     /// <summary>Returns the text of the policy.</summary>
     public async Task<string> GetPolicyAsync(CancellationToken cancel) =>
         DomainPolicy.TextOf(domain!, (await GetCheckpointAsync(cancel)).Head.Origin);

@@ -126,8 +126,8 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
         {
             Salt = Enumerable.Repeat((byte)batch.Position, Body.SaltLength).ToArray(),
         };
-        return item with { Channels = [.. new ContentSplitter().Split(new BatchPart(batch.Batch.Unpack().Bytes, default))
-            .Select(item.Commit)] };
+        var contents = new ContentSplitter().Split(new BatchPart(batch.Batch.Unpack().Bytes, default));
+        return item with { Channels = [.. contents.Select(item.Commit)] };
     }
 }
 
