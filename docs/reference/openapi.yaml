@@ -346,6 +346,58 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/archive/copy:
+    get:
+      operationId: copyArchive
+      summary: Copy batches from the archive
+      description: Returns the newest batches of a range, about 2 MiB at a time, for back-fill and backups (docs/internals/archive-repair.md).
+        Returns 404 if the archive lacks the position `last`, and 503 if it has not reached it yet. Requires feature level
+        2.
+      parameters:
+      - name: first
+        in: query
+        required: true
+        description: The first position.
+        schema:
+          type: integer
+          minimum: 1
+      - name: last
+        in: query
+        required: true
+        description: The last position.
+        schema:
+          type: integer
+          minimum: 1
+      - name: only
+        in: query
+        required: false
+        description: Only the events of this channel.
+        schema:
+          type: string
+          maxLength: 64
+      - name: except
+        in: query
+        required: false
+        description: All events except those of these channels, separated by commas.
+        schema:
+          type: string
+          maxLength: 16384
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "500":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/ledger:
     get:
       operationId: getLedger
@@ -490,6 +542,51 @@ paths:
         "403":
           $ref: '#/components/responses/Error'
         "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/holders:
+    get:
+      operationId: getLedgerHolders
+      summary: Get the last report of each holder of the ledger
+      description: Each report is signed by its holder, and contains its newest endorsements.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HolderReports'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/endorsements:
+    post:
+      operationId: endorseLedger
+      summary: Submit the report of a holder, with its endorsements
+      description: Only a holder may call it. The report replaces the previous one of that holder.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The signed report, of at most 128 KiB.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "413":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -750,6 +847,7 @@ paths:
       summary: Submit a decision signed by an operator
       description: Once f + 1 cores have received the decision, it takes effect at the same position in the total order on
         all cores. Status 202 means that it is waiting to be ordered or has been applied; only the receipt proves the outcome.
+        Cores and consoles also submit their audit records here (docs/internals/ledger.md).
       parameters:
       - $ref: '#/components/parameters/User'
       requestBody:
@@ -1275,6 +1373,17 @@ components:
         code:
           type: string
           description: A stable error code. Cores of version 0.1.0 send none.
+    Approval:
+      type: object
+      description: The signature with which an administrator approves another operator's proposal.
+      required: [operator, signature]
+      properties:
+        operator:
+          type: string
+          description: The administrator's ID.
+        signature:
+          type: string
+          description: The Ed25519 signature in base64.
     ArchiveGap:
       type: object
       description: Consecutive feed positions that are missing from an archive.
@@ -1315,6 +1424,16 @@ components:
           items:
             $ref: '#/components/schemas/ArchiveGap'
           description: The feed positions that the core no longer had when its archive reached them, oldest first.
+        backfilling:
+          type: boolean
+          description: Whether the core is still copying missing events from other cores. Absent at feature level 1.
+        damaged:
+          type: integer
+          description: The number of damaged blocks and lost files that the core has not replaced yet. Absent at feature level
+            1.
+        restore_error:
+          type: string
+          description: Why the backup that the core should restore from cannot be used. Absent if it can.
     ArchiveResponse:
       type: object
       description: The range of feed positions in this core's archive.
@@ -1337,6 +1456,9 @@ components:
           additionalProperties:
             type: integer
           description: The first position for each channel where it differs from `first`.
+        single_core_until:
+          type: integer
+          description: The position up to which only one core vouches for the events. Absent if there is none.
     ChainReport:
       type: object
       description: The chained digest after one batch.
@@ -1527,6 +1649,15 @@ components:
         signature:
           type: string
           description: The Ed25519 signature in base64.
+        expires:
+          type: string
+          format: date-time
+          description: The signed expiry of a proposal. Absent for other decisions.
+        approvals:
+          type: array
+          items:
+            $ref: '#/components/schemas/Approval'
+          description: The signatures of further administrators. Absent if there are none.
     DescriptionResponse:
       type: object
       description: A domain description.
@@ -1853,6 +1984,16 @@ components:
           items:
             $ref: '#/components/schemas/PastDecision'
           description: The decisions, oldest first.
+    HolderReports:
+      type: object
+      description: The reports of the holders that a core has.
+      required: [reports]
+      properties:
+        reports:
+          type: array
+          items:
+            type: string
+          description: 'The last signed report of each holder: a line of JSON, and a line with its signature.'
     IntervalCount:
       type: object
       description: The number of events in an interval.
