@@ -33,7 +33,9 @@ reject_unmanaged_nodes() {
     [ "$process/exe" -ef "$program" ] || continue
     if grep -qE '/massif-([a-z]+@[^/]+|agent)\.service' "$process/cgroup" 2>/dev/null; then continue; fi
     command=$(tr '\0' '\n' <"$process/cmdline" 2>/dev/null | sed -n 2p)
-    case $command in core | edge | relay | gateway | member | agent | console | up) found="$found ${process#/proc/} ($command)" ;; esac
+    case $command in core | edge | relay | gateway | member | agent | console | up | ledger)
+      found="$found ${process#/proc/} ($command)" ;;
+    esac
   done
   [ -n "$found" ] || return 0
   echo "massif: these processes run the installed version outside the units of the package:$found" >&2
@@ -80,7 +82,7 @@ before_removal() {
 # Keys, events and the user who owns them are never removed.
 after_removal() {
   if has_systemd; then systemctl daemon-reload; fi
-  for directory in /etc/massif /var/lib/massif-agent /var/log/massif; do
+  for directory in /etc/massif /var/lib/massif-agent /var/lib/massif-holder /var/log/massif; do
     if [ -n "$(find "$directory" -type f 2>/dev/null | head -n 1)" ]; then echo "massif: keeping the data in $directory"; fi
   done
 }

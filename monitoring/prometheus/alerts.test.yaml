@@ -391,6 +391,16 @@ tests:
         eval_time: 135m
         exp_samples: []
 
+  - name: archive damaged
+    interval: 1m
+    input_series:
+      - {series: 'massif_archive_damaged_blocks{domain="d", instance="core1"}', values: 1x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="MassifArchiveDamaged", domain="d", instance="core1"}', value: 1}
+
   - name: disk low
     interval: 1m
     input_series:

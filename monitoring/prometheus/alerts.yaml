@@ -253,6 +253,16 @@ groups:
           description: "During the last hour, it skipped events that the core no longer had or never received."
           runbook: docs/operate/runbook.md#massifarchivegap
 
+      - alert: MassifArchiveDamaged
+        expr: massif_archive_damaged_blocks > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The archive of {{ $labels.instance }} is damaged"
+          description: "For 30 minutes, it has had blocks that are corrupt or lost and that it has not replaced."
+          runbook: docs/operate/runbook.md#massifarchivedamaged
+
       # Massif does not export free disk space. This rule needs the node exporter.
       - alert: MassifDiskLow
         expr: |

@@ -160,6 +160,7 @@ public sealed class MetricsServer : IAsyncDisposable
     private static Task WritePageAsync(HttpContext context, byte[] page, string mediaType)
     {
         context.Response.ContentType = mediaType;
+        context.Response.Headers.CacheControl = "no-store"; // Even a tile of the ledger can change, after a recovery.
         return context.Response.Body.WriteAsync(page).AsTask();
     }
 

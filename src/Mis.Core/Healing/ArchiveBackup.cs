@@ -81,11 +81,24 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
                 $"{directory} is a backup of {manifest.Origin}, from another domain or before a recovery; use a new directory");
         }
 
-        if (OperatingSystem.IsWindows()) Directory.CreateDirectory(directory);
-        else Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Directory.CreateDirectory(directory);
+        if (isNew) MakePrivate(directory);
         var apart = ranges.SelectMany(range => range.Channels?.Keys.Where(Person.IsChannel) ?? []).CountBy(name => name)
             .Where(named => named.Value > domain.Quorums.Faults).Select(named => named.Key);
         return manifest with { Channels = [.. manifest.Channels.Union(apart).Take(ChannelsMax)] };
+    }
+
+    private void MakePrivate(string directory)
+    {
+        try
+        {
+            const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+            if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(directory, Owner);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            warn($"WARNING: other users may be able to read {directory}: {failure.Message}");
+        }
     }
 
     private long Fill(EventArchive archive, SealCheck seals, bool verifies, CancellationToken cancel)

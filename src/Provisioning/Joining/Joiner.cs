@@ -144,7 +144,20 @@ public static class Joiner
         }
 
         if (token.Role == YamlMap.Word(NodeRole.Edge)) ComponentKeys.Make(Path.Combine(directory, ComponentKeys.FileName));
+        Sync(directory); // The domain changes as soon as this is confirmed, and nobody else has the keys.
         return new(domain.Name, fingerprint, JoinOutcome.Unconfirmed);
+    }
+
+    private static void Sync(string directory)
+    {
+        foreach (var path in Directory.GetFiles(directory))
+        {
+            using var file = File.OpenHandle(path, access: FileAccess.Write);
+            RandomAccess.FlushToDisk(file);
+        }
+
+        Storage.DirectoryEntries.Sync(directory);
+        Storage.DirectoryEntries.Sync(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))!);
     }
 
     private static string? FingerprintIn(DomainDescription domain, JoinToken token, JoinKeys keys)

@@ -180,7 +180,8 @@ internal sealed class ContainerRecorder(Engine engine, ContainersOptions options
     private ValueTask WriteStateAsync(string action, long now, string id, string name, Container? found)
     {
         var (state, finished) = (StateOf(found), Engine.TimeOf(found?.Finished));
-        var hasExited = state == ContainerState.Stopped && finished is not null;
+        // After a power failure, Podman still reports the end of the previous run.
+        var hasExited = state == ContainerState.Stopped && finished >= (Engine.TimeOf(found?.Started) ?? 0);
         return WriteAsync(About(new(ContainerRecord.OfContainer, action, now), id, name, found?.Image, found?.Swarm) with
         {
             State = state,

@@ -136,7 +136,10 @@ internal sealed partial class ContainersInput : IInput
             await foreach (var one in _engine.EventsAsync(_events.Time / Second, cancel))
             {
                 oldest.TrySetResult(one.Time);
-                if (!repetition.Contains(one.Time) && !outOfOrder.Remove(one.Time)) await to.WriteAsync(one, cancel);
+                if (repetition.Contains(one.Time) || outOfOrder.Remove(one.Time) || to.TryWrite(one)) continue;
+                // Docker silently skips events for a slow reader. A new connection replays them, or records that they are missing.
+                if (_recorder is not null) throw new IOException("the engine's events arrive faster than the edge can record them");
+                await to.WriteAsync(one, cancel);
             }
 
             to.Complete(new IOException($"the container engine at {_options.Socket} has stopped"));
