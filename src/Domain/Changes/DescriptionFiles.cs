@@ -79,9 +79,12 @@ public sealed class DescriptionFiles(string dataDirectory)
     {
         ArgumentNullException.ThrowIfNull(domain);
         if (!Directory.Exists(dataDirectory)) return null;
+        var kept = Path.Combine(dataDirectory, InstalledFile);
+        if (File.Exists(kept) && DomainDescription.Load(kept).Domain?.Epoch > domain.Epoch)
+            return $"is older than {kept}, which has approval rules. See docs/operate/organizations.md";
         var stored = Directory.EnumerateFiles(dataDirectory, $"{Prefix}*{Extension}").Where(one => EpochOf(one) > 0)
             .OrderByDescending(EpochOf).Take(2);
-        var known = stored.Concat([Path.Combine(dataDirectory, InstalledFile), installed])
+        var known = stored.Concat([kept, installed])
             .Where(other => other != file && File.Exists(other))
             .Select(other => (File: other, DomainDescription.Load(other).Domain)).Where(other => other.Domain?.Epoch <= domain.Epoch)
             .OrderByDescending(other => other.Domain!.Epoch);

@@ -146,7 +146,9 @@ public sealed class ApprovalTests : IDisposable
     [InlineData("ann", 5, "needs the signatures of 2 administrators")]
     [InlineData(null, 2, "it is not signed")]
     [InlineData(null, 1, "differs")]
-    public void A_file_that_replaces_the_installed_description_needs_the_approvals_too(string? signers, int epoch, string? error)
+    [InlineData(null, 1, "is older than", 2)]
+    public void A_file_that_replaces_the_installed_description_needs_the_approvals_too(
+        string? signers, int epoch, string? error, int installed = 1)
     {
         DomainDescription At(string? rule, int number) =>
             DomainDescription.Parse(_it.Text(rule).Replace("\nepoch: 1 ", $"\nepoch: {number} ", StringComparison.Ordinal)).Domain!;
@@ -154,7 +156,7 @@ public sealed class ApprovalTests : IDisposable
         try
         {
             var (files, file, offered) = (new DescriptionFiles(home.FullName), Path.Combine(home.FullName, "new.yaml"), At(null, epoch));
-            files.KeepInstalled(At(Two, 1));
+            files.KeepInstalled(At(Two, installed));
             var text = DomainText.Of(offered);
             File.WriteAllText(file, signers is null ? text : _it.Propose(At(Two, epoch - 1), "domain", signers, text).ToString());
             var found = files.CheckApproval(file, offered, file);
