@@ -55,9 +55,6 @@ internal sealed class ArchiveFiles : IDisposable
     /// <summary>Gets the number of fresh files that take no more blocks.</summary>
     public int Closed => _fresh.Count - (Open is null ? 0 : 1);
 
-    /// <summary>Gets whether compaction cannot continue until a block has been replaced.</summary>
-    public bool IsWaitingForRepair => _options.FeatureLevel > 1 && _fresh is [{ IsDamaged: true }, ..];
-
     /// <summary>Gets the files that were removed from members or moved to them, and that running searches may still read.</summary>
     public Queue<ArchiveFile> Retired { get; } = [];
 
@@ -71,14 +68,18 @@ internal sealed class ArchiveFiles : IDisposable
         Open.Append(block);
     }
 
-    /// <summary>Packs the oldest fresh file on the core. From feature level 2, a damaged one is marked, and waits for its repair.</summary>
-    public void Pack()
+    /// <summary>Packs the oldest fresh file on the core.</summary>
+    /// <param name="onDamaged">From feature level 2, called for a block that is moved to the shared files as it is, to be repaired.</param>
+    public void Pack(Action<BlockHead> onDamaged)
     {
         var fresh = _fresh[0];
-        foreach (var block in fresh.Blocks.Where(block => _options.FeatureLevel > 1 && !block.IsWhole())) fresh.MarkDamaged(block.Offset);
-        if (IsWaitingForRepair) return;
-        AppendPacked(fresh, Compaction.Pack(fresh, _splitter, _packer));
+        var damaged = fresh.Blocks.Where(block => _options.FeatureLevel > 1 && !block.IsWhole()).Select(block => block.Head).ToList();
+        damaged.ForEach(onDamaged);
+        AppendPacked(fresh, Compaction.Pack(fresh, _splitter, _packer, damaged));
         Remove([fresh]);
+        foreach (var head in damaged)
+            foreach (var block in _packed.SelectMany(file => file.Blocks).Where(block => block.Head == head))
+                block.File.MarkDamaged(block.Offset);
     }
 
     /// <summary>Replaces a file with its copies on members.</summary>
@@ -108,29 +109,13 @@ internal sealed class ArchiveFiles : IDisposable
     /// <summary>Replaces one block of a local file. Running searches keep reading the old file.</summary>
     public void Rewrite(BlockFile file, ArchiveBlock damaged, IReadOnlyList<byte[]> replacement)
     {
+        var copy = BlockFile.Write(file.Path, file.Blocks.SelectMany(block => block == damaged ? replacement : [block.Salvage()]));
         var others = file.DamagedBlocks.Where(block => block != damaged).Select(block => block.Head).ToHashSet();
-        var copy = BlockFile.Write(file.Path, file.Blocks.SelectMany(block => block == damaged ? replacement : [Salvage(block)]));
         foreach (var block in copy.Blocks.Where(block => others.Contains(block.Head))) copy.MarkDamaged(block.Offset);
         if (file.IsPacked) _packed[_packed.IndexOf(file)] = copy;
         else _fresh[_fresh.IndexOf(file)] = copy;
         if (Open == file) Open = copy;
         file.IsRemoved = true;
-
-        byte[] Salvage(ArchiveBlock block)
-        {
-            var bytes = new byte[block.Head.TotalLength];
-            try
-            {
-                file.Read(block.Offset, bytes);
-            }
-            catch (IOException)
-            {
-                others.Add(block.Head);
-            }
-
-            block.Head.Write(bytes);
-            return bytes;
-        }
     }
 
     /// <summary>Removes files. A search may still read a local one, so it stays open until nobody refers to it.</summary>

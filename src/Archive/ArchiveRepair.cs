@@ -205,17 +205,18 @@ public sealed class ArchiveRepair
 
     private void StoreFiles(ArchivePatch patch, ArchiveFile? replaced)
     {
-        var (channels, _, last) = patch.Span;
+        var channels = patch.Span.Channels;
+        var runs = channels.Only is null ? [] : patch.Runs.Select(run => run with { First = Math.Max(run.First, patch.First) }).ToList();
         if (replaced is not null)
         {
             // A crash after this leaves a gap, which is filled again. The other order would leave events twice.
-            if (channels.Only is { } name) _starts.Miss(name, patch.First, last);
+            foreach (var (first, last) in runs) _starts.Miss(channels.Only!, first, last);
             _files.Remove([replaced]);
         }
 
         if (channels.Only is null || patch.Events > 0)
             foreach (var blocks in patch.Files()) _files.Insert(channels.FileChannel, blocks);
-        if (channels.Only is not null) _starts.Complete(channels.Only, patch.First, last);
+        foreach (var (first, last) in runs) _starts.Complete(channels.Only!, first, last);
     }
 
     private void OnMissing(ArchiveSpan span)

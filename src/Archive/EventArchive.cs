@@ -81,8 +81,7 @@ public sealed class EventArchive : IDisposable
     internal ImmutableArray<ArchiveBlock> Blocks => _view.Blocks;
 
     /// <summary>Gets whether <see cref="Tidy"/> has something to pack.</summary>
-    public bool HasFullFile =>
-        Locked(() => _files is { Closed: > 0, IsWaitingForRepair: false } && _offloader?.Takes(_files.Fresh[0]) is not true);
+    public bool HasFullFile => Locked(() => _files.Closed > 0 && _offloader?.Takes(_files.Fresh[0]) is not true);
 
     /// <summary>Gets whether nothing should be added until files have moved from the core's full disk to members.</summary>
     public bool IsOutOfSpace => _retention.IsOutOfSpace;
@@ -150,7 +149,7 @@ public sealed class EventArchive : IDisposable
         if (_files.Open is { } open && _retention.IsLongFresh(open, time)) _files.Close();
         while (HasFullFile)
         {
-            _files.Pack();
+            _files.Pack(damaged => _starts.Miss(damaged.First, damaged.Last));
             Publish(); // Searches see either the fresh blocks or the packed ones.
         }
 

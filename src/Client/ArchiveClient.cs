@@ -6,8 +6,7 @@ namespace Massif.Client;
 /// <summary>The response of a core to a request for batches of its archive.</summary>
 /// <param name="Bytes">The unverified copy; null if there is none.</param>
 /// <param name="IsAbsent">Whether the core said that it does not have them.</param>
-/// <param name="IsBusy">Whether the core said that it cannot provide them yet.</param>
-public sealed record CopyResponse(byte[]? Bytes, bool IsAbsent = false, bool IsBusy = false);
+public sealed record CopyResponse(byte[]? Bytes, bool IsAbsent = false);
 
 /// <summary>Reads the archives of individual cores. Nothing that it returns is verified.</summary>
 /// <param name="client">The connections to the cores.</param>
@@ -18,7 +17,7 @@ public sealed class ArchiveClient(VotingClient client)
     {
         var response = await client.Connections.Single(one => one.Address.Id == core)
             .GetBytesAsync(SearchApi.Copy.PathFor(request), cancel);
-        return new(response.Bytes, response.IsAbsent, response.Error?.StartsWith("HTTP 503", StringComparison.Ordinal) is true);
+        return new(response.Bytes, response.IsAbsent);
     }
 
     /// <summary>Returns the ranges of the cores that respond with one.</summary>

@@ -1,3 +1,5 @@
+using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Admin;
@@ -15,9 +17,10 @@ internal static class Backfills
         var (began, hasExplained) = (TimeProvider.System.GetTimestamp(), false);
         while (true)
         {
-            var busy = string.Join(", ", (await client.GetStatusAsync(cancel)).Replicas
-                .Where(core => core.Id != leaving && core.Report?.Archive?.Backfilling is true).Select(core => core.Id));
-            if (busy.Length == 0) return true;
+            var cores = (await client.GetStatusAsync(cancel)).Replicas;
+            var busy = string.Join(
+                ", ", cores.Where(core => core.Id != leaving && core.Report?.Archive?.Backfilling is true).Select(core => core.Id));
+            if (busy.Length == 0) return !MayBeLastCopy(session, cores, leaving);
             var waited = TimeProvider.System.GetElapsedTime(began);
             if (waited > Timeout)
             {
@@ -30,5 +33,15 @@ internal static class Backfills
             hasExplained = waited > Pause * 8;
             await Task.Delay(Pause, cancel);
         }
+    }
+
+    private static bool MayBeLastCopy(DomainSession session, IReadOnlyList<ReplicaStatus> cores, string leaving)
+    {
+        var staying = cores.Where(core => core.Id != leaving).Select(core => core.Report?.Archive).OfType<ArchiveReport>().ToList();
+        var mayHaveMore = cores.Any(core => core.Id == leaving && core.Report is null or { Archive.Gaps.Count: 0 });
+        if (!mayHaveMore || staying.Count == 0 || staying.Exists(archive => archive.Gaps.Count == 0)) return false;
+        session.Say($"Nothing was changed: the archives of the other cores have gaps, and only {leaving} may have those events. " +
+            "Keep it running until massif status shows no gaps, or give them up with --force.");
+        return true;
     }
 }

@@ -23,6 +23,7 @@ public sealed class ArchivePatch
     internal ArchivePatch(ArchiveSpan span, IReadOnlyList<ArchiveBlock> replaces, long timeMax, long ordered)
     {
         (Span, Replaces, First, _timeMax, _oldest) = (span, replaces, span.Last + 1, timeMax, ordered);
+        Runs = replaces.Count > 1 ? replaces[0].File.Runs : [(span.First, span.Last)];
         if (replaces is [{ File: BlockFile { IsPacked: false } }]) _fresh = new();
     }
 
@@ -36,13 +37,17 @@ public sealed class ArchivePatch
     public long Events { get; private set; }
 
     /// <summary>Gets the span to fetch next; null if the patch should be stored.</summary>
-    public ArchiveSpan? Wanted =>
-        First == Span.First || (Replaces.Count == 0 && IsLarge) ? null : Span with { Last = First - 1 };
+    public ArchiveSpan? Wanted => First == Span.First || (Replaces.Count == 0 && IsLarge)
+        ? null
+        : Runs.Where(run => run.First < First).Select(run => Span with { First = run.First, Last = Math.Min(run.Last, First - 1) }).Last();
 
     /// <summary>Gets whether it can be stored. A gap can be filled in part, but a block is replaced only as a whole.</summary>
     public bool IsUsable => Replaces.Count == 0 ? First <= Span.Last : First == Span.First;
 
     internal IReadOnlyList<ArchiveBlock> Replaces { get; }
+
+    /// <summary>Gets the positions to fetch. A file that is replaced can have holes, which other files may fill.</summary>
+    internal IReadOnlyList<(ulong First, ulong Last)> Runs { get; }
 
     /// <summary>Gets its blocks in the order of the feed.</summary>
     internal IReadOnlyList<byte[]> Blocks => _blocks;
@@ -66,7 +71,7 @@ public sealed class ArchivePatch
             (first, began) = (batch.Position + 1, null);
         }
 
-        blocks.Add(Build(first, First - 1, copy.Batches is [.., var last] ? last.Time : _oldest));
+        blocks.Add(Build(first, Wanted!.Last, copy.Batches is [.., var last] ? last.Time : _oldest));
         if (copy.Batches.Count > 0) (_newest, _oldest) = (Events == 0 ? copy.Batches[^1].Time : _newest, copy.Batches[0].Time);
         _blocks.InsertRange(0, blocks);
         _bytes += blocks.Sum(block => block.Length);

@@ -1,5 +1,4 @@
 using Massif.Archive.Copies;
-using Massif.Client;
 
 namespace Massif.Mis.Core.Healing;
 
@@ -15,7 +14,7 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
     private readonly Dictionary<CopySource, long> _failed = [];
     private int _turn;
 
-    /// <summary>Gets or sets whether a fetch has failed for a reason that should pass: a source or the ledger was not ready.</summary>
+    /// <summary>Gets or sets whether a fetch has failed for a reason that may pass: a source or the ledger was not available.</summary>
     public bool MayComeLater { get; set; }
 
     /// <summary>Gets or sets the last position that the domain ordered while it had a single core.</summary>
@@ -33,6 +32,12 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
         {
             if (TryGet(source, span, ref absent, cancel) is not (var copy, var confirmed, var items)) continue;
             if (confirmed <= span.Last) return copy.From(confirmed) with { SingleCoreUntil = 0 };
+            if (source.NeedsSeal())
+            {
+                absent++;
+                continue;
+            }
+
             var candidate = new Candidate(source, copy, items);
             candidates.Add(candidate);
             var alike = source.IsTrusted ? [candidate] : candidates.FindAll(candidate.AgreesWith);
@@ -48,6 +53,7 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
                 return Accept(alike, span.Last);
         }
 
+        MayComeLater |= absent + candidates.Count < sources.Count;
         MayComeLater |= candidates.Count > 0 && seals.Locate(span.Last, cancel) is (false, false);
         return null;
 
@@ -70,16 +76,17 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
         try
         {
             var response = source.Get(span, cancel);
-            (absent, MayComeLater) = (absent + (response.IsAbsent ? 1 : 0), MayComeLater || response.IsBusy);
-            if (response is CopyResponse(null, var isAbsent, _))
+            if (response.Bytes is null)
             {
-                if (!isAbsent) _failed[source] = TimeProvider.System.GetTimestamp();
+                if (response.IsAbsent) absent++;
+                else _failed[source] = TimeProvider.System.GetTimestamp();
                 return null;
             }
 
             var copy = ArchiveCopy.Read(response.Bytes, span) ?? throw new InvalidDataException("the copy is malformed");
             var confirmed = seals.Verify(span, copy, allowsOthers: false, cancel);
-            return (copy, confirmed, confirmed <= span.Last ? [] : seals.Describe(span, copy));
+            var items = confirmed <= span.Last ? [] : seals.Describe(span, copy);
+            return (seals.WithoutEventless(copy), confirmed, items);
         }
         catch (Exception rejected) when (rejected is InvalidDataException or IOException)
         {

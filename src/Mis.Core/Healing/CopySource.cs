@@ -18,6 +18,9 @@ internal sealed record CopySource(string Name, Func<ArchiveSpan, CancellationTok
     /// <summary>Gets whether it has been a core for longer than any other, so that it alone can have the oldest events.</summary>
     public bool IsOldest { get; init; }
 
+    /// <summary>Gets the function that returns whether it may have another history, so that only a seal can confirm it.</summary>
+    public Func<bool> NeedsSeal { get; init; } = static () => false;
+
     /// <summary>Returns the cores of a domain.</summary>
     public static IEnumerable<CopySource> OfCores(VotingClient client, DomainDescription domain) => domain.Replicas.Select(core =>
         new CopySource(

@@ -101,7 +101,7 @@ internal sealed partial class HealingService(
             var isDone = healer.Heal(cancel);
             onProgress();
             if (Needs() is var left && left != needs) (needs, changed) = (left, _time.GetTimestamp());
-            // A core that always responds with "later" must not block the replacement of cores, least of all its own.
+            // A core that never responds must not block the replacement of cores, least of all its own.
             (healed, _isSettled) = (_time.GetTimestamp(), isDone || _time.GetElapsedTime(changed) > StallTimeout);
             if (!_isSettled && pause > Tick * 8) pause = Tick * 8;
         }
@@ -129,9 +129,9 @@ internal sealed partial class HealingService(
         try
         {
             if (backup is null) return [];
-            if (BackupDirectory.Read(backup).Domain is var other && other != domain.Name)
-                throw new IOException($"{backup} is a backup of the domain {other}");
-            return [CopySource.Of("the backup", ArchiveView.Open(backup))];
+            var (name, origin, _) = BackupDirectory.Read(backup);
+            if (name != domain.Name) throw new IOException($"{backup} is a backup of the domain {name}");
+            return [CopySource.Of("the backup", ArchiveView.Open(backup)) with { NeedsSeal = () => ledger().Tree.Head.Origin != origin }];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -13,6 +13,7 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     private readonly BatchUnpacker _unpacker = new();
     private readonly ContentSplitter _splitter = new();
     private readonly ArrayBufferWriter<byte> _unpacked = new();
+    private readonly HashSet<ulong> _eventless = [];
 
     /// <summary>Returns the position from which the seals confirm a copy; the one after the span if they confirm nothing.</summary>
     /// <param name="span">The channels and the last position of the copy.</param>
@@ -24,6 +25,7 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     public ulong Verify(ArchiveSpan span, ArchiveCopy copy, bool allowsOthers, CancellationToken cancel)
     {
         var (confirmed, next) = (copy.First, copy.First);
+        _eventless.Clear();
         var batches = new Queue<PlacedBatch[]>(ByPosition(copy));
         foreach (var (seal, items) in ledger().ReadSealsAsync(copy.First, cancel).ToBlockingEnumerable(cancel))
         {
@@ -74,6 +76,10 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
         return items;
     }
 
+    /// <summary>Removes the batches without events from the copy that was checked last. Nothing confirms their bytes or times.</summary>
+    public ArchiveCopy WithoutEventless(ArchiveCopy copy) =>
+        copy with { Batches = [.. copy.Batches.Where(batch => !_eventless.Contains(batch.Position))] };
+
     /// <summary>Returns the last position before the domain grew from a single core; 0 if the ledger began with several.</summary>
     /// <exception cref="LedgerGapException">The ledger is not available, or does not have the epoch with more cores yet.</exception>
     public ulong FindEndOfSingleCore(CancellationToken cancel)
@@ -115,11 +121,18 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     /// <summary>Returns the contents of a batch, valid until the next call.</summary>
     private IReadOnlyList<ChannelContent> ContentsOf(PlacedBatch[] parts)
     {
+        var contents = Split(parts);
+        if (contents.Count == 0 && parts is [var first, ..]) _eventless.Add(first.Position);
+        return contents;
+    }
+
+    private IReadOnlyList<ChannelContent> Split(PlacedBatch[] parts)
+    {
         if (parts is not [{ Numbers.IsEmpty: true, Batch: var (packed, length) }])
         {
             var contents = _splitter.Split([.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))]);
-            // The splitter ignores a part whose numbers do not fit, but a search would not.
-            return contents.Sum(content => content.Events) == parts.Sum(part => part.Batch.Count)
+            // The splitter ignores a part that is empty or whose numbers do not fit, but the archive would store it.
+            return contents.Sum(content => content.Events) == parts.Sum(part => Math.Max(1, part.Batch.Count))
                 ? contents
                 : throw Mismatch(parts[0].Position);
         }

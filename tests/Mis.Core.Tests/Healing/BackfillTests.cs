@@ -73,6 +73,22 @@ public sealed class BackfillTests
     }
 
     [Fact]
+    public void A_batch_without_events_cannot_bring_a_false_time_that_makes_retention_end_the_backfill()
+    {
+        using var history = new TestHistory(sealedFrom: 49);
+        var whole = history.Core();
+        var liar = whole.Lying(copy => copy.Batches is [.., { Position: > 20 }] && copy.From(20) is var rest
+            ? rest with { Batches = [new(20, 0, "edge1", 7, 20, default), .. rest.Batches] }
+            : copy);
+        foreach (var sources in new CopySource[][] { [liar, whole.Source, whole.Source], [whole.Source, liar, whole.Source] })
+        {
+            var core = history.Core(position => position <= 40);
+            core.Heal(sources);
+            Assert.Equal(whole.Search(), core.Search());
+        }
+    }
+
+    [Fact]
     public void Only_the_gap_is_fetched_and_cores_with_different_gaps_complete_each_other()
     {
         using var history = new TestHistory();
@@ -135,6 +151,8 @@ public sealed class BackfillTests
         var (whole, backup) = (history.Core(), history.Core(_ => true, options => options with { Channels = [new("debug", 30, null)] }));
         backup.Heal(whole.Source, history.Core().Source);
         var (view, core, exported) = (ArchiveView.Open(backup.Home), history.Core(_ => true), 0);
+        core.Heal(CopySource.Of("of another origin", view) with { NeedsSeal = () => true });
+        Assert.Equal(25UL, core.Archive.Range.First);
         core.Heal(CopySource.Of("the backup", view));
         Assert.Equal(whole.Search(), core.Search());
         view.Export(new(1, TestHistory.Last), _ => exported++, default);

@@ -51,18 +51,17 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void A_damaged_new_block_holds_up_compaction_only_until_it_is_replaced()
+    public void A_damaged_new_block_does_not_stop_compaction_and_is_replaced_later()
     {
         using var history = new TestHistory();
         var whole = history.Core();
-        var core = history.Core(change: options => options with { FileBytes = long.MaxValue });
+        var core = history.Core(change: options => Apart(options) with { FileBytes = long.MaxValue });
         var file = Directory.GetFiles(core.Home, "*.new").Single();
         using (var stream = new FileStream(file, FileMode.Open, FileAccess.Write, FileShare.ReadWrite)) stream.Write(Bytes(stream));
         history.Clock.Advance(TimeSpan.FromDays(4));
         core.Tidy();
-        Assert.Equal((true, 1), (File.Exists(file), core.Archive.Repair.CountDamaged(history.Clock.GetUtcNow())));
+        Assert.Equal((false, 1), (File.Exists(file), core.Archive.Repair.CountDamaged(history.Clock.GetUtcNow())));
         core.Heal(whole.Source);
-        Assert.False(File.Exists(file));
         Assert.Equal(whole.Search(), core.Search());
 
         static byte[] Bytes(FileStream stream)
@@ -80,7 +79,8 @@ public sealed class RepairTests
     {
         using var history = new TestHistory();
         var whole = history.Core();
-        var (member, core) = (new TestMember(whole.Home + "-member"), history.Core(change: Apart));
+        var (member, core) = (new TestMember(whole.Home + "-member"), history.Core(position => position is > 20 and <= 30, Apart));
+        core.Heal(history.Core().Source); // One file then lies in a hole of another.
         core.Reopen(options => options with { Members = member });
         for (var step = 0; step < 20; step++) core.Archive.Exchange(history.Clock.GetUtcNow().AddSeconds(step));
         core.Tidy();

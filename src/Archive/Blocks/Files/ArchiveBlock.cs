@@ -60,5 +60,22 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
         }
     }
 
+    /// <summary>Returns the whole block unverified, with its known head. If the rest cannot be read, it is marked as damaged.</summary>
+    public byte[] Salvage()
+    {
+        var bytes = new byte[Head.TotalLength];
+        try
+        {
+            File.Read(Offset, bytes);
+        }
+        catch (IOException)
+        {
+            File.MarkDamaged(Offset);
+        }
+
+        Head.Write(bytes);
+        return bytes;
+    }
+
     private IOException Damaged() => File.DamagedAt(Offset);
 }

@@ -4,8 +4,10 @@ namespace Massif.Archive.Blocks;
 internal static class Compaction
 {
     /// <summary>Returns the packed blocks: first those of the shared channels, then those of each channel that is kept apart.</summary>
+    /// <remarks>Blocks that are known to be damaged are returned unchanged, among those of the shared channels.</remarks>
     /// <exception cref="IOException">The file cannot be read, or is damaged.</exception>
-    public static IEnumerable<(string Channel, byte[] Block)> Pack(ArchiveFile fresh, ChannelSplitter splitter, IBlockPacker packer)
+    public static IEnumerable<(string Channel, byte[] Block)> Pack(
+        ArchiveFile fresh, ChannelSplitter splitter, IBlockPacker packer, params IReadOnlyList<BlockHead> damaged)
     {
         var met = new HashSet<string>();
         foreach (var block in BlocksOf(ChannelSplitter.Others)) yield return (ChannelSplitter.Others, block);
@@ -18,10 +20,17 @@ internal static class Compaction
             for (var i = 0; i < fresh.Blocks.Count; i++)
             {
                 var head = fresh.Blocks[i].Head;
+                if (damaged.Contains(head))
+                {
+                    if (channel == ChannelSplitter.Others) yield return fresh.Blocks[i].Salvage();
+                    continue;
+                }
+
                 first ??= head.First;
                 foreach (var batch in fresh.Blocks[i].ReadBatches())
                     foreach (var part in splitter.PartsOf(batch, channel, met)) packer.Add(part);
-                var goesOn = i + 1 < fresh.Blocks.Count && fresh.Blocks[i + 1].Head.First == head.Last + 1;
+                var goesOn = i + 1 < fresh.Blocks.Count && fresh.Blocks[i + 1].Head is var next && next.First == head.Last + 1
+                    && !damaged.Contains(next);
                 if (goesOn && !packer.IsFull) continue;
                 if (!packer.IsEmpty || channel == ChannelSplitter.Others) yield return packer.Build(first.Value, head.Last, head.Ordered);
                 first = null;
