@@ -136,6 +136,8 @@ public sealed class LedgerTests : IAsyncLifetime
         Assert.Contains(id, (await CommandLineTests.Run(["ledger", "ls", .. copy])).Output, StringComparison.Ordinal);
         Assert.Equal(0, (await CommandLineTests.Run(["ledger", "prove", id[..8], "--out", It.At("proof"), .. copy])).Code);
         Assert.Contains("ssh-bruteforce", (await VerifyAsync("proof")).Output, StringComparison.Ordinal);
+        Assert.Equal(0, (await CommandLineTests.Run(["ledger", "prove", "--entry", "0", "--out", It.At("proof"), .. copy])).Code);
+        Assert.StartsWith("VALID: epoch", (await VerifyAsync("proof")).Output, StringComparison.Ordinal);
     }
 
     private static string IdOf(JsonElement entry) => entry.GetProperty("id").GetString()!;
