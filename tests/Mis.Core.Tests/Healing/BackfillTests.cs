@@ -134,8 +134,9 @@ public sealed class BackfillTests
     {
         using var history = new TestHistory();
         var (whole, core) = (history.Core(), history.Core(_ => true, options => options with { Days = days }));
-        if (isSmall) core.LimitBytes = whole.Archive.Range.Bytes / 2;
-        var stingy = whole.Lying(copy => copy.From(copy.Batches[^1].Position));
+        var (stingy, unlimited) = (whole.Lying(copy => copy.From(copy.Batches[^1].Position)), history.Core(_ => true));
+        unlimited.Heal(stingy);
+        if (isSmall) core.LimitBytes = unlimited.Archive.Range.Bytes / 2;
         core.Heal(stingy);
         var first = core.Archive.Range.First;
         Assert.InRange(first, 20UL, 58UL);
