@@ -21,11 +21,17 @@ public sealed class ArchiveClient(VotingClient client)
     }
 
     /// <summary>Returns the ranges of the cores that respond with one.</summary>
-    public async Task<IReadOnlyList<ArchiveResponse>> GetRangesAsync(CancellationToken cancel) =>
-    [
-        .. (await Task.WhenAll(client.Connections.Select(core => core.GetBytesAsync(SearchApi.Archive.Path, cancel))))
-            .Select(response => response.Bytes is { } json ? ApiJson.TryRead<ArchiveResponse>(json) : null).OfType<ArchiveResponse>(),
-    ];
+    /// <exception cref="IOException">They are fewer than f + 1.</exception>
+    public async Task<IReadOnlyList<ArchiveResponse>> GetRangesAsync(CancellationToken cancel)
+    {
+        var responses = await Task.WhenAll(client.Connections.Select(core => core.GetBytesAsync(SearchApi.Archive.Path, cancel)));
+        var ranges = responses.Select(one => one.Bytes is { } json ? ApiJson.TryRead<ArchiveResponse>(json) : null)
+            .OfType<ArchiveResponse>();
+        var errors = string.Join("; ", responses.Select(one => one.Error).OfType<string>().Distinct());
+        return ranges.ToList() is var found && found.Count >= client.Options.OneCorrect
+            ? found
+            : throw new IOException($"fewer than f + 1 cores provided their archive ({errors})");
+    }
 
     /// <summary>Returns the time of the newest searched event that only one core vouches for; null if there is none.</summary>
     /// <param name="answer">The answer of a search; of one with pages, the first.</param>

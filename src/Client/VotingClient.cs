@@ -254,6 +254,17 @@ public sealed class VotingClient : IDisposable
     public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchAnswer answer, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(answer);
+        var kept = await FindLimitsAsync(answer, cancel);
+        if (!kept.Exists(one => one.Have + one.Silent == 0)) return kept;
+        var gaps = (await GetStatusAsync(cancel)).Replicas.Select(core => core.Report?.Archive?.Gaps ?? []).ToList();
+        return kept.ConvertAll(one =>
+            one with { IsLost = one.Have + one.Silent == 0 && EndsInGap(answer.Scope.FirstOf(one.Channel ?? "")) });
+
+        bool EndsInGap(ulong first) => gaps.Count(own => own.Any(gap => gap.Last + 1 >= first)) >= _options.OneCorrect;
+    }
+
+    private async Task<List<KeptSince>> FindLimitsAsync(SearchAnswer answer, CancellationToken cancel)
+    {
         var (scope, kept) = (answer.Scope, new List<KeptSince>());
         if (answer.Json is null) return kept;
         if (scope.First > scope.Last)

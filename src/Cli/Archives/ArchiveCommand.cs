@@ -94,7 +94,7 @@ internal static class ArchiveCommand
         var command = new Command(
             "export",
             "Print the events of a backup as JSON, one per line, oldest first. It needs no domain, and checks only the checksums.\n\n" +
-            "Exit status:\n0: All matching events of the backup were printed.\n1: The backup cannot be read.\n2: Invalid arguments.")
+            "Exit status:\n0: All matching events were printed.\n1: The backup is damaged or unreadable.\n2: Invalid arguments.")
         {
             directory, where, since, until,
         };
@@ -108,7 +108,7 @@ internal static class ArchiveCommand
             }
 
             var path = parse.GetValue(directory)!;
-            BackupDirectory.Read(path);
+            var manifest = BackupDirectory.Read(path);
             var (archive, output) = (ArchiveView.Open(path), PipeOutput.Of(parse));
             if (archive.HasGaps)
                 parse.InvocationConfiguration.Error.WriteLine("WARNING: The backup has gaps between its oldest and newest events.");
@@ -122,7 +122,9 @@ internal static class ArchiveCommand
                 },
                 json => output.WriteLine(Output.Json(parse, Encoding.UTF8.GetString(json))),
                 cancel);
-            return Task.FromResult(ExitCodes.Ok);
+            if (manifest.CheckEvents(archive.Range) is not { } loss) return Task.FromResult(ExitCodes.Ok);
+            parse.InvocationConfiguration.Error.WriteLine($"The backup is damaged: {loss}.");
+            return Task.FromResult(ExitCodes.Failed);
         });
         return command.WithExamples("massif archive export /mnt/backup/massif \"source.ip == 10.0.0.5\" --since 400d");
     }

@@ -42,8 +42,10 @@ internal static class JoinCommand
 
     private static int Print(ParseResult parse, JoinToken token, string home, JoinResult result)
     {
+        var domain = DomainDescription.Load(Path.Combine(home, "domain.yaml")).Domain;
+        var isHolder = domain?.Operators.Any(one => one.Id == token.Id && one.Role == OperatorRole.Holder) is true;
         var use = token.Role == DomainTrust.OperatorRole
-            ? $"use it with: massif status --domain {home}"
+            ? $"use it with: massif {(isHolder ? "ledger keep DIR" : "status")} --domain {home}"
             : $"review {Path.Combine(home, "node.yaml")} and run: massif {token.Role} -c {Path.Combine(home, "node.yaml")}";
         var (line, code) = result.Outcome switch
         {

@@ -38,7 +38,7 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
     public async Task<int> OnceAsync(CancellationToken cancel)
     {
         await RoundAsync(waits: true, cancel);
-        if (_holder.Checkpoint?.Head is { } head)
+        if (_holder is { Fork: null, Checkpoint.Head: var head })
             await _session.Output.WriteLineAsync(Invariant($"Endorsed {head.Size} entries of {head.Origin}."));
         if (_errors.Count == 0 && _trouble is { } trouble) _session.Say($"WARNING: {trouble}.");
         return _trouble is null ? ExitCodes.Ok : ExitCodes.Failed;

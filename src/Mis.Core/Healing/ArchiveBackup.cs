@@ -35,27 +35,46 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var (faults, ledger) = (domain.Quorums.Faults, new LedgerClient(client, domain));
         var ranges = await new ArchiveClient(client).GetRangesAsync(cancel);
         var checkpoint = await ledger.GetCheckpointAsync(cancel);
-        if (ranges.Count <= faults) throw new IOException("fewer than f + 1 cores have an archive available; see: massif status");
         var reader = await ledger.OpenAsync(checkpoint, cancel);
         var sealedUpTo = (await reader.ReadLeafAsync(checkpoint.Head.Size - 1, cancel)).Position;
         var last = Math.Min(sealedUpTo, ranges.Select(range => range.Last).OrderDescending().ElementAt(faults));
         var manifest = Prepare(directory, checkpoint.Head.Origin, ranges);
         using var exclusive = Lock(directory);
+        await RequireSameHistoryAsync(directory, manifest, reader.Tree, cancel);
+        manifest = manifest with { LedgerSize = checkpoint.Head.Size, LedgerRoot = Base64Text.Of(checkpoint.Head.Root) };
         manifest.Write(directory);
         using var archive = new EventArchive(new(directory, Days)
         {
             FeatureLevel = domain.FeatureLevel,
             Channels = [.. manifest.Channels.Select(name => new KeptChannel(name, Days, null))],
         });
+        var loss = manifest.CheckEvents(archive.Range);
+        if (loss is not null) warn($"WARNING: {directory}: {loss}. They are fetched again if the cores still have them.");
+        var before = archive.Range.Events;
         if (last >= archive.Next) archive.SkipTo(last + 1);
         var copied = await Task.Run(() => Fill(archive, new(() => reader), verifies, cancel), cancel);
         var has = archive.Range;
-        var isComplete = archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0 && has.First <= Offered(range => range.First)
+        var isWhole = loss is null || (!archive.View.HasGaps && has.First <= manifest.First && has.Events >= manifest.Events);
+        var expected = isWhole ? has.Events : manifest.Events + has.Events - before;
+        (manifest with { Events = expected, First = Math.Min(manifest.First, has.First) }).Write(directory);
+        var isComplete = isWhole && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
+            && has.First <= Offered(range => range.First)
             && manifest.Channels.All(name => has.Channels.GetValueOrDefault(name, has.First)
                 <= Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
         return new(has.Events, copied, has.Bytes, has.First, has.Last, isComplete);
 
         ulong Offered(Func<ArchiveResponse, ulong> first) => ranges.Select(first).Order().ElementAt(faults);
+    }
+
+    // Otherwise verification would replace events that an earlier run has verified.
+    private static async Task RequireSameHistoryAsync(string directory, BackupDirectory manifest, TileTree tree, CancellationToken cancel)
+    {
+        var size = manifest.LedgerSize;
+        if (size <= 0 || (size <= tree.Head.Size && Base64Text.Of(await tree.HashAsync(new(0, size), cancel)) == manifest.LedgerRoot))
+            return;
+        throw new IOException(
+            $"the cores' ledger does not extend the one that confirmed {directory}, so their history has been rolled back or " +
+            "rewritten. Keep that directory as evidence, and use a new one");
     }
 
     private static FileStream Lock(string directory)

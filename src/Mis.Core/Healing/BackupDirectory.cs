@@ -13,6 +13,24 @@ public sealed record BackupDirectory(string Domain, string Origin, IReadOnlyList
     /// <summary>The name of the file.</summary>
     public const string FileName = "massif-archive.json";
 
+    /// <summary>Gets the size of the ledger that the last run verified against.</summary>
+    public long LedgerSize { get; init; }
+
+    /// <summary>Gets the root of the ledger at that size, in base64.</summary>
+    public string LedgerRoot { get; init; } = "";
+
+    /// <summary>Gets the highest number of events that the backup had after a run. If it has fewer, files are damaged.</summary>
+    public long Events { get; init; }
+
+    /// <summary>Gets the lowest position from which the backup was complete after a run.</summary>
+    public ulong First { get; init; } = long.MaxValue;
+
+    /// <summary>Returns why an archive cannot be the whole backup; null if it can.</summary>
+    public string? CheckEvents(ArchiveRange has) => has?.Events < Events
+        ? FormattableString.Invariant(
+            $"{Events - has.Events:N0} of its {Events:N0} events are lost: a file is truncated, damaged or missing")
+        : null;
+
     /// <summary>Reads the manifest of a directory.</summary>
     /// <exception cref="IOException">The directory is not a backup.</exception>
     public static BackupDirectory Read(string directory)

@@ -129,9 +129,10 @@ internal sealed partial class HealingService(
         try
         {
             if (backup is null) return [];
-            var (name, origin, _) = BackupDirectory.Read(backup);
-            if (name != domain.Name) throw new IOException($"{backup} is a backup of the domain {name}");
-            return [CopySource.Of("the backup", ArchiveView.Open(backup)) with { NeedsSeal = () => ledger().Tree.Head.Origin != origin }];
+            var (manifest, view) = (BackupDirectory.Read(backup), ArchiveView.Open(backup));
+            if (manifest.Domain != domain.Name) throw new IOException($"{backup} is a backup of the domain {manifest.Domain}");
+            if (manifest.CheckEvents(view.Range) is { } loss) LogFailure(logger, BackupError = $"core.archive.restore_from: {loss}");
+            return [CopySource.Of("the backup", view) with { NeedsSeal = () => ledger().Tree.Head.Origin != manifest.Origin }];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

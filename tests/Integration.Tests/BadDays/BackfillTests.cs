@@ -30,6 +30,10 @@ public sealed class BackfillTests
 
         var backup = domain.At("backup");
         Assert.DoesNotContain("Copied 0 ", await RunAsync(domain, "archive", "backup", backup), StringComparison.Ordinal);
+        var largest = Directory.GetFiles(backup, "*.events").MaxBy(file => new FileInfo(file).Length)!;
+        await File.WriteAllBytesAsync(largest, (await File.ReadAllBytesAsync(largest))[..100]);
+        Assert.Equal(1, (await CommandLineTests.Run("archive", "export", backup)).Code);
+        await RunAsync(domain, "archive", "backup", backup);
         Assert.Equal((0, before, ""), await CommandLineTests.Run("archive", "export", backup, "history"));
         foreach (var core in domain.Cores)
         {
@@ -37,9 +41,17 @@ public sealed class BackfillTests
             Directory.Delete(Path.Combine(domain.DataOf(core), "archive"), recursive: true);
         }
 
-        domain.Edit("core1", "\ncore:\n", $"\ncore:\n  archive: {{restore_from: {backup}}}\n");
-        domain.Edit("core2", "\ncore:\n", $"\ncore:\n  archive: {{restore_from: {backup}}}\n");
         await domain.StartHereAsync(domain.Cores);
+        await Wait.UntilAsync(
+            async () => (await domain.CommandAsync("search", "--count")).Error.Contains("have a gap there", StringComparison.Ordinal),
+            () => "a search does not report the loss");
+        foreach (var core in domain.Cores.Take(2))
+        {
+            await domain.StopHereAsync(core);
+            domain.Edit(core, "\ncore:\n", $"\ncore:\n  archive: {{restore_from: {backup}}}\n");
+            await domain.StartHereAsync(core);
+        }
+
         await FilledAsync(domain);
         Assert.Equal((0, before, ""), await domain.CommandAsync("search", "history", "--json"));
     }

@@ -51,6 +51,18 @@ public sealed class RepairTests
     }
 
     [Fact]
+    public void A_search_that_meets_a_truncated_file_causes_its_repair()
+    {
+        using var history = new TestHistory();
+        var (whole, core) = (history.Core(), history.Core());
+        var path = Directory.GetFiles(core.Home, "*.events").Min(StringComparer.Ordinal)!;
+        using (var file = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite)) file.SetLength(100);
+        Assert.ThrowsAny<IOException>(() => core.Search());
+        for (var pass = 0; pass < 100 && core.Archive.Repair.CountDamaged(history.Clock.GetUtcNow()) > 0; pass++) core.Heal(whole.Source);
+        Assert.Equal(whole.Search(), core.Search());
+    }
+
+    [Fact]
     public void A_damaged_new_block_does_not_stop_compaction_and_is_replaced_later()
     {
         using var history = new TestHistory();

@@ -109,7 +109,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
         for (var read = 0; read < bytes.Length;)
         {
             var more = RandomAccess.Read(_file, bytes[read..], offset + read);
-            if (more == 0) throw new IOException($"{Path} has been truncated.");
+            if (more == 0) throw Truncated(offset + read);
             read += more;
         }
     }
@@ -124,6 +124,12 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     {
         if (Blocks.Count > 0 && !Blocks[^1].IsWhole()) CutFrom(Blocks[^1]);
         RandomAccess.SetLength(_file, Length);
+    }
+
+    private IOException Truncated(long end)
+    {
+        foreach (var block in Blocks.Where(block => block.Offset + block.Head.TotalLength > end)) MarkDamaged(block.Offset);
+        return new($"{Path} has been truncated.");
     }
 
     private static BlockFile Open(string path, FileAccess access)
