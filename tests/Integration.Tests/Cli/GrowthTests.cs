@@ -41,11 +41,10 @@ public sealed class GrowthTests : IDisposable
     }
 
     [Fact]
-    public async Task The_third_of_four_cores_that_is_replaced_takes_the_events_from_before_the_first_at_level_1()
+    public void The_third_of_four_cores_that_is_replaced_takes_the_events_from_before_the_first_at_level_1()
     {
-        Assert.Equal(0, (await CommandLineTests.Run("init", Home)).Code);
-        var text = await File.ReadAllTextAsync(Path.Combine(Home, "domain.yaml"));
-        var domain = DomainDescription.Parse(text.Replace("feature_level: 2", "feature_level: 1", StringComparison.Ordinal)).Domain!;
+        Assert.Empty(DomainMaker.Create(Home, new() { FeatureLevel = 1, RulesText = ShippedRules.Text }));
+        var domain = DomainDescription.Load(Path.Combine(Home, "domain.yaml")).Domain!;
         Assert.Null(Replace("core4"));
         Assert.Null(Replace("core3"));
         Assert.StartsWith("warning: the events from before epoch 2 are then only on core1,", Replace("core2"), StringComparison.Ordinal);
