@@ -128,7 +128,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var fetcher = new CopyFetcher(
             [.. CopySource.OfCores(client, domain)], domain.Quorums.Faults, seals,
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
-        if (domain.Quorums.Faults > 0) archive.Repair.MarkSingleCore(fetcher.EndOfSingleCore = seals.FindEndOfSingleCore(cancel));
+        if (domain.Quorums.Faults > 0) archive.Repair.MarkSingleCore(fetcher.ReadHistory(cancel));
         var copied = 0L;
         new ArchiveHealer(archive, fetcher, static () => { }, TimeProvider.System) { OnStored = patch => copied += patch.Events }
             .Heal(cancel);

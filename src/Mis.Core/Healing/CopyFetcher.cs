@@ -13,12 +13,19 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
 
     private readonly Dictionary<CopySource, long> _failed = [];
     private int _turn;
+    private uint _firstEpoch = 1;
+    private ulong _endOfSingleCore;
 
     /// <summary>Gets or sets whether a fetch has failed for a reason that may pass: a source or the ledger was not available.</summary>
     public bool MayComeLater { get; set; }
 
-    /// <summary>Gets or sets the last position that the domain ordered while it had a single core.</summary>
-    public ulong EndOfSingleCore { get; set; }
+    /// <summary>Reads from the ledger who can be the only witness of old events. Returns the last position of a single core.</summary>
+    /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
+    public ulong ReadHistory(CancellationToken cancel)
+    {
+        (_firstEpoch, _endOfSingleCore) = seals.ReadHistory(cancel);
+        return _endOfSingleCore;
+    }
 
     /// <summary>Returns a verified copy of the end of a span; null if there is none.</summary>
     /// <remarks>Its <see cref="ArchiveCopy.SingleCoreUntil"/> is the end of the span if it rests on one core alone, otherwise 0.</remarks>
@@ -57,8 +64,8 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
         MayComeLater |= candidates.Count > 0 && seals.Locate(span.Last, cancel) is (false, false);
         return null;
 
-        bool IsOnlyWitness(CopySource source) => source.IsOldest && seals.Locate(span.Last, cancel).IsEarlier
-            && (span.Last <= EndOfSingleCore || absent + candidates.Count == sources.Count);
+        bool IsOnlyWitness(CopySource source) => source.IsOldest && source.Since < _firstEpoch
+            && seals.Locate(span.Last, cancel).IsEarlier && (span.Last <= _endOfSingleCore || absent + candidates.Count == sources.Count);
     }
 
     private static ArchiveCopy Accept(List<Candidate> alike, ulong singleCoreUntil)

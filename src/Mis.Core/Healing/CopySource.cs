@@ -18,6 +18,9 @@ internal sealed record CopySource(string Name, Func<ArchiveSpan, CancellationTok
     /// <summary>Gets whether it has been a core for longer than any other, so that it alone can have the oldest events.</summary>
     public bool IsOldest { get; init; }
 
+    /// <summary>Gets the first epoch of its core.</summary>
+    public uint Since { get; init; }
+
     /// <summary>Gets the function that returns whether it may have another history, so that only a seal can confirm it.</summary>
     public Func<bool> NeedsSeal { get; init; } = static () => false;
 
@@ -27,6 +30,7 @@ internal sealed record CopySource(string Name, Func<ArchiveSpan, CancellationTok
             core.Id, (span, cancel) => new ArchiveClient(client).GetCopyAsync(core.Id, RequestOf(span), cancel).GetAwaiter().GetResult())
         {
             IsOldest = domain.Replicas.All(other => other.Id == core.Id || other.Since > core.Since),
+            Since = core.Since,
             IsTrusted = domain.Quorums.Faults == 0,
         });
 

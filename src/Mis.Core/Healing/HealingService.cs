@@ -91,7 +91,7 @@ internal sealed partial class HealingService(
             if (pause == TimeSpan.Zero) changed = _time.GetTimestamp();
             if (!knowsHistory)
             {
-                archive.Repair.MarkSingleCore(fetcher.EndOfSingleCore = seals.FindEndOfSingleCore(cancel));
+                archive.Repair.MarkSingleCore(fetcher.ReadHistory(cancel));
                 knowsHistory = true;
             }
 

@@ -80,14 +80,17 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     public ArchiveCopy WithoutEventless(ArchiveCopy copy) =>
         copy with { Batches = [.. copy.Batches.Where(batch => !_eventless.Contains(batch.Position))] };
 
-    /// <summary>Returns the last position before the domain grew from a single core; 0 if the ledger began with several.</summary>
+    /// <summary>Returns the epoch in which the ledger began, and the last position before it had several cores, or else 0.</summary>
     /// <exception cref="LedgerGapException">The ledger is not available, or does not have the epoch with more cores yet.</exception>
-    public ulong FindEndOfSingleCore(CancellationToken cancel)
+    public (uint FirstEpoch, ulong EndOfSingleCore) ReadHistory(CancellationToken cancel)
     {
+        var first = default(uint?);
         foreach (var (index, leaf, body) in ledger().ReadAsync(0, leaf => leaf.Kind == LeafKind.Epoch, cancel).ToBlockingEnumerable(cancel))
         {
             if (body is null) break;
-            if (EpochRecord.Read(body.Value.Data.Span).F > 0) return index == 0 ? 0 : leaf.Position;
+            var record = EpochRecord.Read(body.Value.Data.Span);
+            first ??= record.Epoch;
+            if (record.F > 0) return (first.Value, index == 0 ? 0 : leaf.Position);
         }
 
         throw new LedgerGapException("the ledger lacks the record of an epoch");

@@ -108,6 +108,8 @@ public sealed class BackfillTests
         var (founder, second, third) = (history.Core(), history.Core(_ => true), history.Core(_ => true));
         second.Heal(founder.Source with { IsOldest = true }, new("down", (_, _) => new(null)));
         Assert.Equal((25UL, 0UL), (second.Archive.Range.First, second.Archive.View.SingleCoreUntil)); // That core may have them too.
+        second.Heal(founder.Source with { IsOldest = true, Since = 2 }, third.Source);
+        Assert.Equal(25UL, second.Archive.Range.First); // It joined after level 1, so it has only copies itself.
         second.Heal(founder.Source with { IsOldest = true }, third.Source);
         third.Heal(founder.Source, second.Source);
         third.Reopen();
