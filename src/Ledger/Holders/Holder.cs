@@ -234,7 +234,7 @@ public sealed class Holder
     private HolderCopy NewCopy() => new(_files, _sources, Keeps, Report);
 
     private bool Keeps(Leaf leaf) => _channels.Count > 0
-        ? leaf.Channel is { } channel && _channels.Contains(channel)
+        ? leaf.Kind == LeafKind.Epoch || (leaf.Channel is { } channel && _channels.Contains(channel)) // Epochs have the keys of edges.
         : leaf.Kind != LeafKind.Seal || Clock.GetUtcNow() - leaf.When < TimeSpan.FromDays(LedgerFiles.SealDaysDefault);
 
     private void EndOrigin(Checkpoint own, long shared, string origin)

@@ -84,6 +84,9 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
     {
         await RunAsync("domain", "add", "channel", "billing", "--ledger", "--yes");
         await RunAsync("domain", "add", "operator", "customer", "--role", "analyst", "--channel", "billing", "--yes");
+        await RunAsync("domain", "add", "operator", "provider", "--role", "holder", "--yes");
+        await RunAsync("domain", "add", "operator", "auditor", "--role", "holder", "--yes");
+        await RunAsync("domain", "add", "operator", "tenant", "--role", "holder", "--channel", "billing", "--yes");
         It.ReadDescription();
         await It.InEpochAsync();
         await It.StopHereAsync("edge1");
@@ -117,6 +120,13 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
         Assert.Equal(before.GetProperty("rows").GetRawText(), after.GetProperty("rows").GetRawText());
         string[] same = ["ledger", "usage", "--json", "--size", before.GetProperty("size").GetRawText()];
         Assert.Equal(bill, (await CommandLineTests.Run([.. same, "--domain", Path.Combine(It.Home, "clients", "customer")])).Output);
+        foreach (var holder in new[] { "provider", "auditor", "tenant" })
+        {
+            string[] own = ["--domain", Path.Combine(It.Home, "clients", holder)];
+            var kept = await CommandLineTests.Run(["ledger", "keep", It.At(holder), "--once", .. own]);
+            Assert.True(kept.Code == 0, kept.Error);
+            Assert.Equal(bill, (await CommandLineTests.Run([.. same, "--copy", It.At(holder), .. own])).Output);
+        }
 
         string KeyOf(string node) => SignedRecord.TextOf(It.Description.Find(node)!.EndToEndKeys.Signature);
     }
