@@ -37,6 +37,7 @@ tests:
       - {series: 'massif_archive_lag_bytes{domain="d", instance="core1"}', values: 1000000x60}
       - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
       - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_archive_damaged_blocks{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_journal_damage_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_ledger_incomplete_files{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_restarts_total{domain="d", instance="core1", service="ledger"}', values: 0x10 1x49}
