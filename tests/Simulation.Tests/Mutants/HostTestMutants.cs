@@ -71,7 +71,7 @@ public sealed class HostTestMutants
     /// <summary>Gets the hosts and their tests, as one assembly.</summary>
     private static CSharpCompilation Sources => MutantCompiler.Of(
         "src/Reb", Tests, "tests/Domain.Tests/MadeDomain.cs", "tests/Domain.Tests/TestDomain.cs", "tests/Storage.Tests/MemoryDisk.cs",
-        "tests/Support");
+        "tests/Domain.Tests/Approvals/SharedDomain.cs", "tests/Support");
 
     [Theory]
     [MemberData(nameof(Names))]

@@ -31,7 +31,7 @@ internal sealed class NamedTests(string testClass, string folder, string project
         "Domain" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs"),
         "Mis.Edge" => MutantCompiler.Of(
             $"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
-            "tests/Storage.Tests/MemoryDisk.cs"),
+            "tests/Storage.Tests/MemoryDisk.cs", "tests/Domain.Tests/Approvals/SharedDomain.cs"),
         _ => MutantCompiler.Of($"src/{project}", folder, "tests/Support"),
     };
 

@@ -5,7 +5,7 @@ using Massif.Reb.Protocol;
 using Massif.Storage.Tests;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Massif.Mis.Core.Tests.Ledgers;
+namespace Massif.Mis.Core.Tests;
 
 /// <summary>The way of leaves through the staging log into the files of a core, with crashes.</summary>
 public sealed class LedgerKeeperTests : IDisposable
