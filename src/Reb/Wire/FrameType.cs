@@ -113,4 +113,13 @@ public enum FrameType : byte
 
     /// <summary>A gateway asks from which position on a replica has items, because others have deleted what comes next (F7).</summary>
     OutputFind = 60,
+
+    /// <summary>A gateway names the digest of its topic table. Requires feature level 2, as all later types do.</summary>
+    TopicQuery = 61,
+
+    /// <summary>The topic table, as the replicas agreed on it.</summary>
+    TopicTable = 62,
+
+    /// <summary>Messages of crash-tolerant topics: from a gateway to all replicas, and from each of those to all gateways.</summary>
+    TopicDirect = 63,
 }

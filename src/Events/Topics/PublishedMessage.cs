@@ -1,0 +1,114 @@
+using System.Buffers;
+using System.Buffers.Binary;
+
+namespace Massif.Events;
+
+/// <summary>A message that a client has published, as its gateway passes it on. A <i>bundle</i> is a sequence of these.</summary>
+/// <remarks>
+/// u8 flags and u16 port, followed by the address, client, client ID, topic, channel, properties and payload, each after its length as an
+/// i32. Numbers are little-endian, and texts are UTF-8.
+/// </remarks>
+public readonly ref struct PublishedMessage
+{
+    /// <summary>The largest bundle in bytes.</summary>
+    public const int BundleBytesMax = 512 * 1024;
+
+    /// <summary>The longest client name, client ID and topic in bytes.</summary>
+    public const int NameBytesMax = 256;
+
+    /// <summary>The longest <see cref="Properties"/> in bytes.</summary>
+    public const int PropertyBytesMax = 8 * 1024;
+
+    private const int HeadBytes = 1 + 2, Parts = 7;
+    private const byte AtLeastOnce = 1, Tls = 2, Direct = 4;
+
+    /// <summary>Gets the quality of service: 0 or 1.</summary>
+    public int Qos { get; init; }
+
+    /// <summary>Gets whether the client uses TLS.</summary>
+    public bool IsTls { get; init; }
+
+    /// <summary>Gets whether its topic is crash-tolerant, so that subscribers get it outside the total order.</summary>
+    public bool IsDirect { get; init; }
+
+    /// <summary>Gets the address of the client: 4 or 16 bytes.</summary>
+    public ReadOnlySpan<byte> Address { get; init; }
+
+    /// <summary>Gets the port of the client.</summary>
+    public ushort Port { get; init; }
+
+    /// <summary>Gets the name with which the client has authenticated.</summary>
+    public ReadOnlySpan<byte> Client { get; init; }
+
+    /// <summary>Gets the MQTT client identifier.</summary>
+    public ReadOnlySpan<byte> ClientId { get; init; }
+
+    /// <summary>Gets the topic name.</summary>
+    public ReadOnlySpan<byte> Topic { get; init; }
+
+    /// <summary>Gets the channel as events store it (<see cref="EventChannel.Encode"/>).</summary>
+    public ReadOnlySpan<byte> Channel { get; init; }
+
+    /// <summary>Gets the MQTT 5 properties as JSON; empty if it has none.</summary>
+    public ReadOnlySpan<byte> Properties { get; init; }
+
+    /// <summary>Gets the payload, which becomes the raw line of the event.</summary>
+    public ReadOnlySpan<byte> Payload { get; init; }
+
+    /// <summary>Gets its length in a bundle.</summary>
+    public int Length => HeadBytes + (Parts * sizeof(int))
+        + Address.Length + Client.Length + ClientId.Length + Topic.Length + Channel.Length + Properties.Length + Payload.Length;
+
+    /// <summary>Takes the next message off a bundle. Returns false at the end, or if the rest is malformed and so stays.</summary>
+    public static bool TryRead(scoped ref ReadOnlySpan<byte> bundle, out PublishedMessage message)
+    {
+        message = default;
+        if (bundle.Length < HeadBytes) return false;
+        var rest = bundle[HeadBytes..];
+        var isValid = true;
+        message = new()
+        {
+            Qos = bundle[0] & AtLeastOnce,
+            IsTls = (bundle[0] & Tls) != 0,
+            IsDirect = (bundle[0] & Direct) != 0,
+            Port = BinaryPrimitives.ReadUInt16LittleEndian(bundle[1..]),
+            Address = Take(ref rest, 16, ref isValid),
+            Client = Take(ref rest, NameBytesMax, ref isValid),
+            ClientId = Take(ref rest, NameBytesMax, ref isValid),
+            Topic = Take(ref rest, NameBytesMax, ref isValid),
+            Channel = Take(ref rest, EventChannel.NameBytesMax, ref isValid),
+            Properties = Take(ref rest, PropertyBytesMax, ref isValid),
+            Payload = Take(ref rest, EventDraft.RawBytesMax, ref isValid),
+        };
+        isValid &= message.Address.Length is 4 or 16 && (message.Channel.IsEmpty || EventChannel.IsStored(message.Channel));
+        if (isValid) bundle = rest;
+        return isValid;
+    }
+
+    /// <summary>Appends the message to a bundle.</summary>
+    public void WriteTo(IBufferWriter<byte> bundle)
+    {
+        ArgumentNullException.ThrowIfNull(bundle);
+        var rest = bundle.GetSpan(Length);
+        rest[0] = (byte)(Qos | (IsTls ? Tls : 0) | (IsDirect ? Direct : 0));
+        BinaryPrimitives.WriteUInt16LittleEndian(rest[1..], Port);
+        Put(Put(Put(Put(Put(Put(Put(rest[HeadBytes..], Address), Client), ClientId), Topic), Channel), Properties), Payload);
+        bundle.Advance(Length);
+    }
+
+    private static Span<byte> Put(Span<byte> rest, ReadOnlySpan<byte> part)
+    {
+        BinaryPrimitives.WriteInt32LittleEndian(rest, part.Length);
+        part.CopyTo(rest[sizeof(int)..]);
+        return rest[(sizeof(int) + part.Length)..];
+    }
+
+    private static ReadOnlySpan<byte> Take(scoped ref ReadOnlySpan<byte> rest, int most, scoped ref bool isValid)
+    {
+        isValid &= BinaryPrimitives.TryReadUInt32LittleEndian(rest, out var length) && length <= Math.Min(most, rest.Length - sizeof(int));
+        if (!isValid) return default;
+        var part = rest.Slice(sizeof(int), (int)length);
+        rest = rest[(sizeof(int) + part.Length)..];
+        return part;
+    }
+}

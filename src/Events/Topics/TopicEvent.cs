@@ -1,0 +1,55 @@
+namespace Massif.Events;
+
+/// <summary>How a published message is stored as an event: its payload is the raw line, and the rest are labels.</summary>
+/// <remarks>A tag marks such events, because any log line can have these labels, but no sender can set a tag.</remarks>
+public static class TopicEvent
+{
+    /// <summary>Gets the tag of a message that subscribers get in total order.</summary>
+    public static EventWord Ordered { get; } = EventWord.Of("massif.topic");
+
+    /// <summary>Gets the tag of a message that subscribers get outside the total order.</summary>
+    public static EventWord Direct { get; } = EventWord.Of("massif.topic.direct");
+
+    private static ReadOnlySpan<byte> Topic => "mqtt_topic"u8;
+
+    private static ReadOnlySpan<byte> Client => "mqtt_client"u8;
+
+    private static ReadOnlySpan<byte> ClientId => "mqtt_client_id"u8;
+
+    private static ReadOnlySpan<byte> Qos => "mqtt_qos"u8;
+
+    private static ReadOnlySpan<byte> Properties => "mqtt_properties"u8;
+
+    /// <summary>Adds the tag and the labels to a draft before its payload is parsed, so that the payload cannot take their names.</summary>
+    public static void Mark(EventDraft draft, scoped in PublishedMessage message)
+    {
+        ArgumentNullException.ThrowIfNull(draft);
+        draft.AddTag(message.IsDirect ? Direct : Ordered);
+        draft.SetAttribute(Topic, message.Topic);
+        draft.SetAttribute(Client, message.Client);
+        draft.SetAttribute(ClientId, message.ClientId);
+        if (!message.Properties.IsEmpty) draft.SetAttribute(Properties, message.Properties);
+        draft.SetAttribute(Qos, message.Qos == 0 ? "0"u8 : "1"u8); // Last: whatever follows is from the payload.
+    }
+
+    /// <summary>Reads the message of an event with the tag <see cref="Ordered"/>, without its address, channel and transport.</summary>
+    public static bool TryRead(scoped in EventView view, out PublishedMessage message)
+    {
+        message = default;
+        if (!view.HasTags || !EventTags.Contains(view.Tags, Ordered.Utf8)) return false;
+        ReadOnlySpan<byte> topic = default, client = default, id = default, properties = default;
+        for (var labels = view.Attributes; labels.MoveNext();)
+        {
+            if (labels.Name.SequenceEqual(Topic)) topic = labels.Value;
+            else if (labels.Name.SequenceEqual(Client)) client = labels.Value;
+            else if (labels.Name.SequenceEqual(ClientId)) id = labels.Value;
+            else if (labels.Name.SequenceEqual(Properties)) properties = labels.Value;
+            if (!labels.Name.SequenceEqual(Qos)) continue;
+            var qos = labels.Value.SequenceEqual("0"u8) ? 0 : 1;
+            message = new() { Topic = topic, Client = client, ClientId = id, Properties = properties, Qos = qos, Payload = view.Raw };
+            return true;
+        }
+
+        return false;
+    }
+}
