@@ -11,6 +11,7 @@ using Massif.Reb.Protocols.Presence;
 using Massif.Reb.Protocols.Start;
 using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Protocols.Voters;
+using Massif.Reb.Registers;
 using Massif.Replicated;
 
 namespace Massif.Mis.Core;
@@ -35,6 +36,7 @@ public sealed class Replica
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
         if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) Paths = Kernel.Add(new PathProtocol(Kernel));
+        if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) Kernel.Add(new RegisterProtocol(Kernel, Start));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
         Kernel.Start(now);

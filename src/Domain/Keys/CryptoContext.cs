@@ -17,12 +17,14 @@ internal static class CryptoContext
     /// <param name="domain">The domain, whose name and epoch are included.</param>
     /// <param name="nodes">The nodes in a fixed order: sender before receiver.</param>
     /// <param name="data">Further data to include.</param>
-    public static byte[] Of(string use, DomainDescription domain, ReadOnlySpan<NodeIndex> nodes, ReadOnlySpan<byte> data)
+    /// <param name="everyEpoch">Whether the bytes are the same in every epoch; the epoch is then written as 0.</param>
+    public static byte[] Of(
+        string use, DomainDescription domain, ReadOnlySpan<NodeIndex> nodes, ReadOnlySpan<byte> data, bool everyEpoch = false)
     {
         var bytes = new List<byte>();
         AddText(bytes, use);
         AddText(bytes, domain.Name);
-        AddNumber(bytes, domain.Epoch);
+        AddNumber(bytes, everyEpoch ? 0 : domain.Epoch);
         foreach (var node in nodes) AddText(bytes, domain[node].Id);
         AddNumber(bytes, (uint)data.Length);
         bytes.AddRange(data);

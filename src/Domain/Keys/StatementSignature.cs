@@ -1,3 +1,4 @@
+using Massif.Reb.Protocol;
 using NSec.Cryptography;
 
 namespace Massif.Domain;
@@ -18,6 +19,16 @@ public class StatementSigner(DomainDescription domain, NodeIndex self, Key key)
     public virtual byte[] Sign(ReadOnlySpan<byte> statement) =>
         SignatureAlgorithm.Ed25519.Sign(key, MessageOf(domain, self, statement));
 
+    /// <summary>Returns the signature of a register value's digest (Q1). It remains valid in later epochs.</summary>
+    public byte[] SignRegister(Digest value) => SignatureAlgorithm.Ed25519.Sign(key, RegisterMessageOf(domain, self, value));
+
+    internal static byte[] RegisterMessageOf(DomainDescription domain, NodeIndex node, Digest value)
+    {
+        Span<byte> bytes = stackalloc byte[Digest.Length];
+        value.Write(bytes);
+        return CryptoContext.Of("massif register 1", domain, [node], bytes, everyEpoch: true);
+    }
+
     /// <summary>
     /// Returns the bytes that are signed. They begin with a text that is used for no other purpose, so that a signature for another
     /// purpose or another domain is never valid here.
@@ -35,4 +46,11 @@ public class StatementVerifier(DomainDescription domain)
         node.Value < domain.Nodes.Count
         && SignatureAlgorithm.Ed25519.Verify(
             domain[node].EndToEndKeys.Signature, StatementSigner.MessageOf(domain, node, statement), signature);
+
+    /// <summary>Returns whether the node is a gateway, and signed a register value's digest with its current key.</summary>
+    public bool VerifyRegister(NodeIndex node, Digest value, ReadOnlySpan<byte> signature) =>
+        node.Value < domain.Nodes.Count
+        && domain[node].Role == NodeRole.Gateway
+        && SignatureAlgorithm.Ed25519.Verify(
+            domain[node].EndToEndKeys.Signature, StatementSigner.RegisterMessageOf(domain, node, value), signature);
 }

@@ -25,6 +25,9 @@ public interface IKernel
     /// <summary>Sends a frame to a replica.</summary>
     void Send(ReplicaId to, ReadOnlyMemory<byte> frame);
 
+    /// <summary>Sends a frame to any neighbor, like <see cref="Send"/>, but drops it long before the outbox is full.</summary>
+    void SendLowPriority(NodeIndex to, ReadOnlyMemory<byte> frame);
+
     /// <summary>
     /// Sends a frame without waiting for the disk. Only for messages that depend on no record, such as the message that the disk fails.
     /// </summary>

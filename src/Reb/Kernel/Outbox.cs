@@ -31,6 +31,13 @@ internal sealed class Outbox : IFrameOutput
 
     public void Add(NodeIndex to, ReadOnlyMemory<byte> frame) => _turn.Add((to, frame));
 
+    /// <summary>Adds a frame unless a quarter of the outbox is in use, so that such frames cannot displace votes.</summary>
+    public void AddLowPriority(NodeIndex to, ReadOnlyMemory<byte> frame)
+    {
+        if (_waitingBytes < MaxBytes / 4) Add(to, frame);
+        else _dropped.Add();
+    }
+
     /// <summary>Sends a body to an edge over the first available path, beginning with <paramref name="path"/>.</summary>
     public void AddEnvelope(NodeIndex edge, EnvelopeContent content, ReadOnlySpan<byte> body, uint path)
     {

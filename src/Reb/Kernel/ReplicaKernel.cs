@@ -147,6 +147,9 @@ public sealed class ReplicaKernel : IKernel
     public void Send(ReplicaId to, ReadOnlyMemory<byte> frame) => _outbox.Add(_domain.NodeOf(to), frame);
 
     /// <inheritdoc />
+    public void SendLowPriority(NodeIndex to, ReadOnlyMemory<byte> frame) => _outbox.AddLowPriority(to, frame);
+
+    /// <inheritdoc />
     public void SendAtOnce(ReplicaId to, ReadOnlyMemory<byte> frame) => Parts.Links.TrySend(_domain.NodeOf(to), frame);
 
     /// <inheritdoc />

@@ -122,4 +122,16 @@ public enum FrameType : byte
 
     /// <summary>Messages of crash-tolerant topics: from a gateway to all replicas, and from each of those to all gateways.</summary>
     TopicDirect = 63,
+
+    /// <summary>A gateway reads or writes a quorum register (Q3, Q4).</summary>
+    RegisterRequest = 64,
+
+    /// <summary>A replica's response to a register request.</summary>
+    RegisterResponse = 65,
+
+    /// <summary>A replica asks another for a page of its registers (Q9).</summary>
+    RegisterPageRequest = 66,
+
+    /// <summary>A page of registers.</summary>
+    RegisterPage = 67,
 }
