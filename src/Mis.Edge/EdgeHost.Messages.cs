@@ -51,6 +51,14 @@ public sealed partial class EdgeHost
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
     }
 
+    private void TakePublished(in EdgeInput bundle, in ClockReading now)
+    {
+        PassWaiting();
+        var input = _inputs[bundle.InputNumber];
+        _events.Add(_published.Add(bundle, input, ReceiptOf(input, input.ContextOfMessage(null), now).Context, now));
+        AnswerAfterSync(bundle.Count);
+    }
+
     /// <summary>No step drops or changes a signed record. A step can move it, but only to another ledger channel.</summary>
     private void PassRecord(InputState input, ReadOnlySpan<byte> record, MessageFacts known, in ClockReading now)
     {

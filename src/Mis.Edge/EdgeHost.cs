@@ -44,6 +44,7 @@ public sealed partial class EdgeHost : IInputHost
     private readonly TrustedClock _clock;
     private readonly InternalEvents _internal;
     private readonly SourceWatch _sources;
+    private readonly PublishedEvents _published;
     private readonly Counters.Counter _events;
     private readonly Counters.Counter _internalEvents;
     private readonly Counters.Counter _holding;
@@ -91,6 +92,7 @@ public sealed partial class EdgeHost : IInputHost
         var name = parts.Domain[parts.Self].Id;
         if (options.Probes.Count > 0) _probes = new(options.Probes, options.Pipeline, name, parts.Counters);
         _internal = new(name);
+        _published = new(_streams, _sources, _probes, AddAlerts);
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
         _holding = parts.Counters.Of("massif_edge_holding_back");
@@ -193,6 +195,7 @@ public sealed partial class EdgeHost : IInputHost
             case EdgeInputKind.Chunk: OnChunk(input, now); break;
             case EdgeInputKind.Closed: _connections.Close(input.Connection, now); break;
             case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
+            case EdgeInputKind.Published: TakePublished(input, now); break;
             case EdgeInputKind.Lost: OnLost(input, now); break;
             case EdgeInputKind.Gap: ReportGap(input, now); break;
             case EdgeInputKind.Durable: AskOrDefer(input, now); break;

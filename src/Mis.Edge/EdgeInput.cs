@@ -41,6 +41,9 @@ public enum EdgeInputKind : byte
 
     /// <summary>The other machine of a paired edge sends a message: its kind, number and body.</summary>
     Partner,
+
+    /// <summary>A gateway sends a bundle of published messages. It is answered like a <see cref="Durable"/>.</summary>
+    Published,
 }
 
 /// <summary>One input of an edge host. It is a value, so that queueing allocates nothing.</summary>
@@ -71,6 +74,9 @@ public readonly record struct EdgeInput(
 
     /// <summary>Gets whether a <see cref="EdgeInputKind.Durable"/> waits until the pipeline releases what it keeps.</summary>
     public bool CanWait { get; init; }
+
+    /// <summary>Gets whether a <see cref="EdgeInputKind.Published"/> may have reached an edge before.</summary>
+    public bool IsResent { get; init; }
 
     /// <summary>Gets the buffer of a chunk that is reused after the step; null for none. So hosts copy what they keep of chunks.</summary>
     internal byte[]? LentBuffer { get; init; }

@@ -29,7 +29,7 @@ internal sealed partial class EdgeInputs : IDisposable
 
     private EdgeInputs(
         IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger,
-        Func<ContainerRecord, SignedRecord>? sign)
+        Func<ContainerRecord, SignedRecord>? sign, Func<NodeConfig>? config)
     {
         (_logger, _holdsTurn, _options, _commands, _directory) = (logger, holdsTurn, options, commands, directory);
         _losses = [.. options.Select((one, i) => new InputLosses(i, one.Name, gate, directory, logger))];
@@ -39,6 +39,7 @@ internal sealed partial class EdgeInputs : IDisposable
             Logger = logger,
             Commands = commands,
             Sign = sign,
+            Config = config,
             Gaps = _losses[i].Gaps,
             StateDirectory = Path.Combine(directory, options[i].Name),
         });
@@ -53,12 +54,13 @@ internal sealed partial class EdgeInputs : IDisposable
     /// <param name="commands">What commands require of them.</param>
     /// <param name="logger">The log of the node.</param>
     /// <param name="sign">Signs a record with the key of the edge; null in an agent.</param>
+    /// <param name="config">Returns the configuration in the current epoch; null in an agent.</param>
     /// <exception cref="IOException">An address or a file is not available.</exception>
     public static EdgeInputs Open(
         IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger,
-        Func<ContainerRecord, SignedRecord>? sign = null)
+        Func<ContainerRecord, SignedRecord>? sign = null, Func<NodeConfig>? config = null)
     {
-        var inputs = new EdgeInputs(options, gate, directory, holdsTurn, commands, logger, sign);
+        var inputs = new EdgeInputs(options, gate, directory, holdsTurn, commands, logger, sign, config);
         try
         {
             for (var i = 0; i < options.Count; i++)

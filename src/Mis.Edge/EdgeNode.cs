@@ -70,6 +70,7 @@ public sealed partial class EdgeNode : INode
         {
             AfterTurn = () => hold.Take(_host.Source.IsHoldingBack),
             Commands = _host.CommandHost.Demands.Inputs,
+            Config = () => _runtime.Config,
             Sign = record => SignedRecord.Sign(record, config.Domain.Name, config.Options.Id, config.Keys.Signature),
         };
         _inputs.Commands.Collected = _commands.Post;

@@ -10,10 +10,13 @@ namespace Massif.Mis.Edge;
 /// <summary>One stream of an edge, for the channels of one class: its open batch and its source of the bus.</summary>
 internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockReading now)
 {
+    private const int PromptBatchesMax = 8;
+
     private readonly BatchBuilder _batch = new();
     private readonly byte[] _written = new byte[BatchBuilder.BytesMax];
     private readonly BatchPacker _packer = new();
     private readonly Counters.Counter _published = parts.Counters.Of("massif_batches_published_bytes_total");
+    private bool _isPrompt;
 
     /// <summary>Gets the source of the bus.</summary>
     public SourceHost Source { get; } = new(parts, now);
@@ -51,15 +54,25 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     /// <inheritdoc cref="BatchTimer.OnAwaited" />
     public void OnAwaited() => timer.OnAwaited();
 
+    /// <summary>Lets the open batch skip its delay, because publishers wait for their acknowledgments.</summary>
+    /// <remarks>It does so only while the disk and the cores keep up. Otherwise small batches would pile up in the spool.</remarks>
+    public void ClosePromptly()
+    {
+        _isPrompt = true;
+        timer.OnAwaited();
+    }
+
     /// <summary>Closes the open batch if it has waited long enough.</summary>
     public void CloseIfDue(long trusted, in ClockReading now)
     {
-        if (timer.Due <= now.Now) Close(trusted, now);
+        var isEarly = _isPrompt && Source.LastDurableBatch == Source.LastBatch && Source.NextSeq <= Source.Released + PromptBatchesMax;
+        if (isEarly || timer.Due <= now.Now) Close(trusted, now);
     }
 
     /// <summary>Publishes the open batch, if it has an event.</summary>
     public void Close(long trusted, in ClockReading now)
     {
+        _isPrompt = false;
         timer.OnClosed(_batch.Count, now.Now);
         if (_batch.Count == 0) return;
         _batch.Write(_written);

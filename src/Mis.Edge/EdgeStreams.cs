@@ -14,6 +14,7 @@ internal sealed class EdgeStreams
     private readonly EdgeOptions _options;
     private SourceParts _parts;
     private ReadOnlyMemory<byte>[] _urgentChannels = [];
+    private (ReadOnlyMemory<byte> Name, StreamClass Class)[] _channels = [];
 
     /// <summary>Opens the spools.</summary>
     /// <exception cref="Storage.StorageFormatException">A spool has another format version.</exception>
@@ -47,6 +48,15 @@ internal sealed class EdgeStreams
         return Bulk;
     }
 
+    /// <summary>Returns a channel and its stream, which is opened if necessary. An unknown name selects the default channel.</summary>
+    public (ReadOnlyMemory<byte> Channel, EdgeStream Stream) Resolve(ReadOnlySpan<byte> name, in ClockReading now)
+    {
+        if (name.IsEmpty) return (default, Bulk);
+        foreach (var channel in _channels)
+            if (channel.Name.Span.SequenceEqual(name)) return (channel.Name, channel.Class == StreamClass.Urgent ? ForReports(now) : Bulk);
+        return (default, Bulk);
+    }
+
     /// <summary>Returns the stream for what the cores wait for, and opens it if this is its first event.</summary>
     public EdgeStream ForReports(in ClockReading now)
     {
@@ -66,6 +76,7 @@ internal sealed class EdgeStreams
     /// <summary>Opens the stream of urgent events if a pipeline needs it, or did before.</summary>
     private void OpenUrgent(SourceParts parts, in ClockReading now)
     {
+        _channels = [.. parts.Domain.Channels.Select(channel => (EventChannel.Encode(channel.Name), channel.Class))];
         var channels = parts.Domain.Channels.Where(channel => channel.Class == StreamClass.Urgent);
         var urgent = channels.Select(channel => channel.Name).ToHashSet();
         _urgentChannels = [.. urgent.Where(name => name != EventChannel.DefaultName).Select(EventChannel.Encode)];

@@ -26,6 +26,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <summary>Gets what signs a record with the key of the edge; null in an agent.</summary>
     public Func<ContainerRecord, SignedRecord>? Sign { get; init; }
 
+    /// <inheritdoc cref="InputContext.Config" />
+    public Func<NodeConfig>? Config { get; init; }
+
     /// <inheritdoc />
     public long? NextDeadlineNanoseconds => host.NextDeadline?.Nanoseconds;
 
@@ -38,7 +41,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     public IEnumerable<Service> Open(
         IReadOnlyList<InputOptions> options, string directory, Func<bool> holdsTurn, ILogger logger)
     {
-        _inputs = EdgeInputs.Open(options, _gate, directory, holdsTurn, Commands, logger, Sign);
+        _inputs = EdgeInputs.Open(options, _gate, directory, holdsTurn, Commands, logger, Sign, Config);
         return _inputs.Services();
     }
 
@@ -54,7 +57,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
             host.Step(input, now);
             if (input.Kind == EdgeInputKind.Closed) _gate.Forget(input.Connection);
             else if (host.Overflowed && input.Kind is EdgeInputKind.Chunk or EdgeInputKind.Message) _gate.Pause(input);
-            if (input.LentBuffer is { } buffer) _gate.Took(buffer);
+            if (input.LentBuffer is { } buffer) _gate.Took(input.Kind, buffer);
             return;
         }
 

@@ -1,8 +1,10 @@
+using System.Buffers;
 using System.Collections.Concurrent;
 using System.Net;
 using Massif.Get.Parsers;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Gateways;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Telemetry;
 
@@ -16,7 +18,7 @@ namespace Massif.Mis.Edge;
 /// readers of streams. They share one inbox, and get its places in turn: of each input, only one message waits there.
 /// While only the bulk spool is full, the gate can stay open for the connections and inputs that have not been paused.
 /// </remarks>
-internal sealed class InputGate : IInputSink, ILossSink
+internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
 {
     private const int StreamInboxes = 16;
 
@@ -39,6 +41,7 @@ internal sealed class InputGate : IInputSink, ILossSink
     private readonly ChunkBuffers _buffers = new((int)(StreamBytesMax / TcpConnection.ChunkBytes));
     private readonly Inbox<EdgeInput> _datagrams;
     private readonly Inbox<EdgeInput> _messages;
+    private readonly Inbox<EdgeInput> _bundles;
     private readonly ConcurrentDictionary<int, SemaphoreSlim> _turns = []; // By the number of the input.
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _questions = [];
     private readonly ConcurrentDictionary<int, long> _accepted = []; // Datagrams, by the number of the input.
@@ -56,6 +59,7 @@ internal sealed class InputGate : IInputSink, ILossSink
         _readers = [.. Enumerable.Range(0, StreamInboxes).Select(_ => new SemaphoreSlim(ChunksPerInbox))];
         _datagrams = host.AddInbox("datagrams", DatagramsMax);
         _messages = host.AddInbox("messages", MessagesMax);
+        _bundles = host.AddInbox("bundles", IBundleSink.QueuedMax);
     }
 
     /// <summary>Adds the memory of what waits for the host.</summary>
@@ -131,8 +135,28 @@ internal sealed class InputGate : IInputSink, ILossSink
     public ValueTask ChunkInLentBuffer(long connectionId, byte[] buffer, int count) =>
         PostAsync(new(EdgeInputKind.Chunk, Connection: connectionId, Bytes: buffer.AsMemory(0, count)) { LentBuffer = buffer });
 
-    /// <summary>Called when the host has processed the chunk in a lent buffer.</summary>
-    public void Took(byte[] buffer) => _buffers.Return(buffer);
+    /// <summary>Called when the host has processed the chunk or bundle in a lent buffer.</summary>
+    public void Took(EdgeInputKind kind, byte[] buffer)
+    {
+        if (kind == EdgeInputKind.Published) ArrayPool<byte>.Shared.Return(buffer);
+        else _buffers.Return(buffer);
+    }
+
+    /// <inheritdoc />
+    public async ValueTask<Task> PublishAsync(int input, ArraySegment<byte> bundle, bool isResent, CancellationToken cancel)
+    {
+        await _open.Task.WaitAsync(cancel);
+        var question = Interlocked.Increment(ref _lastQuestion);
+        var answer = _questions[question] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        var published = new EdgeInput(EdgeInputKind.Published, InputNumber: input, Bytes: bundle, Count: question)
+        {
+            IsResent = isResent,
+            LentBuffer = bundle.Array,
+        };
+        if (!await _bundles.PostAsync(published, CancellationToken.None) && _questions.TryRemove(question, out _))
+            answer.TrySetCanceled(CancellationToken.None);
+        return answer.Task;
+    }
 
     /// <inheritdoc />
     public ValueTask Closed(long connectionId, CloseReason reason) =>

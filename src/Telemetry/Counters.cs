@@ -8,6 +8,7 @@ namespace Massif.Telemetry;
 public sealed class Counters
 {
     private readonly Dictionary<string, Counter> _byName = [];
+    private readonly Lock _lock = new();
     private Counter[] _all = new Counter[64];
     private int _count;
     private Histogram[] _histograms = [];
@@ -15,6 +16,7 @@ public sealed class Counters
     /// <summary>Returns the counter with this name, and creates it if necessary. Call it once and keep the result.</summary>
     public Counter Of(string name)
     {
+        using var scope = _lock.EnterScope(); // Services register their counters while the host runs.
         if (_byName.TryGetValue(name, out var counter)) return counter;
         counter = new(name);
         _byName.Add(name, counter);

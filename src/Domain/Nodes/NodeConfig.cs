@@ -65,6 +65,7 @@ public sealed class NodeConfig : IDisposable
         if (domain is not null && options.Id.Length > 0) CheckSelf(domain, self, options, map, roleIsKnown);
         if (domain is not null && !isRunning) CheckChannels(domain, options); // A running edge must not lose events for it.
         if (self is not null && !isRunning) Uplink.Check(options.Uplinks, domain!, self, map);
+        if (domain is { FeatureLevel: < FeatureLevels.Level2 } && !isRunning) RejectBroker(options, map);
         CheckFiles(options, map);
         // A running edge goes on with the one that it has read.
         if (options.Edge is not null && !isRunning && File.Exists(PairOptions.Beside(nodeFile)))
@@ -161,6 +162,13 @@ public sealed class NodeConfig : IDisposable
 
         foreach (var (name, entry) in NamedChannel.Unknown(edge, domain).Where(used => !used.NeedsLedger))
             entry.Error("channel", $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name}", known);
+    }
+
+    private static void RejectBroker(NodeOptions options, YamlMap map)
+    {
+        const string Message = "requires feature level 2. Run: massif domain upgrade";
+        if (options.Mqtt is not null) map.Error("mqtt", Message);
+        if (options.Edge is not null && map.Map("edge") is { } edge && edge.Has("gateways")) edge.Error("gateways", Message);
     }
 
     private static void CheckFiles(NodeOptions options, YamlMap map)

@@ -80,6 +80,9 @@ public sealed record NodeOptions
     /// <summary>Gets the settings of a core; null for other roles.</summary>
     public CoreOptions? Core { get; init; }
 
+    /// <summary>Gets the settings of a gateway's MQTT broker; null if it has none.</summary>
+    public MqttOptions? Mqtt { get; init; }
+
     /// <summary>Reads and checks only <c>node.yaml</c>. The options are null if and only if there are errors.</summary>
     /// <param name="path">Path of <c>node.yaml</c>.</param>
     /// <param name="edge">Reads the section of an edge.</param>

@@ -28,6 +28,7 @@ internal static class NodeOptionsReader
             map.Refuse("bus", $"{(role == NodeRole.Edge ? "an edge" : "a gateway")} does not accept links, so it has no bus listener");
         if (role is not (NodeRole.Edge or null)) map.Refuse("edge", "is only valid for an edge");
         if (role is not (NodeRole.Core or null)) map.Refuse("core", "is only valid for a core");
+        if (role is not (NodeRole.Gateway or null)) map.Refuse("mqtt", "is only valid for a gateway");
 
         var bus = map.Map("bus", required: role is NodeRole.Relay or NodeRole.Core);
         var http = map.Map("http");
@@ -50,6 +51,7 @@ internal static class NodeOptionsReader
             HttpListen = http is null ? new(IPAddress.Loopback, 1) : Loopback(http, "listen"),
             Edge = edgeSection is null ? null : edge?.Invoke(edgeSection),
             Core = core is null ? null : Core(core, FullPath("data", "data"), directory),
+            Mqtt = map.Map("mqtt", required: false) is { } mqtt ? MqttOptions.Read(mqtt) : null,
         };
         bus?.End();
         http?.End();
@@ -86,6 +88,7 @@ internal static class NodeOptionsReader
         if (options.BusListen is { } bus) listeners.Insert(0, new("bus.listen", IsUdp: false, bus));
         if (options.Core is { } core) listeners.Add(new("core.api_listen", IsUdp: false, core.ApiListen));
         if (options.Edge is { } edge) listeners.AddRange(edge.Listens);
+        if (options.Mqtt is { } mqtt) listeners.AddRange(mqtt.Listens);
         for (var i = 0; i < listeners.Count; i++)
         {
             var one = listeners[i];

@@ -33,6 +33,35 @@ public sealed class EventTranslator(ParserList parsers)
     {
         draft.Reset(frame);
         draft.Flags |= frameFlags;
+        Parse(context, draft);
+    }
+
+    /// <summary>Fills the draft from a published message. If a parser fails, the payload is parsed again without it.</summary>
+    public void TranslatePublished(scoped in PublishedMessage message, in ReceiveContext context, EventDraft draft)
+    {
+        for (var hasFailed = false; ; hasFailed = true)
+        {
+            try
+            {
+                draft.Reset(message.Payload);
+                TopicEvent.Mark(draft, message);
+                Parse(context, draft);
+                if (hasFailed) context.Failures!.EndLine();
+                break;
+            }
+            catch (ParserFailedException failure) when (context.Failures is { } failures)
+            {
+                failures.Add(failure, context);
+            }
+        }
+
+        if (!draft.Text(EventField.Host).IsEmpty) return;
+        draft.SetText(EventField.Host, message.Client);
+        draft.Flags &= ~EventFlags.NoHost;
+    }
+
+    private void Parse(in ReceiveContext context, EventDraft draft)
+    {
         draft.ParserVersion = RawVersion;
         SetSeen(draft, context);
         context.Known?.AddLabelsTo(draft);

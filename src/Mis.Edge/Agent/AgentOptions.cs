@@ -94,7 +94,8 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
 
     private static List<InputOptions> ReadInputs(YamlMap section)
     {
-        var inputs = EdgeOptions.ReadInputs(section, InputKinds.All);
+        section.Refuse("gateways", "is only supported on an edge");
+        var inputs = EdgeOptions.ReadInputs(section, [.. InputKinds.All.Where(kind => kind.Section != "gateways")]);
         section.End();
         if (inputs.FirstOrDefault(input => input.Messages.Mode != InputMode.Live) is { } replay)
             section.Error(section, $"{replay.Name} has mode: replay, which is only supported on an edge");

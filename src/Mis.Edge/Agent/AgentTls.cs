@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
+using Massif.Domain;
 using Massif.Mis.Edge.Inputs.Sockets;
 
 namespace Massif.Mis.Edge.Agent;

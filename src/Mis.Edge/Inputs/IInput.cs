@@ -60,6 +60,9 @@ public sealed record InputContext(int Number, IInputSink Sink, TimeProvider Time
 
     /// <summary>Gets what signs a record with the key of the edge; null in an agent.</summary>
     public Func<ContainerRecord, SignedRecord>? Sign { get; init; }
+
+    /// <summary>Gets what returns the edge's configuration in the current epoch; null in an agent.</summary>
+    public Func<NodeConfig>? Config { get; init; }
 }
 
 /// <summary>One number of an input, shown at <c>/metrics</c> with the label <c>listener</c>.</summary>

@@ -1,11 +1,12 @@
 namespace Massif.Reb.Links;
 
 /// <summary>A set of running tasks, so that their owner can wait for all of them when it stops.</summary>
-internal sealed class TaskSet
+public sealed class TaskSet
 {
     private readonly Lock _lock = new();
     private readonly HashSet<Task> _running = [];
 
+    /// <summary>Keeps a task until it completes.</summary>
     public void Add(Task task)
     {
         lock (_lock) _running.Add(task);

@@ -9,7 +9,7 @@ namespace Massif.Reb.Links;
 /// </summary>
 /// <param name="max">Largest number of connections.</param>
 /// <param name="perAddressMax">Largest number from one address, so that a flood from one address reaches its own limit first.</param>
-internal sealed class UnauthenticatedConnections(int max, int perAddressMax)
+public sealed class UnauthenticatedConnections(int max, int perAddressMax)
 {
     private readonly Lock _lock = new();
     private readonly LinkedList<Visit> _visits = []; // Oldest first.
@@ -57,13 +57,13 @@ internal sealed class UnauthenticatedConnections(int max, int perAddressMax)
 
     /// <summary>One unauthenticated connection.</summary>
     [SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "See the field.")]
-    internal sealed class Visit(UnauthenticatedConnections admission, IPAddress address)
+    public sealed class Visit(UnauthenticatedConnections admission, IPAddress address)
     {
         // Not disposed: it has no timer, and it may be cancelled while the connection leaves.
         private readonly CancellationTokenSource _cut = new();
 
-        /// <summary>Whether a byte has arrived.</summary>
-        public volatile bool HasSpoken;
+        /// <summary>Gets or sets whether a byte has arrived.</summary>
+        public bool HasSpoken { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
         /// <summary>Gets the address of the peer.</summary>
         public IPAddress Address { get; } = address;

@@ -1,7 +1,10 @@
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Get.Framing;
+using Massif.Hosting;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 
@@ -85,7 +88,19 @@ internal static class ConnectionStart
         var first = new byte[1];
         if (await socket.ReceiveAsync(first, SocketFlags.Peek, cancel) == 0) throw new RefusedConnectionException(CloseReason.ByPeer, "");
         if (first[0] != TlsHandshake) throw new RefusedConnectionException(CloseReason.NotTls, "");
-        var tls = await server.AcceptAsync(wire, cancel);
-        return new(tls, (tls.RemoteCertificate as X509Certificate2)?.Subject);
+        var refusal = default(string);
+        var options = server.Options(reason => refusal = reason);
+        var tls = new SslStream(wire);
+        try
+        {
+            await tls.AuthenticateAsServerAsync(options, cancel);
+            return new(tls, (tls.RemoteCertificate as X509Certificate2)?.Subject);
+        }
+        catch (Exception failure) when (failure is AuthenticationException or IOException)
+        {
+            if (wire is OneWayTlsWire oneWay) await oneWay.SendWithheldAsync(cancel);
+            await tls.DisposeAsync();
+            throw new RefusedConnectionException(CloseReason.HandshakeFailed, refusal ?? failure.GetBaseException().Message);
+        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using Massif.Configuration;
+using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;

@@ -1,4 +1,5 @@
 using System.Net;
+using Massif.Hosting;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 

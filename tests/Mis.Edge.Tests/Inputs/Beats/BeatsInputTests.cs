@@ -5,6 +5,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Beats;

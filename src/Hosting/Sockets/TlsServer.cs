@@ -2,9 +2,10 @@ using System.Globalization;
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Massif.Domain;
 using Microsoft.Extensions.Logging;
 
-namespace Massif.Mis.Edge.Inputs.Sockets;
+namespace Massif.Hosting;
 
 /// <summary>The server side of TLS 1.2 and 1.3 for one listener (RFC 5425).</summary>
 /// <remarks>
@@ -30,29 +31,9 @@ public sealed partial class TlsServer
         LogCertificate();
     }
 
-    /// <summary>Makes the handshake.</summary>
-    /// <exception cref="RefusedConnectionException">It failed; the message says why.</exception>
-    internal async Task<SslStream> AcceptAsync(Stream stream, CancellationToken cancel)
-    {
-        var refusal = default(string);
-        var options = Options(reason => refusal = reason);
-        var tls = new SslStream(stream);
-        try
-        {
-            await tls.AuthenticateAsServerAsync(options, cancel);
-            return tls;
-        }
-        catch (Exception failure) when (failure is AuthenticationException or IOException)
-        {
-            if (stream is OneWayTlsWire wire) await wire.SendWithheldAsync(cancel);
-            await tls.DisposeAsync();
-            throw new RefusedConnectionException(CloseReason.HandshakeFailed, refusal ?? failure.GetBaseException().Message);
-        }
-    }
-
     /// <summary>Returns the options for the next handshake.</summary>
     /// <param name="refused">Called with the reason if the certificate of the sender is refused.</param>
-    internal SslServerAuthenticationOptions Options(Action<string> refused)
+    public SslServerAuthenticationOptions Options(Action<string> refused)
     {
         var identity = Renewed();
         var options = new SslServerAuthenticationOptions

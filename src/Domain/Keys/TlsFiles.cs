@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
 
-namespace Massif.Mis.Edge.Inputs.Sockets;
+namespace Massif.Domain;
 
 /// <summary>The PEM files of a listener with TLS. Their contents may be renewed at any time.</summary>
 /// <param name="Certificate">Its certificate, followed by those of intermediate authorities if there are any.</param>
@@ -42,12 +42,12 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
     }
 
     /// <summary>Reads the text of all files.</summary>
-    internal TlsTexts ReadAll() => new(
+    public TlsTexts ReadAll() => new(
         Read("certificate", Certificate), Read("key", Key), ClientCa is null ? null : Read("client_ca", ClientCa));
 
     /// <summary>Makes certificates of the texts.</summary>
     /// <exception cref="TlsFileException">A file has the wrong contents.</exception>
-    internal TlsIdentity Load(TlsTexts texts)
+    public TlsIdentity Load(TlsTexts texts)
     {
         var chain = Certificates("certificate", Certificate, texts.Certificate);
         X509Certificate2 own;
@@ -95,18 +95,19 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
 }
 
 /// <summary>The contents of the files at one moment.</summary>
-internal sealed record TlsTexts(string Certificate, string Key, string? ClientCa);
+public sealed record TlsTexts(string Certificate, string Key, string? ClientCa);
 
 /// <summary>What a listener shows to its clients, and which certificates of clients it accepts.</summary>
 /// <param name="Texts">The contents of the files from which it was made.</param>
 /// <param name="Own">The certificate of the listener.</param>
 /// <param name="Clients">The authorities of clients; null if clients need no certificate.</param>
-internal sealed record TlsIdentity(TlsTexts Texts, SslStreamCertificateContext Own, X509Certificate2Collection? Clients);
+public sealed record TlsIdentity(TlsTexts Texts, SslStreamCertificateContext Own, X509Certificate2Collection? Clients);
 
 /// <summary>A file of a listener with TLS cannot be used.</summary>
 /// <param name="key">The key of the file in the configuration.</param>
 /// <param name="message">What is wrong.</param>
-internal sealed class TlsFileException(string key, string message) : IOException(message)
+public sealed class TlsFileException(string key, string message) : IOException(message)
 {
+    /// <summary>Gets the key of the file in the configuration.</summary>
     public string Key => key;
 }

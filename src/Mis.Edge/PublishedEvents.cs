@@ -1,0 +1,46 @@
+using Massif.Events;
+using Massif.Get.Parsers;
+using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Sources;
+using Massif.Reb.Kernel;
+
+namespace Massif.Mis.Edge;
+
+/// <summary>Turns published messages into events. They skip the pipeline, because subscribers must get all of them unchanged.</summary>
+internal sealed class PublishedEvents(EdgeStreams streams, SourceWatch sources, EdgeProbes? probes, PublishedEvents.AlertWriter addAlerts)
+{
+    private readonly EventDraft _draft = new();
+    private readonly EncodedEvent _event = new();
+
+    /// <summary>Adds the pending alerts of the probes to their batches.</summary>
+    public delegate void AlertWriter(in TrustedTime trusted, long batchTime, in ClockReading now);
+
+    /// <summary>Adds the messages of a valid bundle to their batches, and returns their number.</summary>
+    public int Add(in EdgeInput bundle, InputState input, ReceiveContext context, in ClockReading now)
+    {
+        var (count, trusted) = (0, context.Trusted);
+        for (var rest = bundle.Bytes.Span; PublishedMessage.TryRead(ref rest, out var message); count++)
+        {
+            context = context with
+            {
+                PeerAddress = IpAddress.TryRead(message.Address, out var address) ? address : null,
+                PeerPort = message.Port,
+                Transport = message.IsTls ? EventTransport.Tls : EventTransport.Tcp,
+            };
+            sources.Parsers.Translator.TranslatePublished(message, context, _draft);
+            if (bundle.IsResent) _draft.Flags |= EventFlags.PossibleDuplicate;
+            (_draft.Channel, var stream) = streams.Resolve(message.Channel, now);
+            _event.Set(_draft);
+            var view = _event.View;
+            input.Count(isCut: false);
+            sources.Take(_event, view, input.Number, context, now.Now);
+            probes?.Take(_event, view, now.Now);
+            stream.Add(view, trusted.Nanoseconds, now);
+            stream.ClosePromptly();
+            addAlerts(trusted, trusted.Nanoseconds, now);
+        }
+
+        streams.Bulk.OnAwaited(); // The acknowledgment covers both streams.
+        return count;
+    }
+}
