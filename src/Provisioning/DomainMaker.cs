@@ -130,6 +130,8 @@ public static class DomainMaker
         if (DomainReader.GroupMistake(options.Replicas, options.Faults ?? DomainPlan.FaultsOf(options.Replicas), 0) is { } tooMany)
             errors.Add(new(directory, 0, "f", tooMany, DomainReader.GroupRule));
         Range("edges", options.Edges, 1, 512);
+        if (options is { MqttPort: not null, Gateways: < 1 })
+            errors.Add(new(directory, 0, "mqtt_port", "needs a gateway, because only gateways accept MQTT. Add --gateways 1"));
         Range("relays", options.Relays, 0, 256);
         Range("certificate_days", options.CertificateDays, 1, DaysMax);
         Range("disk_limit_mib", options.DiskLimitMebibytes, 16, int.MaxValue);

@@ -51,6 +51,9 @@ public sealed record DomainMakerOptions
     /// <summary>Gets the port on which the first edge says what is blocked; each edge takes the next.</summary>
     public int DecisionsPort { get; init; } = 7800;
 
+    /// <summary>Gets the first MQTT port; each gateway takes the next. Null for no MQTT, 0 to use <see cref="PickPort"/>.</summary>
+    public int? MqttPort { get; init; }
+
     /// <summary>Gets a function that chooses all ports instead, for example free ones for a demonstration.</summary>
     public Func<int>? PickPort { get; init; }
 

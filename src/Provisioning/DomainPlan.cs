@@ -10,6 +10,24 @@ namespace Massif.Provisioning;
 internal sealed record PlannedNode(
     string Id, NodeRole Role, string Host, int BusPort, int ApiPort, int HttpPort, int SyslogPort, int ReplayPort, int DecisionsPort)
 {
+    /// <summary>Gets the MQTT port of a gateway, or the port on which an edge listens for gateways; 0 for none.</summary>
+    public int BrokerPort { get; init; }
+
+    /// <summary>Gets the edges to which a gateway passes published messages.</summary>
+    public IReadOnlyList<HostPort> Edges { get; init; } = [];
+
+    /// <summary>Gets its ports, each with its purpose.</summary>
+    public IEnumerable<(int Port, string What)> Listeners => new (int Port, string What)[]
+    {
+        (BusPort, $"the bus of {Id}"),
+        (ApiPort, $"the API of {Id}"),
+        (HttpPort, $"the health port of {Id}"),
+        (SyslogPort, $"syslog on {Id}"),
+        (ReplayPort, $"replay on {Id}"),
+        (DecisionsPort, $"the block list of {Id}"),
+        (BrokerPort, Role == NodeRole.Edge ? $"the gateway listener of {Id}" : $"MQTT on {Id}"),
+    }.Where(listener => listener.Port > 0);
+
     /// <summary>Returns its entry in the description.</summary>
     public DomainNode Describe(NodeIndex index, NodeKeys keys) => new(
         index,
@@ -50,10 +68,13 @@ internal sealed class DomainPlan
                 Port(options.HttpPort, nodes.Count),
                 role == NodeRole.Edge ? Port(options.SyslogPort, 2 * place) : 0,
                 role == NodeRole.Edge ? Port(options.ReplayPort, 2 * place) : 0,
-                role == NodeRole.Edge ? Port(options.DecisionsPort, place) : 0));
+                role == NodeRole.Edge ? Port(options.DecisionsPort, place) : 0)
+            {
+                BrokerPort = role != NodeRole.Gateway || options.MqttPort is not { } mqtt ? 0 : mqtt == 0 ? Port(0, 0) : mqtt + place,
+            });
         }
 
-        return new(options, nodes);
+        return new(options, options.MqttPort is null ? nodes : ConnectGateways(nodes, options));
     }
 
     /// <summary>Returns the largest f for a number of cores.</summary>
@@ -64,15 +85,7 @@ internal sealed class DomainPlan
     /// <summary>Returns a message for each port that is invalid or would be used by two listeners of one machine.</summary>
     public IEnumerable<string> Clashes()
     {
-        var listeners = Nodes.SelectMany(node => new (string Host, int Port, string What)[]
-        {
-            (node.Host, node.BusPort, $"the bus of {node.Id}"),
-            (node.Host, node.ApiPort, $"the API of {node.Id}"),
-            (node.Host, node.HttpPort, $"the health port of {node.Id}"),
-            (node.Host, node.SyslogPort, $"syslog on {node.Id}"),
-            (node.Host, node.ReplayPort, $"replay on {node.Id}"),
-            (node.Host, node.DecisionsPort, $"the block list of {node.Id}"),
-        }).Where(listener => listener.Port > 0);
+        var listeners = Nodes.SelectMany(node => node.Listeners.Select(listener => (node.Host, listener.Port, listener.What)));
         foreach (var place in listeners.GroupBy(listener => (listener.Host, listener.Port)))
         {
             var port = string.Create(CultureInfo.InvariantCulture, $"port {place.Key.Port} of {place.Key.Host}");
@@ -130,7 +143,32 @@ internal sealed class DomainPlan
         text.Add($"  listen: \"{new HostPort(LoopbackOf(node.Host), node.HttpPort)}\"   # /healthz and /metrics, loopback only");
         if (node.Role == NodeRole.Core) AddCore(text, node);
         if (node.Role == NodeRole.Edge) AddEdge(text, node);
+        if (node is { Role: NodeRole.Gateway, BrokerPort: > 0 }) AddMqtt(text, node);
         return text.ToString();
+    }
+
+    // The edges continue the series of bus ports, so domains that share a machine need no further option to stay apart.
+    private static List<PlannedNode> ConnectGateways(List<PlannedNode> nodes, DomainMakerOptions options)
+    {
+        var used = nodes.SelectMany(node => node.Listeners).Select(listener => listener.Port).ToHashSet();
+        nodes = nodes.ConvertAll(node => node.Role == NodeRole.Edge ? node with { BrokerPort = FreePort() } : node);
+        var edges = nodes.Where(node => node.Role == NodeRole.Edge).Select(edge => new HostPort(edge.Host, edge.BrokerPort)).ToList();
+        return nodes.ConvertAll(node => node.Role == NodeRole.Gateway ? node with { Edges = edges } : node);
+
+        int FreePort()
+        {
+            var port = options.PickPort?.Invoke() ?? options.BusPort;
+            while (!used.Add(port)) port = options.PickPort?.Invoke() ?? port + 1;
+            return port;
+        }
+    }
+
+    private static void AddMqtt(Lines text, PlannedNode node)
+    {
+        text.Add($"mqtt:                  # docs/broker/setup.md");
+        text.Add($"  listen: \"{new HostPort(LoopbackOf(node.Host), node.BrokerPort)}\"   # without TLS, so loopback only");
+        text.Add($"  # tls: {{listen: \"0.0.0.0:8883\", certificate: /etc/massif/mqtt.pem, key: /etc/massif/mqtt.key}}");
+        text.Add($"  edges: [{string.Join(", ", node.Edges.Select(edge => $"\"{edge}\""))}]   # in failover order");
     }
 
     private static IEnumerable<(string Id, NodeRole Role, int Place)> Slots(DomainMakerOptions options)
@@ -184,6 +222,13 @@ internal sealed class DomainPlan
         text.Add($"    # Firewalls and web servers poll this endpoint for the block list. Their keys are in {ComponentKeys.FileName}.");
         text.Add($"    decisions:");
         text.Add($"      listen: \"{new HostPort(LoopbackOf(node.Host), node.DecisionsPort)}\"");
+        if (node.BrokerPort > 0)
+        {
+            text.Add($"  gateways:                   # messages that MQTT clients publish (docs/broker/setup.md)");
+            text.Add($"    - name: mqtt");
+            text.Add($"      address: \"{new HostPort(host, node.BrokerPort)}\"   # TCP, TLS 1.3; open it to the gateways");
+        }
+
         text.Add($"  syslog:");
         AddListener(text, "syslog-udp", "udp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
         AddListener(text, "syslog-tcp", "tcp", new(host, node.SyslogPort), "live", SendersOf(node.Host));

@@ -44,8 +44,10 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
     /// <param name="id">Its id.</param>
     /// <param name="host">Its host name or IP address.</param>
     /// <param name="port">Chooses the port for each listener that the role has.</param>
+    /// <param name="brokerEdges">The edges that accept published messages; null if the node has no part in the MQTT broker.</param>
     public static NewNode Make(
-        DomainDescription domain, IReadOnlyCollection<NodeOptions> others, NodeRole role, string id, string host, Func<PortKind, int> port)
+        DomainDescription domain, IReadOnlyCollection<NodeOptions> others, NodeRole role, string id, string host, Func<PortKind, int> port,
+        IReadOnlyList<HostPort>? brokerEdges = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(others);
@@ -65,7 +67,11 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
             port(PortKind.Http),
             role == NodeRole.Edge ? port(PortKind.Syslog) : 0,
             role == NodeRole.Edge ? port(PortKind.Replay) : 0,
-            role == NodeRole.Edge ? port(PortKind.Decisions) : 0);
+            role == NodeRole.Edge ? port(PortKind.Decisions) : 0)
+        {
+            BrokerPort = brokerEdges is null ? 0 : port(role == NodeRole.Edge ? PortKind.Gateway : PortKind.Mqtt),
+            Edges = brokerEdges ?? [],
+        };
         var keys = NodeKeys.Create();
         return new(planned.Describe(new(0), keys), keys, DomainPlan.For(defaults).NodeText(planned));
     }

@@ -32,4 +32,10 @@ public enum PortKind
 
     /// <summary>A team console.</summary>
     Console,
+
+    /// <summary>Plain MQTT at a gateway.</summary>
+    Mqtt,
+
+    /// <summary>The listener of an edge for messages that are published at gateways.</summary>
+    Gateway,
 }

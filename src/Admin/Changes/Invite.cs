@@ -168,8 +168,10 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         {
             var ports = new PortPlan(UsedPort.In(session.Home, domain).Where(port => port.Owner != Id), options.Ports);
             var others = session.Directory.Nodes(EdgeOptions.Read);
-            using var made = NewNode.Make(domain, others, role, Id, host, kind => ports.Take(kind, host, Id));
-            (node, settings, error) = (made.Node, made.NodeText, Membership.AddressError(domain, Id, host) ?? ports.Error ?? "");
+            var edges = BrokerPlan.EdgesFor(session, role, Id, others, ports);
+            using var made = NewNode.Make(domain, others, role, Id, host, kind => ports.Take(kind, host, Id), edges);
+            (node, settings) = (made.Node, made.NodeText);
+            error = Membership.AddressError(domain, Id, host) ?? BrokerPlan.Error(domain, ports) ?? ports.Error ?? "";
         }
 
         if (node is null || settings is null) error = $"{Id} has no address: add --address HOST";

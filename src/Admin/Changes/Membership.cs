@@ -26,7 +26,9 @@ internal static class Membership
                 if (AddressOf(id, ids, addresses) is not { } host)
                     return Refuse(session, $"{id} has no address: add --address {id}=HOST");
                 if (AddressError(session.Domain, id, host) is { } unreachable) return Refuse(session, unreachable);
-                var node = NewNode.Make(session.Domain, others, role, id, host, kind => ports.Take(kind, host, id));
+                if (BrokerPlan.Error(session.Domain, ports) is { } tooOld) return Refuse(session, tooOld);
+                var edges = BrokerPlan.EdgesFor(session, role, id, others, ports);
+                var node = NewNode.Make(session.Domain, others, role, id, host, kind => ports.Take(kind, host, id), edges);
                 made.Add(node);
                 if (ports.Error is { } conflict) return Refuse(session, conflict);
                 nodes = DomainEdit.Add(nodes, node.Node with { Since = session.Domain.Epoch + 1, Organization = organization });

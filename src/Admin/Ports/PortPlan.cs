@@ -51,6 +51,9 @@ internal sealed class PortPlan
     /// <summary>Returns the port that the user has chosen for a kind; null if there is none.</summary>
     public int? Requested(PortKind kind) => _requested.TryGetValue(kind, out var port) ? port : null;
 
+    /// <summary>Returns the addresses in use for a purpose.</summary>
+    public IEnumerable<HostPort> Used(PortKind kind) => _used.Where(used => used.Kind == kind).Select(used => used.Place);
+
     /// <summary>Returns whether an automatically assigned port must be skipped.</summary>
     /// <remarks>The ports of nodes are unique in the whole domain, because the files do not reveal which nodes share a machine.</remarks>
     public bool IsTaken(PortKind kind, HostPort place) => kind is PortKind.Member or PortKind.Core or PortKind.Pair
@@ -69,7 +72,7 @@ internal sealed class PortPlan
         var defaults = new DomainMakerOptions { RulesText = "" };
         return kind switch
         {
-            PortKind.Bus => defaults.BusPort,
+            PortKind.Bus or PortKind.Gateway => defaults.BusPort,
             PortKind.Api => defaults.ApiPort,
             PortKind.Http => defaults.HttpPort,
             PortKind.Syslog => defaults.SyslogPort,

@@ -66,11 +66,14 @@ internal sealed record UsedPort(PortKind? Kind, HostPort Place, string Owner)
         yield return new(PortKind.Http, new(host, node.HttpListen.Port), node.Id);
         foreach (var listener in listeners)
             yield return new(KindOf(listener, EdgeOptions.Of(node)), new(host, listener.Address.Port), node.Id);
+        foreach (var listener in node.Mqtt?.Listens ?? [])
+            yield return new(PortKind.Mqtt, new(listener.Address.Address.ToString(), listener.Address.Port), node.Id);
     }
 
     private static PortKind? KindOf(ListenAddress listener, EdgeOptions edge)
     {
         if (edge.Commands.Enforcers.OfType<DecisionsOptions>().Any(enforcer => enforcer.Listens == listener)) return PortKind.Decisions;
+        if (listener.Name.StartsWith("edge.gateways", StringComparison.Ordinal)) return PortKind.Gateway;
         if (!listener.Name.StartsWith("edge.syslog", StringComparison.Ordinal)) return null;
         return edge.Inputs.First(input => input.Listens == listener).Messages.Mode == InputMode.Live ? PortKind.Syslog : PortKind.Replay;
     }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Mis.Edge;
 using Massif.Provisioning;
 
 namespace Massif.Cli;
@@ -56,6 +57,10 @@ internal static class InitCommand
             "--decisions-port",
             "Loopback port on which the first edge serves its block list to firewalls; each additional edge uses the next one.",
             defaults.DecisionsPort);
+        var mqtt = PortOptions.Create<int?>(
+            "--mqtt-port",
+            "Loopback port on which the first gateway accepts MQTT without TLS; each additional gateway uses the next one. The edges " +
+            "then listen for gateways on the next unused bus ports. Default: no MQTT.");
         var days = Number("--days", "Certificate validity in days.", "DAYS", defaults.CertificateDays);
         var command = new Command(
             "init",
@@ -65,7 +70,7 @@ internal static class InitCommand
             "keys.")
         {
             directory, name, replicas, edges, relays, gateways, faults, pathFaults, address,
-            bus, api, http, syslog, replay, decisions, days,
+            bus, api, http, syslog, replay, decisions, mqtt, days,
         };
         command.SetAction(parse =>
         {
@@ -88,6 +93,7 @@ internal static class InitCommand
                 SyslogPort = parse.GetValue(syslog),
                 ReplayPort = parse.GetValue(replay),
                 DecisionsPort = parse.GetValue(decisions),
+                MqttPort = parse.GetValue(mqtt),
                 CertificateDays = parse.GetValue(days),
                 RulesText = ShippedRules.Text,
             };
@@ -96,6 +102,7 @@ internal static class InitCommand
         });
         return command.WithExamples(
             "massif init dom  # four replicas, two relays, and one edge on this machine",
+            "massif init dom --gateways 1 --mqtt-port 1883  # with an MQTT broker",
             "massif init dom --replicas 7 --edges 20 --relays 4  # tolerate two faulty replicas and two faulty paths",
             "massif init dom --address core1=10.0.1.1 --address core2=10.0.2.1 --address core3=10.0.3.1 --address core4=10.0.4.1");
     }
@@ -109,6 +116,7 @@ internal static class InitCommand
         "f" => error with { File = "--faults", Line = 0, Key = "" },
         "t" => error with { File = "--path-faults", Line = 0, Key = "" },
         "addresses" => error with { File = "--address", Key = "" },
+        "mqtt_port" => error with { File = "--mqtt-port", Key = "" },
         "certificate_days" => error with { File = "--days", Key = "" },
         _ => error,
     };
@@ -150,6 +158,12 @@ internal static class InitCommand
             $"Created domain \"{domain!.Name}\" in {path}: {domain.Replicas.Count} replicas (f = {domain.Quorums.Faults}), " +
             $"{Several(domain.Relays.Count, "relay")} (t = {domain.PathFaults}), {Several(domain.Edges.Count, "edge")}" +
             $"{(domain.Gateways.Count > 0 ? ", " + Several(domain.Gateways.Count, "gateway") : "")}.");
+        foreach (var gateway in domain.Nodes.Where(node => node.Role == NodeRole.Gateway))
+        {
+            if (NodeOptions.Load(Path.Combine(path, "nodes", gateway.Id, "node.yaml"), EdgeOptions.Read).Options?.Mqtt is { } mqtt)
+                output.WriteLine($"{gateway.Id} accepts MQTT on {mqtt.Listen}. Add a client with: massif topic client add NAME");
+        }
+
         output.WriteLine($"Next, run all nodes that belong to this machine: massif up {path}");
         output.WriteLine("Or copy the directory of each node to its machine and run there:");
         foreach (var node in domain.Nodes)

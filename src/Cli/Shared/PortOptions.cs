@@ -16,6 +16,8 @@ internal sealed class PortOptions
         (PortKind.Syslog, ["edge"], "Syslog port (UDP and TCP) of an edge."),
         (PortKind.Replay, ["edge"], "Replay port of an edge."),
         (PortKind.Decisions, ["edge"], "Loopback port on which an edge serves its block list to firewalls."),
+        (PortKind.Mqtt, ["gateway"], "Loopback port on which a gateway accepts MQTT without TLS. Default: no MQTT."),
+        (PortKind.Gateway, ["edge"], "Port on which an edge accepts published messages from gateways. Default: only if other edges do."),
         (PortKind.Member, ["member"], "Port of a member whose --address has no port."),
         (PortKind.Core, ["member"], "Port on which a core or an edge listens for its members. It is set with the first member."),
         (PortKind.Pair, ["partner"], "Port of the link between the two machines of an edge, where --address has no port."),

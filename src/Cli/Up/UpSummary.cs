@@ -23,6 +23,8 @@ internal static class UpSummary
         }
 
         if (edges.Count > shown) yield return $"more edges: {edges.Count - shown} (--verbose lists them)";
+        var mqtt = nodes.SelectMany(node => node.Options!.Mqtt?.Listens ?? []).Select(listener => listener.Address).ToList();
+        if (mqtt.Count > 0) yield return $"MQTT: {string.Join(", ", mqtt)}";
         var operatorHome = Path.Combine(directory, "clients", "operator");
         if (Directory.Exists(operatorHome))
         {
@@ -36,7 +38,7 @@ internal static class UpSummary
     private static IEnumerable<string> OfEdge(string id, EdgeOptions edge, bool withDetails)
     {
         var live = edge.Inputs.Where(input => input.Messages.Mode == InputMode.Live).Select(input => input.Listens)
-            .OfType<ListenAddress>().ToArray();
+            .OfType<ListenAddress>().Where(listener => !listener.Name.StartsWith("edge.gateways", StringComparison.Ordinal)).ToArray();
         var places = live.GroupBy(listener => listener.Address)
             .Select(place => $"{place.Key} ({string.Join(", ", place.Select(listener => listener.IsUdp ? "udp" : "tcp"))})");
         if (live.Length > 0) yield return $"{id} receives events at {string.Join(", ", places)}";
