@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Topics;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
@@ -32,6 +33,7 @@ public sealed class Replica
         Past = Kernel.Add(new PastEpochs(Kernel));
         Order = Kernel.Add(new OrderProtocol(Kernel, Start, Broadcast, Transfer, Past));
         Voters = Kernel.Add(new VoterProtocol(Kernel, Start, Broadcast) { LacksState = () => Order!.LacksStart });
+        if (state.Topics is { } topics) Kernel.Add(new TopicProtocol(Kernel, topics));
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));

@@ -13,6 +13,7 @@ using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Rules;
+using Massif.Replicated.Topics;
 using Massif.Replicated.Users;
 using Massif.Telemetry;
 
@@ -39,6 +40,7 @@ public sealed class ReplicatedState
         Ledger = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, () => feed.Position, ledger) : null;
         feed.Ledger = Ledger is null ? null : new(domain, Ledger);
         Audit = Ledger is null ? null : new(domain, Ledger, counters);
+        feed.Topics = Topics = Ledger is null ? null : new(domain, counters);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters, domain);
@@ -61,7 +63,7 @@ public sealed class ReplicatedState
         // This order is part of the checkpoint format. The feed is last, because it collects what the others produce in a cut.
         IOrderedApplication?[] applications =
         [
-            Ledger, Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages, Audit,
+            Ledger, Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages, Audit, Topics,
             .. handlers.Select(handler => handler.State),
             feed,
         ];
@@ -94,6 +96,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets what records the claims of cores and consoles; null at feature level 1.</summary>
     public AuditTrail? Audit { get; }
+
+    /// <summary>Gets the topics and clients of the broker; null at feature level 1.</summary>
+    public AgreedTopics? Topics { get; }
 
     /// <summary>Gets the history of decisions.</summary>
     public DecisionHistory History { get; }

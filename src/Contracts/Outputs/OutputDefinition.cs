@@ -80,6 +80,16 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
     /// <summary>Gets a number for the settings of the destination: another one almost always has another number.</summary>
     public ulong Destination => OutputList.HashOf(TextOf(To));
 
+    /// <summary>Gets whether it feeds a broker: with the admitted messages, and with alarms, changes and faults.</summary>
+    public bool IsOfBroker { get; private init; }
+
+    /// <summary>Returns the built-in output that feeds the broker of a gateway. No operator can choose its name.</summary>
+    public static OutputDefinition OfBroker(string gateway)
+    {
+        var map = YamlDocument.Parse("broker", "kind: mqtt", new())!;
+        return new($"mqtt:{gateway}", gateway, OutputContent.Events, null, map) { Map = map, IsOfBroker = true };
+    }
+
     /// <summary>Returns whether another definition sends the same from the cores.</summary>
     public bool SendsLike(OutputDefinition other) =>
         (Name, Gateway, Content, Where) == (other?.Name, other?.Gateway, other?.Content, other?.Where);

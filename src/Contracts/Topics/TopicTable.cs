@@ -25,6 +25,7 @@ public sealed class TopicTable
         Version = version;
         Clients = [.. clients.OrderBy(client => client.Name, StringComparer.Ordinal)];
         Topics = [.. topics.OrderBy(topic => topic.Name, StringComparer.Ordinal)];
+        KeepNanoseconds = Topics.Select(topic => topic.KeepSeconds).DefaultIfEmpty().Max() * 1_000_000_000L;
         foreach (var client in Clients) _clients[client.Name] = client;
         foreach (var (index, topic) in Topics.Index())
         {
@@ -45,6 +46,9 @@ public sealed class TopicTable
 
     /// <summary>Gets the topics, ordered by name.</summary>
     public IReadOnlyList<Topic> Topics { get; }
+
+    /// <summary>Gets the longest time that any message waits for a subscriber, in nanoseconds.</summary>
+    public long KeepNanoseconds { get; }
 
     /// <summary>Reads what <see cref="ToBytes"/> returned; null for anything else.</summary>
     public static TopicTable? Read(ReadOnlySpan<byte> bytes) =>

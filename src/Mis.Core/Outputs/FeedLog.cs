@@ -99,6 +99,20 @@ internal sealed class FeedLog
     /// <inheritdoc cref="FeedIndex.Find"/>
     public FeedRecord? Find(ulong position, FeedCursor cursor) => Index.Find(position, cursor);
 
+    /// <summary>Returns the position after which all entries are here, and not older than an agreed time.</summary>
+    public ulong PositionBefore(long time)
+    {
+        var (before, after) = (Low - 1, Next);
+        while (before + 1 < after)
+        {
+            var middle = before + ((after - before) / 2);
+            if (Find(middle, new())?[middle].Head.Time >= time) after = middle;
+            else before = middle;
+        }
+
+        return before;
+    }
+
     private void ForgetRecent(int count)
     {
         foreach (var record in Index.Recent.Take(count)) _recentBytes -= BytesOf(record);

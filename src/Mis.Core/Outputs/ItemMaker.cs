@@ -34,26 +34,39 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
     public bool TryMake(in FeedEntry entry, bool needsPayload, out OutputItem? item)
     {
         item = null;
-        if (!_condition.Accepts(entry)) return true;
+        if (!(definition.IsOfBroker ? IsForBroker(entry) : _condition.Accepts(entry))) return true;
         if (entry.Head.Kind != OutputItemKind.Batch)
         {
             item = new(entry.Head, entry.Data);
             return true;
         }
 
-        var filter = _condition.Events;
-        if (filter is null && !needsPayload)
+        var isWhole = definition.IsOfBroker ? CountBits(entry.Data.Span) == entry.Events : _condition.Events is null;
+        if (isWhole && !needsPayload)
         {
             item = new(entry.Head, default);
             return true;
         }
 
         if (read(entry.Head.Source, entry.Head.Seq) is not { } payload) return false;
-        item = filter is null ? new(entry.Head, payload) : Select(entry.Head, payload, filter);
+        item = isWhole ? new(entry.Head, payload) : Select(entry.Head, payload, entry.Data.Span);
         return true;
     }
 
-    private OutputItem? Select(in OutputItemHead head, ReadOnlyMemory<byte> payload, EventFilter filter)
+    /// <summary>Returns whether the payload of a batch is still here.</summary>
+    public bool HasPayload(in OutputItemHead head) => read(head.Source, head.Seq) is not null;
+
+    private static bool IsForBroker(in FeedEntry entry) =>
+        entry.Head.Kind == OutputItemKind.Alarm ? Alarm.Read(entry.Data.Span).Revision == 1 : !entry.Data.IsEmpty;
+
+    private static int CountBits(ReadOnlySpan<byte> bits)
+    {
+        var count = 0;
+        foreach (var eight in bits) count += byte.PopCount(eight);
+        return count;
+    }
+
+    private OutputItem? Select(in OutputItemHead head, ReadOnlyMemory<byte> payload, ReadOnlySpan<byte> messages)
     {
         var batch = _unpacker.Unpack(PackedBatch.ReadableAt(featureLevel, payload, head.UnpackedLength).Span, head.UnpackedLength);
         if (!BatchReader.TryOpen(batch, out var reader, out _)) return null; // A faulty edge made it; nobody can read it.
@@ -63,7 +76,8 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
         var index = 0;
         foreach (var view in reader)
         {
-            if (filter.Holds(view) && _builder.TryAdd(view)) chosen.Add((ushort)index);
+            var belongs = _condition.Events?.Holds(view) ?? (messages[index / 8] & (1 << (index % 8))) != 0;
+            if (belongs && _builder.TryAdd(view)) chosen.Add((ushort)index);
             index++;
         }
 

@@ -56,13 +56,14 @@ public sealed class OutputProtocol : IProtocol
         }
     }
 
-    /// <summary>Gets the outputs as this replica sees them.</summary>
-    internal IReadOnlyList<OutputSession> Sessions => _sessions;
+    /// <summary>Gets the outputs that operators have defined, as this replica sees them.</summary>
+    internal IEnumerable<OutputSession> Sessions => _sessions.Where(session => !session.Definition.IsOfBroker);
 
     /// <inheritdoc />
     public void OnLink(NodeIndex node, bool isUp, in ClockReading now)
     {
         if (_kernel.Parts.Domain[node].Role != NodeRole.Gateway) return;
+        if (BrokerOf(node) is { } broker && _sessions.Remove(broker)) broker.End();
         foreach (var session in SessionsOf(node)) session.Sender.OnLink();
         if (isUp) _up.Add(node);
         else _up.Remove(node);
@@ -76,6 +77,7 @@ public sealed class OutputProtocol : IProtocol
         if ((FrameType)Frames.TypeOf(frame.Span) == FrameType.OutputAck)
         {
             if (OutputFrames.ReadAck(body) is not { } ack) return false;
+            if (ack.Output == OutputKey.OfBroker(from) && BrokerOf(from) is null) AddBroker(from, now);
             _onAck.Count(TakeAck(from, ack, now.Now));
             return true;
         }
@@ -125,6 +127,7 @@ public sealed class OutputProtocol : IProtocol
         var before = (session.Sender.Life, session.Sender.Acked);
         session.OnAck(ack, now);
         if (before == (session.Sender.Life, session.Sender.Acked)) return Verdict.Duplicate;
+        if (session.Definition.IsOfBroker) return Verdict.Accepted;
         _feed.Gateways.Set(ack.Output.Number, session.Sender.Life, session.Sender.Acked);
         _noteAt ??= now.PlusMilliseconds(NoteMs);
         return Verdict.Accepted;
@@ -142,6 +145,18 @@ public sealed class OutputProtocol : IProtocol
         return output.Revision < present.Revision ? Verdict.Old : Verdict.Early;
     }
 
+    private OutputSession? BrokerOf(NodeIndex gateway) => _sessions.Find(session => session.Key == OutputKey.OfBroker(gateway));
+
+    /// <summary>The output of a broker lasts as long as its link. A broker without state starts at the oldest unexpired entry.</summary>
+    private void AddBroker(NodeIndex gateway, in ClockReading now)
+    {
+        if (_feed.Topics is not { } topics) return;
+        var definition = OutputDefinition.OfBroker(_kernel.Parts.Domain[gateway].Id);
+        var start = Math.Min(_feed.Head, _feed.Log.PositionBefore(now.WallNanoseconds - topics.Table.KeepNanoseconds));
+        var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel);
+        _sessions.Add(new(_kernel, _feed, definition, OutputKey.OfBroker(gateway), start, maker));
+    }
+
     private IEnumerable<OutputSession> SessionsOf(NodeIndex gateway) =>
         _sessions.Where(session => session.Definition.Gateway == _kernel.Parts.Domain[gateway].Id);
 
@@ -150,7 +165,7 @@ public sealed class OutputProtocol : IProtocol
     {
         var agreed = _feed.Agreed;
         (_known, _restart) = (_feed.Outputs, agreed.RestartEpoch);
-        var sessions = new List<OutputSession>();
+        var sessions = _sessions.FindAll(session => session.Definition.IsOfBroker);
         for (var i = 0; i < agreed.Keys.Count; i++)
         {
             var ((key, start), definition) = (agreed.Keys[i], _known.Outputs[i]);

@@ -201,7 +201,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
         {
             if (_feed.Log.Find(position, cursor) is not { } record) return false;
             if (Definition.Content is not (OutputContent.Events or OutputContent.Gaps)) return true;
-            if (record[position].Head.Kind == OutputItemKind.Batch) return _maker.TryMake(record[position], needsPayload: true, out _);
+            if (record[position].Head.Kind == OutputItemKind.Batch) return _maker.HasPayload(record[position].Head);
         }
 
         return true;

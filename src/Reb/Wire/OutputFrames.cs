@@ -6,7 +6,11 @@ namespace Massif.Reb.Wire;
 /// <summary>An output in frames.</summary>
 /// <param name="Number">Its number, which is never used again.</param>
 /// <param name="Revision">Rises when it sends something else.</param>
-public readonly record struct OutputKey(uint Number, uint Revision);
+public readonly record struct OutputKey(uint Number, uint Revision)
+{
+    /// <summary>Returns the key of the built-in output that feeds the broker of a gateway. Requires feature level 2.</summary>
+    public static OutputKey OfBroker(Domain.NodeIndex gateway) => new(0x8000_0000 + gateway.Value, 1);
+}
 
 /// <summary>What a gateway says about an output (F5).</summary>
 /// <param name="Output">The output.</param>

@@ -9,6 +9,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Ledgers;
+using Massif.Replicated.Topics;
 
 namespace Massif.Replicated.Feeds;
 
@@ -38,6 +39,9 @@ public abstract class AgreedFeed : IOrderedApplication
 
     /// <summary>Gets or sets what records each entry in the ledger; null at feature level 1.</summary>
     internal LedgerWriter? Ledger { get; set; }
+
+    /// <summary>Gets or sets what selects the messages for subscribers; null at feature level 1.</summary>
+    internal AgreedTopics? Topics { get; set; }
 
     /// <summary>Gets the position of the last entry, including those of the cut under way.</summary>
     internal ulong Position => Head + (ulong)_cut.Count;
@@ -97,7 +101,9 @@ public abstract class AgreedFeed : IOrderedApplication
         payload = PackedBatch.ReadableAt(FeatureLevel, payload, header.UnpackedLength);
         Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
-        Ledger?.Add(Position, head, payload.Span);
+        if (Ledger is null) return;
+        var batch = Ledger.Add(Position, head, payload.Span);
+        if (Topics is not null) _cut[^1] = _cut[^1] with { Data = Topics.Select(source.Stream.Source, batch) };
     }
 
     /// <summary>Takes an alarm that correlation raised in this cut.</summary>

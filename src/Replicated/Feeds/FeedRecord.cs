@@ -7,7 +7,9 @@ namespace Massif.Replicated.Feeds;
 /// <summary>One entry of the feed: a batch, an alarm, a decision or a fault.</summary>
 /// <param name="Head">The head of the whole entry as an item of an output.</param>
 /// <param name="Events">How many events the batch has; 0 for others.</param>
-/// <param name="Data">The bytes of what is no batch. Those of a batch stand in the journal.</param>
+/// <param name="Data">
+/// The bytes of anything but a batch, which is in the journal. For a batch with messages for subscribers, one bit for each event.
+/// </param>
 public readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadOnlyMemory<byte> Data)
 {
     /// <summary>Returns whether a reader of this content has to look at it.</summary>

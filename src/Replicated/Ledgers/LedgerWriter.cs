@@ -21,7 +21,8 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
     private readonly ArrayBufferWriter<byte> _batch = new(), _json = new();
 
     /// <summary>Seals a batch, and gives each event of a ledger channel a leaf.</summary>
-    public void Add(ulong position, in OutputItemHead head, ReadOnlySpan<byte> payload)
+    /// <returns>The unpacked batch, valid until the next call.</returns>
+    public ReadOnlySpan<byte> Add(ulong position, in OutputItemHead head, ReadOnlySpan<byte> payload)
     {
         _batch.ResetWrittenCount();
         _batch.Write(_unpacker.Unpack(payload, head.UnpackedLength));
@@ -31,6 +32,7 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
         foreach (var content in contents.Where(content => _individual.Contains(content.Channel)))
             foreach (var part in content.Parts) AddEvents(batch, content.Channel, part);
         ledger.Add(batch, contents);
+        return _batch.WrittenSpan;
     }
 
     /// <summary>Appends a revision of an alarm.</summary>

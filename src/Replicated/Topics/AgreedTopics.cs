@@ -1,0 +1,131 @@
+using System.Buffers;
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Topics;
+
+/// <summary>The topic table, and the check of each message against it at its position in the total order (B1, B2).</summary>
+/// <param name="domain">The domain in its current epoch.</param>
+/// <param name="counters">The metrics.</param>
+public sealed class AgreedTopics(DomainDescription domain, Counters counters) : IOrderedApplication
+{
+    /// <summary>How long a revoked right still admits messages, which a gateway may have acknowledged already: 10 s.</summary>
+    public const long GraceNanoseconds = 10_000_000_000;
+
+    private readonly Dictionary<(string Topic, string Client), long> _revoked = []; // The end of each grace period, in agreed time.
+
+    /// <summary>Gets the current table.</summary>
+    public TopicTable Table { get; private set; } = TopicTable.Empty;
+
+    /// <inheritdoc />
+    public string Name => "topics";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public bool IsStoredWhenEmpty => false;
+
+    /// <summary>Returns the topic of a message if its client may publish to it; otherwise null.</summary>
+    public Topic? Admit(in PublishedMessage message)
+    {
+        var index = Table.IndexOf(Encoding.UTF8.GetString(message.Topic));
+        if (index < 0) return null;
+        var (topic, client) = (Table.Topics[index], Encoding.UTF8.GetString(message.Client));
+        return Table.MayPublish(index, client) || _revoked.ContainsKey((topic.Name, client)) ? topic : null;
+    }
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        foreach (var (right, until) in _revoked)
+            if (until <= time) _revoked.Remove(right);
+    }
+
+    /// <inheritdoc />
+    /// <remarks>The feed calls <see cref="Select"/> with the batch that it has unpacked.</remarks>
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        if (Table.Version == 0) return;
+        using var bytes = new MemoryStream();
+        using var writer = new BinaryWriter(bytes);
+        writer.Write(_revoked.Count);
+        foreach (var ((topic, client), until) in _revoked.OrderBy(one => $"{one.Key.Client} {one.Key.Topic}", StringComparer.Ordinal))
+        {
+            writer.Write(topic);
+            writer.Write(client);
+            writer.Write(until);
+        }
+
+        destination.Write(bytes.ToArray());
+        destination.Write(Table.ToBytes().Span);
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        _revoked.Clear();
+        Table = TopicTable.Empty;
+        if (state.IsEmpty) return;
+        using var reader = new BinaryReader(new MemoryStream(state.ToArray()));
+        for (var count = reader.ReadInt32(); count > 0; count--) _revoked[(reader.ReadString(), reader.ReadString())] = reader.ReadInt64();
+        Table = TopicTable.Read(state[(int)reader.BaseStream.Position..]) ?? throw new FormatException("The topic table cannot be read.");
+    }
+
+    /// <summary>Replaces the table at an agreed time, in nanoseconds since 1970 UTC.</summary>
+    internal void Replace(TopicTable next, long time)
+    {
+        foreach (var right in RightsIn(Table).Except(RightsIn(next))) _revoked[right] = time + GraceNanoseconds;
+        Table = next;
+    }
+
+    /// <summary>Returns one bit for each event of a batch, set if it is a message for subscribers; empty if none is.</summary>
+    internal ReadOnlyMemory<byte> Select(ushort source, ReadOnlySpan<byte> batch)
+    {
+        if (Table.Version == 0 || !BatchReader.TryOpenStart(batch, out var events) || !HasTags(events)) return default;
+        if (!BatchReader.TryOpen(batch, out events, out _)) return default;
+        var (edge, bits) = (domain.Nodes[source].Id, new byte[(events.Count + 7) / 8]);
+        var (index, rejected, isAdmitted) = (-1, 0, false);
+        PublishedMessage last = default;
+        foreach (var view in events)
+        {
+            index++;
+            if (!TopicEvent.TryRead(view, out var message)) continue;
+            if (!message.Topic.SequenceEqual(last.Topic) || !message.Client.SequenceEqual(last.Client))
+                isAdmitted = Admit(last = message) is { } topic && (topic.Edges.Count == 0 || topic.Edges.Contains(edge));
+            if (isAdmitted) bits[index / 8] |= (byte)(1 << (index % 8));
+            else rejected++;
+        }
+
+        if (rejected > 0) counters.Of($"massif_topic_messages_rejected_total{{node=\"{edge}\"}}").Add(rejected);
+        return bits.AsSpan().ContainsAnyExcept((byte)0) ? bits : default;
+    }
+
+    private static IEnumerable<(string Topic, string Client)> RightsIn(TopicTable table) =>
+        table.Topics.SelectMany(topic => topic.Publish.Select(client => (topic.Name, client)));
+
+    private static bool HasTags(in BatchReader events)
+    {
+        for (var i = 0; i < events.HeaderCount; i++)
+            if (events.Header(i).HasTags) return true;
+        return false;
+    }
+}
