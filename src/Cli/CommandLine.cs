@@ -55,6 +55,7 @@ internal static class CommandLine
         root.Add(PeopleCommand.Create());
         root.Add(RulesCommand.Create());
         root.Add(OutputCommand.Create());
+        root.Add(TopicCommand.Create());
         root.Add(BackupCommand.Create());
         root.Add(RestoreCommand.Create());
         root.Add(ArchiveCommand.Create());

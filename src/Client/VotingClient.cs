@@ -191,6 +191,10 @@ public sealed class VotingClient : IDisposable
     /// <summary>Returns the decided rules, which are empty while the cores use their own files; null if f + 1 do not agree.</summary>
     public async Task<string?> GetRulesAsync(CancellationToken cancel) => (await QueryAsync(DecisionApi.Rules, Empty.Value, cancel))?.Text;
 
+    /// <summary>Returns the latest table of the broker on which f + 1 cores agree; null if there is none.</summary>
+    public async Task<TopicTable?> GetTopicsAsync(CancellationToken cancel) =>
+        await QueryAsync(TopicApi.Get, Empty.Value, cancel) is { } table ? new(table.Version, table.Clients, table.Topics) : null;
+
     /// <summary>Like <see cref="GetRulesAsync"/>, for the rules before the last change.</summary>
     public async Task<string?> GetEarlierRulesAsync(CancellationToken cancel) =>
         (await QueryAsync(DecisionApi.EarlierRules, Empty.Value, cancel))?.Text;

@@ -54,6 +54,7 @@ public sealed class ReplicatedState
             new DomainHandler(domain),
             new RulesHandler(domain, Correlation, EarlierRules, History),
             new OutputsHandler(domain, feed),
+            .. Topics is null ? Array.Empty<DecisionHandler>() : [new TopicsHandler(domain, Topics)],
             new UsersHandler(domain, People),
             new AlarmsHandler(Cases),
             new CommandsHandler(Commands),

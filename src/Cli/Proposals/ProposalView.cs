@@ -73,6 +73,11 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 return AlarmAction.Parse(text, _errors)?.Describe().Select(ChangeWording.Of);
             case DecisionKind.Commands:
                 return CommandRequest.Parse(text, _errors)?.Describe().Select(ChangeWording.Of);
+            case TopicTable.DecisionKind:
+                if (await client.GetTopicsAsync(cancel) is not { } table) return Unknown("the topics");
+                if (TopicDecision.Parse(text, _errors) is not { } edits) return null;
+                if (TopicEditor.Apply(session.Domain, table, edits, out _) is { } error) _errors.Add("proposal", 0, "", error.Message);
+                return TopicChanges.All(edits).Select(ChangeWording.Of);
             case Leaf.LedgerDecision:
                 return Erasure.Parse(text, _errors) is { } erasure ? [$"permanently erase these ledger entries: {erasure.List}"] : null;
             default:

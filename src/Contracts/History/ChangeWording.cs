@@ -13,7 +13,7 @@ public static class ChangeWording
     public static string Of(Change change)
     {
         ArgumentNullException.ThrowIfNull(change);
-        return OfHistory(change) ?? OfCauses(change) ?? ReleasedWording.Of(change);
+        return OfHistory(change) ?? OfTopics(change) ?? OfCauses(change) ?? ReleasedWording.Of(change);
     }
 
     private static string? OfHistory(Change c) => c.Code switch
@@ -40,6 +40,15 @@ public static class ChangeWording
         "address.not_denied" => $"{c["address"]} not denied: {Of(ReleasedWording.CauseOf(c))} (alarm {c["alarm"]})",
         _ => null,
     };
+
+    private static string? OfTopics(Change c)
+    {
+        if (c.Code == "topics.truncated") return $"further changes to topics and clients: {c["edits"]}";
+        if (c.Code.Split('.') is not [("topic" or "client") and var subject, var verb]) return null;
+        var settings = string.Join(", ", c.Args.Where(one => one.Key != "name").Select(one => $"{one.Key}: {one.Value}"));
+        var rights = verb is "granted" or "revoked" ? "rights to " : "";
+        return $"{rights}{subject} {c["name"]} {verb}{(settings.Length > 0 ? $" ({settings})" : "")}";
+    }
 
     private static string Demand(string kind, Change c) => (c["mode"] is { } mode ? $"{mode}: " : "")
         + $"{kind} {NameOf(c)} requested at {ReleasedWording.Edges(c)}";

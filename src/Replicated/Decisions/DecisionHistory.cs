@@ -25,6 +25,8 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
     private const string RulePrefix = "rule "; // No operator has a name with a space.
 
+    private static readonly string[] FrequentKinds = [DecisionKind.Alarms, DecisionKind.Commands, TopicTable.DecisionKind];
+
     private ImmutableList<PastDecision> _decisions = [];
 
     /// <summary>Gets the decisions that are kept, oldest first.</summary>
@@ -90,7 +92,7 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
         var automatic = _decisions.Count(IsAutomatic);
         if (automatic > AutomaticReserve) _decisions = _decisions.RemoveAt(_decisions.FindIndex(IsAutomatic));
         if (_decisions.Count(one => !IsAutomatic(one)) <= Most) return;
-        var many = Array.Find([DecisionKind.Alarms, DecisionKind.Commands], kind => _decisions.Count(one => IsOf(one, kind)) > ManyMost);
+        var many = Array.Find(FrequentKinds, kind => _decisions.Count(one => IsOf(one, kind)) > ManyMost);
         _decisions = _decisions.RemoveAt(_decisions.FindIndex(one => IsOf(one, many ?? one.Kind)));
 
         static bool IsOf(PastDecision one, string kind) => one.Kind == kind && !IsAutomatic(one);

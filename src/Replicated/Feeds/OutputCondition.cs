@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Ledger;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
@@ -14,14 +15,7 @@ public sealed class OutputCondition
     private static readonly EventFilter Losses = FilterOf("event.dataset == massif and event.action == loss");
 
     private static readonly IReadOnlyList<RecordField<PastDecision>> ChangeFields =
-    [
-        new("user.name", FieldKind.Text, change => [change.Operator]),
-        new("event.action", FieldKind.Word, change => [ActionOf(change.Kind)])
-        {
-            Words = [.. DecisionKind.Released.Select(ActionOf)],
-        },
-        new("message", FieldKind.Text, change => [string.Join("; ", change.Changes)]),
-    ];
+        ChangeFieldsOf([.. DecisionKind.Released, Leaf.LedgerDecision, TopicTable.DecisionKind]);
 
     private static readonly IReadOnlyList<RecordField<NodeFault>> FaultFields =
     [
@@ -49,8 +43,10 @@ public sealed class OutputCondition
     private bool HasAlarmWork { get; init; }
 
     /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
-    public static string? MistakeIn(OutputDefinition output)
+    public static string? MistakeIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
+        if (featureLevel == FeatureLevels.Level1 && output is { Content: OutputContent.Changes, Where: { } where })
+            return RecordFilter.TryParse(where, ChangeFieldsOf(DecisionKind.Released), out _, out var error) ? null : error;
         TryRead(output, out var mistake);
         return mistake;
     }
@@ -105,6 +101,13 @@ public sealed class OutputCondition
     private static Predicate<ReadOnlyMemory<byte>>? On<T>(
         string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, out string? mistake) =>
         RecordFilter.TryParse(where, fields, out var holds, out mistake) ? data => holds(read(data)) : null;
+
+    private static IReadOnlyList<RecordField<PastDecision>> ChangeFieldsOf(IEnumerable<string> kinds) =>
+    [
+        new("user.name", FieldKind.Text, change => [change.Operator]),
+        new("event.action", FieldKind.Word, change => [ActionOf(change.Kind)]) { Words = [.. kinds.Select(ActionOf)] },
+        new("message", FieldKind.Text, change => [string.Join("; ", change.Changes)]),
+    ];
 
     private static string ActionOf(string kind) => string.Create(CultureInfo.InvariantCulture, $"{kind}-changed");
 
