@@ -38,6 +38,9 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
     /// <summary>Gets why no edge accepts messages; null if one does, or if none is configured. Thread-safe.</summary>
     public string? Trouble => _trouble;
 
+    /// <inheritdoc />
+    public string? Edge { get; private set; }
+
     /// <summary>Gets how long an edge may be silent.</summary>
     internal TimeSpan SilenceTimeout { get; init; } = PublishWire.Timeout;
 
@@ -95,7 +98,7 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
         await tls.ReadExactlyAsync(new byte[sizeof(long)], timeout.Token); // In TLS 1.3, only this shows that the edge has accepted us.
         logger.LogInformation(new EventId(0, "mqtt_edge_up"), "publishing through {Id} at {Edge}", edge.Id, address);
         _errors.Clear();
-        (_trouble, _connected.Value) = (null, 1);
+        (_trouble, _connected.Value, Edge) = (null, 1, edge.Id);
         var writing = WriteAsync(tls, new(_unacknowledged), timeout.Token);
         try
         {

@@ -9,7 +9,7 @@ public enum TopicTolerance : byte
     [JsonStringEnumMemberName("byzantine")]
     Byzantine,
 
-    /// <summary>Connected subscribers get the first copy that any core passes on. There is no order and no queue.</summary>
+    /// <summary>Subscribers get the first copy that any core passes on, in no agreed order.</summary>
     [JsonStringEnumMemberName("crash")]
     Crash,
 }

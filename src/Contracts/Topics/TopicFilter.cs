@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Massif.Contracts;
 
-/// <summary>Topic names and filters as MQTT 5 section 4.7 defines them: <c>+</c> is one level, and <c>#</c> is all remaining ones.</summary>
+/// <summary>Topic names and filters as MQTT 5 section 4.7 defines them: <c>+</c> is one level, and <c>#</c> is all that remain.</summary>
 public static class TopicFilter
 {
     /// <summary>The longest name or filter in bytes of UTF-8.</summary>

@@ -56,6 +56,7 @@ internal sealed class TopicProtocol(IKernel kernel, AgreedTopics topics) : IProt
     private bool Relay(NodeIndex from, ReadOnlyMemory<byte> frame)
     {
         if (!DirectFrame.TryRead(frame.Span, out var origin, out var bundle) || origin.Gateway != from) return false;
+        if (bundle.Length > PublishedMessage.BundleBytesMax) return false;
         var (count, isAdmitted) = (0, true);
         for (; PublishedMessage.TryRead(ref bundle, out var message); count++)
             isAdmitted &= topics.Admit(message) is { Tolerate: TopicTolerance.Crash };

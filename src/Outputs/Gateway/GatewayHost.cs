@@ -20,6 +20,7 @@ public sealed class GatewayHost
     private readonly ILinks _links;
     private readonly IDisk _disk;
     private readonly IOutputWriters _writers;
+    private readonly GatewayBroker? _broker;
     private readonly ProgressLog _log;
     private readonly Counters _counters;
     private readonly VerdictCounters _onDigests, _onItem, _onGone;
@@ -39,13 +40,21 @@ public sealed class GatewayHost
     /// <param name="disk">The disk.</param>
     /// <param name="writers">The writers of the outputs.</param>
     /// <param name="counters">The counters of the node.</param>
+    /// <param name="broker">The MQTT broker; null for none.</param>
     /// <exception cref="StorageFormatException">The state has another format version.</exception>
     public GatewayHost(
-        DomainDescription domain, NodeIndex self, ILinks links, IDisk disk, IOutputWriters writers, Counters counters)
+        DomainDescription domain,
+        NodeIndex self,
+        ILinks links,
+        IDisk disk,
+        IOutputWriters writers,
+        Counters counters,
+        GatewayBroker? broker = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         (_domain, _self, _links, _disk, _writers, _counters) = (domain, self, links, disk, writers, counters);
-        _log = new(disk);
+        (_log, _broker) = (new(disk), broker);
+        if (_log[OutputKey.OfBroker(self).Number] is var (_, queued)) broker?.Open(queued); // It also serves without a quorum.
         if (_log[ListEntry] is var (version, last)) _known = (version, last.Revision);
         _lists = new Digest?[domain.Replicas.Count];
         (_onDigests, _onItem, _onGone) = (new("output_digests", counters), new("output_item", counters), new("output_gone", counters));
@@ -56,7 +65,7 @@ public sealed class GatewayHost
     {
         get
         {
-            Instant? next = null;
+            var next = _broker?.NextDeadline;
             foreach (var output in _outputs.Values) next = Instant.Earlier(next, output.NextDeadline);
             return next;
         }
@@ -71,6 +80,7 @@ public sealed class GatewayHost
     /// <summary>Processes one input.</summary>
     public void Step(in HostInput input, in ClockReading now)
     {
+        _broker?.Host.SetTime(now);
         switch (input.Kind)
         {
             case HostInputKind.Frame when _domain.ReplicaOf(input.Node) is { } from:
@@ -79,6 +89,7 @@ public sealed class GatewayHost
             case HostInputKind.Frame: _links.Close(input.Node, "this node may not send to a gateway"); break;
             case HostInputKind.LinkUp or HostInputKind.LinkDown when _domain.ReplicaOf(input.Node) is { } peer:
                 foreach (var output in _outputs.Values) output.OnLink(peer, input.Kind == HostInputKind.LinkUp);
+                if (input.Kind == HostInputKind.LinkUp) _broker?.Host.OnLinkUp(peer);
                 break;
             case HostInputKind.LinkUp or HostInputKind.LinkDown: break;
             case HostInputKind.DiskSynced: OnSynced(input.Ticket); break;
@@ -109,9 +120,11 @@ public sealed class GatewayHost
         }
 
         Trouble = trouble;
-        if (!_mustSync) return;
+        if (_broker?.EndTurn(now) is { } report) OnReport(report);
+        if (!_mustSync && _broker?.Host.MustSync != true) return;
         _mustSync = false;
         _disk.Sync(++_ticket);
+        _broker?.Host.OnSyncRequested(_ticket);
     }
 
     private bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
@@ -141,7 +154,7 @@ public sealed class GatewayHost
                 if (!OutputFrames.TryReadPosition(body.Span, out key, out var low)) return false;
                 if (Find(key) is { } missing) _onGone.Count(missing.OnGone(from, low, now.Now));
                 return true;
-            default: return false;
+            default: return _broker?.OnFrame(from, frame) == true;
         }
     }
 
@@ -163,7 +176,10 @@ public sealed class GatewayHost
         var goesBack = agreed.RestartEpoch > _known.RestartEpoch;
         if (_known != (agreed.Version, agreed.RestartEpoch)) Note(agreed);
         var gone = _outputs.Keys.ToHashSet();
-        foreach (var (definition, (key, _)) in outputs.Outputs.Zip(agreed.Keys))
+        var all = outputs.Outputs.Zip(agreed.Keys.Select(one => one.Key));
+        if (_broker is not null) all = all.Append((OutputDefinition.OfBroker(_domain[_self].Id), OutputKey.OfBroker(_self)));
+        if (goesBack) _broker?.Host.OnRecovery();
+        foreach (var (definition, key) in all)
         {
             if (definition.Gateway != _domain[_self].Id) continue;
             gone.Remove(key.Number);
@@ -201,7 +217,7 @@ public sealed class GatewayHost
         }
 
         var output = new GatewayOutput(
-            _domain, _links, _writers, definition, key, new(definition.Name, _domain, _counters));
+            _domain, _links, definition.IsOfBroker ? _broker! : _writers, definition, key, new(definition.Name, _domain, _counters));
         _outputs[key.Number] = output;
         // Another revision may have been written by another gateway, so the cores are asked where it stands.
         if (_log[key.Number] is not var (life, progress) || progress.Revision != key.Revision) return;
@@ -229,6 +245,7 @@ public sealed class GatewayHost
 
     private void OnSynced(long ticket)
     {
+        _broker?.Host.OnSynced(ticket);
         while (_unsynced.TryPeek(out var entry) && entry.Ticket <= ticket)
         {
             _unsynced.Dequeue();

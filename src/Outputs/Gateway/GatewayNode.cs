@@ -14,6 +14,7 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     private readonly NodeRuntime<HostInput> _runtime;
     private readonly OutputWriters _writers;
     private readonly GatewayHost _host;
+    private readonly BrokerServices? _mqtt;
 
     private GatewayNode(NodeConfig config, NodeSupervisor actors, ILogger logger)
     {
@@ -22,7 +23,8 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
         var reports = _runtime.Host.AddInbox("writers", 4_096);
         _writers = new(config.Domain, config.Options.DataDirectory, logger, input => reports.PostAsync(input));
         _runtime.Memory.Add("items per output waiting for their digests or for the destination", 2 * GatewayOutput.ItemBytesMax);
-        _host = new(config.Domain, config.Index, _runtime.Links, disk, _writers, _runtime.Counters);
+        if (config.Options.Mqtt is { } mqtt) _mqtt = new(_runtime, mqtt, disk, logger);
+        _host = new(config.Domain, config.Index, _runtime.Links, disk, _writers, _runtime.Counters, _mqtt?.Broker);
     }
 
     /// <inheritdoc />
@@ -44,6 +46,7 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
         try
         {
             await node._runtime.StartAsync(node);
+            if (node._mqtt is { } mqtt) await mqtt.StartAsync();
             await node._runtime.ServeMetricsAsync(trouble: node.Trouble);
             return node;
         }
@@ -66,7 +69,8 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     {
         var domain = _runtime.Config.Domain;
         var (linked, needed) = (domain.Replicas.Count(core => _runtime.Links.IsUp(core.Index)), domain.Quorums.OneCorrect);
-        return linked < needed ? $"connected to {linked} of {domain.Replicas.Count} cores, {needed} required" : _host.Trouble;
+        if (linked < needed) return $"connected to {linked} of {domain.Replicas.Count} cores, {needed} required";
+        return _host.Trouble ?? _mqtt?.Error;
     }
 
     long? ISynchronousHost<HostInput>.NextDeadlineNanoseconds => _host.NextDeadline?.Nanoseconds;

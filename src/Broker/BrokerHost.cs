@@ -1,0 +1,159 @@
+using Massif.Broker.Clients;
+using Massif.Broker.Cores;
+using Massif.Broker.Packets;
+using Massif.Broker.Queues;
+using Massif.Broker.Sessions;
+using Massif.Reb.Kernel;
+using Massif.Reb.Links;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Broker;
+
+/// <summary>The MQTT broker of a gateway (docs/internals/protocols/broker.md).</summary>
+/// <remarks>Synchronous and deterministic. It runs in the turns of the gateway, which calls <see cref="SetTime"/> first.</remarks>
+public sealed class BrokerHost
+{
+    private const int TickMs = 1_000, TicksPerQuery = 5;
+    private const int TicksUntilStoredTable = 3; // The stored table may be outdated, so the cores get a moment to send theirs.
+
+    private readonly BrokerContext _context;
+    private readonly TableVote _table;
+    private readonly MessageStore _store;
+    private readonly DirectIntake _direct;
+    private readonly Outbox _outbox;
+    private readonly SessionTable _sessions;
+    private readonly Retention _retention;
+    private readonly ConnectionTable _connections;
+    private Instant _tickAt;
+    private long _ticks;
+    private bool _isDeleting, _isStopped;
+
+    /// <summary>Opens the table, the queues and the sessions on the disk.</summary>
+    /// <exception cref="Storage.StorageFormatException">A file has another format version.</exception>
+    public BrokerHost(BrokerParts parts, in ClockReading now)
+    {
+        _context = new(parts) { Clock = now };
+        _table = new(_context);
+        _store = new(_context);
+        (Feed, _direct, _outbox, _sessions) = (new(_context, _store), new(_context, _store), new(_context), new(_context, _store));
+        (_retention, _connections, _tickAt) = (new(_context, _store, _sessions), new(_context, _store, _sessions, _outbox), now.Now);
+    }
+
+    /// <summary>Gets what receives the events of the clients' connections.</summary>
+    public IClientEvents Clients => _connections;
+
+    /// <summary>Gets what receives the items that the cores attest.</summary>
+    public FeedIntake Feed { get; }
+
+    /// <summary>Gets whether clients can connect.</summary>
+    public bool IsServing => _connections.IsServing;
+
+    /// <summary>Gets whether the gateway must sync its disk at the end of this turn.</summary>
+    public bool MustSync => _context.MustSync;
+
+    /// <summary>Gets when a turn is due although no input arrives.</summary>
+    public Instant NextDeadline => _connections.HasWork || _isDeleting ? _context.Now : _tickAt;
+
+    /// <summary>Adds the memory that clients and cores can make a broker use.</summary>
+    public static void AddTo(MemoryBound bound, BrokerLimits limits)
+    {
+        ArgumentNullException.ThrowIfNull(bound);
+        ArgumentNullException.ThrowIfNull(limits);
+        bound.Add("buffers of MQTT connections", limits.Connections, (3 * PacketCodec.PacketBytesMax) + (2 * ClientWire.BytesMax));
+        bound.Add("MQTT sessions", limits.Connections + SessionTable.PersistentMax, 80 * InFlight.MessagesMax);
+        bound.Add("published messages waiting for an edge", Outbox.BytesMax);
+        bound.Add("cached and unsynced blocks of the queues", Lane.Count + 8, BlockCache.BytesMax);
+        bound.Add("digests of crash-tolerant messages", DirectIntake.RememberedMax, 48);
+    }
+
+    /// <summary>Sets the time for the calls that follow.</summary>
+    public void SetTime(in ClockReading now) => _context.Clock = now;
+
+    /// <summary>The link to a core was established.</summary>
+    public void OnLinkUp(ReplicaId core) => _table.Query(core);
+
+    /// <summary>Processes a table or crash-tolerant messages. Returns false for any other frame, and for a malformed one.</summary>
+    public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame)
+    {
+        var type = (FrameType)Frames.TypeOf(frame.Span);
+        if (type != FrameType.TopicTable) return type == FrameType.TopicDirect && _direct.OnFrame(frame);
+        if (_table.OnTable(from, frame[Frames.HeaderLength..])) OnTable();
+        return true;
+    }
+
+    /// <summary>The domain was restarted from an earlier state.</summary>
+    public void OnRecovery()
+    {
+        if (_table.OnRecovery()) OnTable();
+    }
+
+    /// <summary>So many of the bundles that were passed to <see cref="IEdgeLink.Send"/> are durable.</summary>
+    public void OnDurable(long bundles)
+    {
+        _connections.WakeAll(static connection => connection.WaitsForEdge);
+        _outbox.OnDurable(bundles);
+    }
+
+    /// <summary>The gateway has requested a sync of everything appended so far.</summary>
+    public void OnSyncRequested(long ticket)
+    {
+        _context.MustSync = false;
+        Feed.OnSyncRequested(ticket);
+        foreach (var log in _store.Logs) log.Cache.OnSyncRequested(ticket);
+    }
+
+    /// <summary>The disk has completed a sync.</summary>
+    public void OnSynced(long ticket)
+    {
+        Feed.OnSynced(ticket);
+        foreach (var log in _store.Logs) log.Cache.OnSynced(ticket);
+    }
+
+    /// <summary>Disconnects all clients and saves their sessions.</summary>
+    public void Stop()
+    {
+        _connections.Advance();
+        (_isStopped, _connections.IsServing) = (true, false);
+        foreach (var connection in _connections.All) connection.Disconnect(Reason.ShuttingDown);
+    }
+
+    /// <summary>Ends a turn, and does what is due.</summary>
+    public void EndTurn()
+    {
+        var hasTable = _table.IsKnown && (_table.IsConfirmed || _ticks >= TicksUntilStoredTable);
+        _isDeleting = hasTable && _retention.Advance();
+        if (hasTable) Feed.Advance();
+        if (!IsServing && !_isStopped && hasTable && _store.IsOpen)
+        {
+            _connections.IsServing = true;
+            _connections.WakeAll(static _ => true);
+        }
+
+        if (_store.HasNews) _connections.WakeAll(static connection => connection.IsSubscribed);
+        _store.HasNews = false;
+        _connections.Advance();
+        if (_context.Now >= _tickAt) Tick();
+        _outbox.Flush();
+    }
+
+    private void OnTable()
+    {
+        foreach (var connection in _connections.All) connection.OnTable();
+        _sessions.OnTable();
+    }
+
+    private void Tick()
+    {
+        _tickAt = _context.Now.PlusMilliseconds(TickMs);
+        if (_ticks++ % TicksPerQuery == 0)
+            for (byte core = 0; core < _context.Parts.Domain.Replicas.Count; core++) _table.Query(new(core));
+        foreach (var connection in _connections.All) connection.Tick();
+        _connections.WakeAll(static connection => connection.IsSubscribed); // Their cursors follow the feed.
+        if (IsServing) _sessions.Tick();
+        _context.MustSync |= _store.Logs[Lane.Direct].Cache.NeedsSync;
+        _context.Parts.Counters.Of("massif_mqtt_sessions").Value = _sessions.All.Count;
+        _context.Parts.Counters.Of("massif_mqtt_queue_bytes").Value = _store.Bytes;
+    }
+}

@@ -1,0 +1,246 @@
+using System.Text;
+using Massif.Broker.Packets;
+using Massif.Broker.Sessions;
+using Massif.Events;
+using Massif.Reb.Protocol;
+using MQTTnet.Packets;
+using MQTTnet.Protocol;
+
+namespace Massif.Broker.Clients;
+
+/// <summary>The life of one MQTT connection: CONNECT, the dispatch of later packets, timeouts, and its end.</summary>
+internal sealed class Connection(BrokerContext context, ConnectionTable table, IClientLink link) : ISessionOwner
+{
+    private const int ConnectTimeoutMs = 10_000, PacketsPerTurn = 2_048;
+
+    private readonly ClientWire _wire = new(context, link);
+    private MqttConnectPacket? _connect;
+    private Credentials? _credentials;
+    private Accepted? _accepted;
+    private Instant _heardAt = context.Now;
+    private bool _isReceiving, _isClosed, _hasEnded, _waitsForCores;
+
+    public IClientLink Link => link;
+
+    /// <summary>Gets or sets whether it is among those that <see cref="Advance"/> is due for.</summary>
+    public bool IsReady { get; set; }
+
+    public bool WaitsForEdge => _accepted?.Publisher.IsPending == true;
+
+    public bool IsSubscribed => _accepted?.Session.Subscriptions.All.Count > 0;
+
+    private bool MayRead => !_isClosed && !_waitsForCores && _wire.WaitingBytes < ClientWire.BytesMax
+        && (_accepted is null ? _connect is null : !_accepted.Publisher.IsPaused);
+
+    public void OnReceived(ReadOnlySpan<byte> bytes)
+    {
+        _isReceiving = false;
+        _wire.Codec.Append(bytes);
+    }
+
+    public void OnSent() => _wire.OnSent();
+
+    /// <summary>The client has closed the connection. What it sent before is still processed.</summary>
+    public void OnEnded() => (_hasEnded, _isReceiving) = (true, false);
+
+    /// <summary>Processes packets and writes what is due. Returns whether there is more to do at once.</summary>
+    public bool Advance()
+    {
+        Read();
+        table.Outbox.FlushDirect();
+        if (!_isClosed && _connect is not null && _credentials is null && table.IsServing) Authenticate(_connect);
+        if (!_isClosed && _accepted?.Publisher.Acknowledge() is { } fatal) Disconnect(fatal);
+        if (_isClosed) return false;
+        var hasMore = !_waitsForCores && _accepted?.Delivery.Advance() == true;
+        _wire.Flush();
+        return hasMore || (MayRead && !_isReceiving);
+    }
+
+    /// <summary>Checks the timeouts. Call it once a second.</summary>
+    public void Tick()
+    {
+        _wire.Trim();
+        var stalled = context.Now.PlusMilliseconds(-(long)context.Parts.Limits.StallTimeout.TotalMilliseconds);
+        if (_accepted is null)
+        {
+            if (context.Now > _heardAt.PlusMilliseconds(ConnectTimeoutMs))
+                Disconnect(_connect is null ? Reason.Timeout : Reason.Unavailable);
+        }
+        else if (_wire.WritingSince < stalled || (_isReceiving && _accepted.Delivery.WaitingSince < stalled))
+        {
+            Disconnect(Reason.Stalled);
+        }
+        else if (_accepted.Publisher.IsPaused && _heardAt < stalled)
+        {
+            Disconnect(Reason.Busy);
+        }
+        else if (_isReceiving && _connect!.KeepAlivePeriod > 0 && context.Now > _heardAt.PlusMilliseconds(_connect.KeepAlivePeriod * 1500L))
+        {
+            Disconnect(Reason.Timeout);
+        }
+    }
+
+    public void OnTable()
+    {
+        if (_accepted is null || _credentials!.Authenticate(context.Table) == _accepted.Session.Client) return;
+        _connect!.WillFlag = false;
+        Disconnect(Reason.Revoked);
+    }
+
+    public void Disconnect(Reason reason)
+    {
+        if (_isClosed) return;
+        if (_accepted is null) _wire.WriteConnectError(reason);
+        else _wire.WriteDisconnect(reason);
+        Close(withWill: reason != Reason.ShuttingDown);
+    }
+
+    private static MqttPublishPacket WillOf(MqttConnectPacket connect) => new()
+    {
+        Topic = connect.WillTopic,
+        PayloadSegment = connect.WillMessage,
+        QualityOfServiceLevel = connect.WillQoS,
+        Retain = connect.WillRetain,
+        ContentType = connect.WillContentType,
+        CorrelationData = connect.WillCorrelationData,
+        MessageExpiryInterval = connect.WillMessageExpiryInterval,
+        PayloadFormatIndicator = connect.WillPayloadFormatIndicator,
+        ResponseTopic = connect.WillResponseTopic,
+        UserProperties = connect.WillUserProperties,
+    };
+
+    private void Read()
+    {
+        for (var left = PacketsPerTurn; left > 0 && !_isReceiving && MayRead; left--)
+        {
+            var packet = _wire.Codec.Read(out var error);
+            if (packet is not null || _accepted is not null) _heardAt = context.Now;
+            if (packet is MqttSubscribePacket) left = 0; // It can be costly.
+            if (packet is not null) Dispatch(packet);
+            else if (error is not null) Disconnect(error);
+            else if (_hasEnded) Close(withWill: true);
+            else Receive();
+        }
+    }
+
+    private void Receive()
+    {
+        _isReceiving = true;
+        link.Receive();
+    }
+
+    private void Dispatch(MqttPacket packet)
+    {
+        switch (packet)
+        {
+            case MqttPublishPacket publish: _accepted!.Publisher.OnPublish(publish); break;
+            case MqttPubAckPacket ack: _accepted!.Delivery.OnAcknowledged(ack.PacketIdentifier); break;
+            case MqttPingReqPacket: _wire.Write(MqttPingRespPacket.Instance); break;
+            case MqttConnectPacket connect: _connect = connect; break;
+            case MqttSubscribePacket subscribe: RespondWhenSaved(_accepted!.Requests.Subscribe(subscribe)); break;
+            case MqttUnsubscribePacket unsubscribe: RespondWhenSaved(_accepted!.Requests.Unsubscribe(unsubscribe)); break;
+            case MqttDisconnectPacket { SessionExpiryInterval: > 0 } when _accepted!.Session.ExpirySeconds == 0:
+                Disconnect(Reason.ProtocolError);
+                break;
+            case MqttDisconnectPacket { SessionExpiryInterval: var expiry } disconnect:
+                if (expiry > 0 || _wire.Codec.EndsSession) _accepted!.Session.ExpirySeconds = Math.Min(expiry, Session.ExpirySecondsMax);
+                Close(withWill: disconnect.ReasonCode != MqttDisconnectReasonCode.NormalDisconnection);
+                break;
+            default: throw new InvariantViolationException($"No rule for {packet.GetType().Name}.");
+        }
+    }
+
+    private void RespondWhenSaved(Action respond)
+    {
+        _waitsForCores = true;
+        table.Sessions.Save(_accepted!.Session, () => Resume(respond));
+    }
+
+    private void Resume(Action next)
+    {
+        _waitsForCores = false;
+        if (!_isClosed) next();
+        table.Wake(this);
+    }
+
+    private void Authenticate(MqttConnectPacket connect)
+    {
+        _credentials = Credentials.Of(connect.Username, connect.Password, link.CertificateKeySha256);
+        (_wire.WantsReasons, connect.Password, connect.UserProperties) = (connect.RequestProblemInformation, null, null);
+        if (connect.MaximumPacketSize > 0) _wire.PacketBytesMax = connect.MaximumPacketSize;
+        var (client, id) = (_credentials.Authenticate(context.Table), connect.ClientId);
+        _wire.Name = client ?? context.Table.FindClient(connect.Username ?? "")?.Name ?? "an unknown client";
+        var rejection = connect.AuthenticationMethod is not null ? Reason.BadMethod
+            : client is null ? Reason.BadCredentials
+            : Encoding.UTF8.GetByteCount(id) > PublishedMessage.NameBytesMax || !MqttText.IsValid(id) ? Reason.BadClientId
+            : null;
+        if (rejection is not null)
+        {
+            Disconnect(rejection);
+            return;
+        }
+
+        var expiry = _wire.Codec.IsVersion5 ? connect.SessionExpiryInterval : connect.CleanSession ? 0 : uint.MaxValue;
+        var request = new SessionRequest(client!, id, connect.CleanSession, Math.Min(expiry, Session.ExpirySecondsMax));
+        if (id.Length == 0)
+        {
+            Accept(connect, request with { ClientId = table.NewClientId() }, isRead: true, null);
+            return;
+        }
+
+        _waitsForCores = true;
+        context.Parts.Registers.Read(
+            Session.KeyOf(request.Client, id),
+            (outcome, value) => Resume(() => Accept(connect, request, outcome == RegisterOutcome.Done, value)));
+    }
+
+    private void Accept(MqttConnectPacket connect, SessionRequest request, bool isRead, RegisterValue? register)
+    {
+        var publisher = new Publisher(context, table.Outbox, _wire, request.Client, request.ClientId);
+        var rejection = _credentials!.Authenticate(context.Table) != request.Client ? Reason.Revoked
+            : table.IsFull && !table.Sessions.IsConnected(Session.KeyOf(request.Client, request.ClientId))
+                ? Reason.Quota.Because("the gateway has reached mqtt.max_connections")
+            : (connect.WillFlag ? publisher.CheckWill(WillOf(connect)) : null) ?? table.Sessions.Check(request, isRead);
+        if (rejection is not null)
+        {
+            Disconnect(rejection);
+            return;
+        }
+
+        var session = table.Sessions.Open(request, isRead, register, this, out var isResumed);
+        var window = connect.ReceiveMaximum == 0 ? ushort.MaxValue : connect.ReceiveMaximum;
+        _accepted = new(session, publisher, new(context, table.Store, _wire, session, window), new(context, table.Store, _wire, session));
+        table.OnAccepted(this);
+        _wire.Write(new MqttConnAckPacket
+        {
+            IsSessionPresent = isResumed,
+            AssignedClientIdentifier = connect.ClientId.Length == 0 ? request.ClientId : null,
+            SessionExpiryInterval = connect.SessionExpiryInterval == request.ExpirySeconds ? 0 : request.ExpirySeconds,
+            ReceiveMaximum = Publisher.ReceiveMaximum,
+            MaximumPacketSize = PacketCodec.PacketBytesMax,
+            MaximumQoS = MqttQualityOfServiceLevel.AtLeastOnce,
+            RetainAvailable = false,
+            SharedSubscriptionAvailable = false,
+            SubscriptionIdentifiersAvailable = true,
+            WildcardSubscriptionAvailable = true,
+        });
+    }
+
+    private void Close(bool withWill)
+    {
+        _isClosed = true;
+        _wire.Close();
+        table.Remove(this, wasAccepted: _accepted is not null);
+        if (_accepted is not var (session, publisher, _, _)) return;
+        if (withWill && _connect!.WillFlag)
+        {
+            var will = WillOf(_connect);
+            session.Will = (context.Now.PlusMilliseconds(_connect.WillDelayInterval * 1000L), () => publisher.PublishWill(will));
+            if (_connect.WillDelayInterval == 0) session.PublishWill();
+        }
+
+        table.Sessions.Detach(session);
+    }
+
+    private sealed record Accepted(Session Session, Publisher Publisher, Delivery Delivery, SubscriptionRequests Requests);
+}

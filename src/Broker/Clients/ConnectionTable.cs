@@ -1,0 +1,81 @@
+using Massif.Broker.Cores;
+using Massif.Broker.Queues;
+using Massif.Broker.Sessions;
+using Massif.Telemetry;
+
+namespace Massif.Broker.Clients;
+
+/// <summary>The connections of a broker. Those with work are served in turn, each with a bounded share.</summary>
+internal sealed class ConnectionTable(BrokerContext context, MessageStore store, SessionTable sessions, Outbox outbox) : IClientEvents
+{
+    private readonly Dictionary<IClientLink, Connection> _connections = [];
+    private readonly Queue<Connection> _ready = [];
+    private readonly Counters.Counter _accepted = context.Parts.Counters.Of("massif_mqtt_clients");
+    private long _assignedIds;
+
+    public MessageStore Store => store;
+
+    public SessionTable Sessions => sessions;
+
+    public Outbox Outbox => outbox;
+
+    /// <summary>Gets or sets whether the broker knows enough to accept clients. Until then, a CONNECT waits.</summary>
+    public bool IsServing { get; set; }
+
+    public bool IsFull => _accepted.Value >= context.Parts.Limits.Connections;
+
+    public bool HasWork => _ready.Count > 0;
+
+    /// <summary>Gets the open connections. One may close while they are enumerated.</summary>
+    public Dictionary<IClientLink, Connection>.ValueCollection All => _connections.Values;
+
+    public void OnOpened(IClientLink link) => Wake(_connections[link] = new(context, this, link));
+
+    public void OnReceived(IClientLink link, ReadOnlySpan<byte> bytes) => Woken(link)?.OnReceived(bytes);
+
+    public void OnSent(IClientLink link) => Woken(link)?.OnSent();
+
+    public void OnClosed(IClientLink link) => Woken(link)?.OnEnded();
+
+    public string NewClientId() => FormattableString.Invariant($"massif-{context.Parts.Nonce:x16}-{++_assignedIds}");
+
+    public void OnAccepted(Connection connection)
+    {
+        connection.Link.Authenticated();
+        _accepted.Add();
+    }
+
+    public void Remove(Connection connection, bool wasAccepted)
+    {
+        _connections.Remove(connection.Link);
+        if (wasAccepted) _accepted.Add(-1);
+    }
+
+    public void Wake(Connection connection)
+    {
+        if (!connection.IsReady) _ready.Enqueue(connection);
+        connection.IsReady = true;
+    }
+
+    public void WakeAll(Func<Connection, bool> condition)
+    {
+        foreach (var connection in All)
+            if (condition(connection)) Wake(connection);
+    }
+
+    public void Advance()
+    {
+        for (var left = _ready.Count; left > 0; left--)
+        {
+            var connection = _ready.Dequeue();
+            connection.IsReady = false;
+            if (connection.Advance()) Wake(connection);
+        }
+    }
+
+    private Connection? Woken(IClientLink link)
+    {
+        if (_connections.TryGetValue(link, out var connection)) Wake(connection);
+        return connection;
+    }
+}

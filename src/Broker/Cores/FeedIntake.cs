@@ -1,0 +1,66 @@
+using Massif.Broker.Queues;
+using Massif.Contracts;
+using Massif.Reb.Wire;
+
+namespace Massif.Broker.Cores;
+
+/// <summary>Appends what f + 1 cores attest to the queues. Nothing passes a change of the table that the broker lacks (B4).</summary>
+public sealed class FeedIntake
+{
+    private readonly BrokerContext _context;
+    private readonly MessageStore _store;
+
+    // Bounded by the forwarding window.
+    private readonly Queue<(ulong Position, OutputItemHead? Head, ReadOnlyMemory<byte> Payload, bool IsGap, long Version)> _waiting = [];
+    private readonly Queue<(long Ticket, ulong Position)> _syncing = [];
+    private ulong _appended;
+    private bool _isUnsynced;
+
+    internal FeedIntake(BrokerContext context, MessageStore store) => (_context, _store) = (context, store);
+
+    /// <summary>Gets the position up to which the queues are durable.</summary>
+    public ulong Durable { get; private set; }
+
+    /// <summary>The feed continues after a position; <paramref name="resumes"/> if all before it was added to this broker.</summary>
+    public void Open(ulong position, bool resumes)
+    {
+        _waiting.Clear();
+        _syncing.Clear();
+        Durable = _appended = position;
+        _store.Open(position, resumes);
+        _isUnsynced = _context.MustSync = true;
+    }
+
+    /// <summary>Adds the next position. It has no head if it holds nothing for brokers, or if it ends a gap.</summary>
+    public void Add(ulong position, OutputItemHead? head, ReadOnlyMemory<byte> payload, bool isGap)
+    {
+        var decision = head?.Kind == OutputItemKind.Decision ? PastDecision.FromJson(payload.Span) : null;
+        _waiting.Enqueue((position, head, payload, isGap, decision?.Kind == TopicTable.DecisionKind ? decision.Number : 0));
+    }
+
+    internal void Advance()
+    {
+        while (!_store.IsFull && _waiting.TryPeek(out var next) && next.Version <= _context.Table.Version)
+        {
+            _waiting.Dequeue();
+            if (next.IsGap) _store.AddGap(next.Position);
+            if (next.Head is { } head) _store.Append(next.Position, head, next.Payload.Span);
+            _isUnsynced |= next.IsGap || next.Head is not null;
+            _store.Advance(_appended = next.Position);
+        }
+
+        _context.MustSync |= _isUnsynced;
+        if (!_isUnsynced && _syncing.Count == 0) Durable = _appended;
+    }
+
+    internal void OnSyncRequested(long ticket)
+    {
+        if (_isUnsynced) _syncing.Enqueue((ticket, _appended));
+        _isUnsynced = false;
+    }
+
+    internal void OnSynced(long ticket)
+    {
+        while (_syncing.TryPeek(out var oldest) && oldest.Ticket <= ticket) Durable = _syncing.Dequeue().Position;
+    }
+}

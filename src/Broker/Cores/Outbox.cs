@@ -1,0 +1,79 @@
+using System.Buffers;
+using Massif.Events;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Broker.Cores;
+
+/// <summary>Collects published messages into bundles for the edge, and sends crash-tolerant ones to the cores as well (B6).</summary>
+internal sealed class Outbox(BrokerContext context)
+{
+    /// <summary>Above this, a client with a pending message must wait.</summary>
+    public const long PauseBytes = 4 * 1024 * 1024;
+
+    /// <summary>Above this, messages are rejected.</summary>
+    public const long BytesMax = 64 * 1024 * 1024;
+
+    private readonly ArrayBufferWriter<byte> _bundle = new(), _direct = new();
+    private readonly Queue<(int Bytes, int Messages)> _sent = [];
+    private readonly Counters.Counter _published = context.Parts.Counters.Of("massif_mqtt_published_total");
+    private readonly Counters.Counter _pending = context.Parts.Counters.Of("massif_mqtt_pending_bytes");
+    private int _messages, _directMessages;
+    private ulong _directNumber = context.Parts.Nonce;
+
+    /// <summary>Gets how many bundles are durable.</summary>
+    public long Durable { get; private set; }
+
+    /// <summary>Gets the bytes that are not durable yet.</summary>
+    public long Bytes => _pending.Value;
+
+    /// <summary>Gets whether a core can relay crash-tolerant messages.</summary>
+    public bool HasCore => _directMessages > 0 || context.Parts.Domain.Replicas.Any(core => context.Parts.Links.IsUp(core.Index));
+
+    /// <summary>Adds a message, and returns the value of <see cref="Durable"/> at which it is durable.</summary>
+    public long Add(in PublishedMessage message)
+    {
+        if (_bundle.WrittenCount + message.Length > 80 * 1024) Flush(); // Larger arrays are costly to collect.
+        message.WriteTo(_bundle);
+        _messages++;
+        _pending.Add(message.Length);
+        if (message.IsDirect)
+        {
+            message.WriteTo(_direct);
+            _directMessages++;
+        }
+
+        return Durable + _sent.Count + 1;
+    }
+
+    public void Flush()
+    {
+        FlushDirect();
+        if (_messages == 0) return;
+        _sent.Enqueue((_bundle.WrittenCount, _messages));
+        context.Parts.Edge!.Send(_bundle.WrittenSpan.ToArray());
+        _bundle.ResetWrittenCount();
+        _messages = 0;
+    }
+
+    /// <summary>Call it after the messages of each client, because a core rejects a frame as a whole.</summary>
+    public void FlushDirect()
+    {
+        if (_directMessages == 0) return;
+        var (frame, isSent) = (DirectFrame.Build(new(context.Parts.Self, ++_directNumber), _direct.WrittenSpan), false);
+        foreach (var core in context.Parts.Domain.Replicas) isSent |= context.Parts.Links.TrySend(core.Index, frame);
+        if (!isSent) context.CountDropped("no_core", _directMessages);
+        _direct.ResetWrittenCount();
+        _directMessages = 0;
+    }
+
+    public void OnDurable(long bundles)
+    {
+        for (; Durable < bundles; Durable++)
+        {
+            var (bytes, messages) = _sent.Dequeue();
+            _pending.Add(-bytes);
+            _published.Add(messages);
+        }
+    }
+}

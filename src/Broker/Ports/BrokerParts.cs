@@ -1,0 +1,44 @@
+using Massif.Domain;
+using Massif.Reb.Links;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Storage;
+using Massif.Telemetry;
+
+namespace Massif.Broker;
+
+/// <summary>Returns the ID and the JSON of an alarm, a change or a fault.</summary>
+public delegate (string Id, byte[] Json) RecordRenderer(OutputItemHead head, ReadOnlyMemory<byte> payload);
+
+/// <summary>The limits that an operator sets for a broker.</summary>
+/// <param name="QueueBytes">The size limit of the queues on disk.</param>
+/// <param name="Connections">The most authenticated connections.</param>
+/// <param name="StallTimeout">How long a connection may make no progress.</param>
+public sealed record BrokerLimits(long QueueBytes, int Connections, TimeSpan StallTimeout);
+
+/// <summary>Everything through which a broker reaches the outside.</summary>
+/// <param name="Domain">The domain.</param>
+/// <param name="Self">The gateway.</param>
+/// <param name="Limits">Its limits.</param>
+/// <param name="Links">The links to the cores.</param>
+/// <param name="Disk">The disk.</param>
+/// <param name="Edge">The link to an edge; null if clients can only subscribe.</param>
+/// <param name="Registers">The registers that hold persistent sessions.</param>
+/// <param name="Render">Renders the messages of the system topics.</param>
+/// <param name="Nonce">A number that differs at each start.</param>
+/// <param name="Counters">The metrics.</param>
+public sealed record BrokerParts(
+    DomainDescription Domain,
+    NodeIndex Self,
+    BrokerLimits Limits,
+    ILinks Links,
+    IDisk Disk,
+    IEdgeLink? Edge,
+    IRegisters Registers,
+    RecordRenderer Render,
+    ulong Nonce,
+    Counters Counters)
+{
+    /// <summary>Gets what receives a log line about a rejected request or a closed connection; at most ten per second.</summary>
+    public Action<string>? Log { get; init; }
+}

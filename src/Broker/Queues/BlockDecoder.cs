@@ -1,0 +1,90 @@
+using System.Buffers.Binary;
+using System.Text;
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Events;
+using Massif.Reb.Wire;
+using static System.FormattableString;
+
+namespace Massif.Broker.Queues;
+
+/// <summary>Turns what the cores sent, and what the queues store, into messages.</summary>
+internal sealed class BlockDecoder(BrokerParts parts)
+{
+    private readonly BatchUnpacker _unpacker = new();
+
+    /// <summary>Decodes the head and the payload of an item that f + 1 cores attest.</summary>
+    public MessageBlock OfItem(Place end, ReadOnlyMemory<byte> item)
+    {
+        var isHead = OutputItemHead.TryRead(item.Span, out var head);
+        Reb.Protocol.Invariant.Holds(isHead);
+        var payload = item[head.Length..];
+        switch (head.Kind)
+        {
+            case OutputItemKind.Batch: return OfBatch(end, head, _unpacker.Unpack(payload.Span, head.UnpackedLength).ToArray(), []);
+            case OutputItemKind.Selection:
+                var indexBytes = 2 * BinaryPrimitives.ReadUInt16LittleEndian(payload.Span);
+                return OfBatch(end, head, payload[(2 + indexBytes)..], payload.Span.Slice(2, indexBytes));
+            default:
+                var (id, json) = parts.Render(head, payload);
+                var alarm = head.Kind == OutputItemKind.Alarm ? Alarm.Read(payload.Span) : null;
+                var topic = alarm is not null ? Topic.Alarms : head.Kind == OutputItemKind.Decision ? Topic.Changes : Topic.Faults;
+                return new(end, id, json, [new() { Route = new(topic, "", ""), Payload = .., Qos = 1 }]) { Alarm = alarm };
+        }
+    }
+
+    /// <summary>Decodes a frame of crash-tolerant messages that has been checked.</summary>
+    public MessageBlock OfDirect(Place end, ReadOnlyMemory<byte> frame)
+    {
+        DirectFrame.TryRead(frame.Span, out var origin, out var bundle);
+        var messages = new List<Message>();
+        var maker = new MessageMaker(frame.Span);
+        while (PublishedMessage.TryRead(ref bundle, out var message)) messages.Add(maker.Make(message, messages.Count));
+        return new(end, Invariant($"{parts.Domain[origin.Gateway].Id}/{origin.Number}/"), frame, [.. messages]) { IsDirect = true };
+    }
+
+    private MessageBlock OfBatch(Place end, in OutputItemHead head, ReadOnlyMemory<byte> batch, ReadOnlySpan<byte> indexes)
+    {
+        BatchReader.TryOpenStart(batch.Span, out var events); // A correct core has validated it, and selected only messages.
+        var (messages, number) = (new Message[events.Count], 0);
+        var maker = new MessageMaker(batch.Span);
+        foreach (var view in events)
+        {
+            TopicEvent.TryRead(view, out var message);
+            var index = indexes.IsEmpty ? number : BinaryPrimitives.ReadUInt16LittleEndian(indexes[(2 * number)..]);
+            messages[number++] = maker.Make(message, index);
+        }
+
+        return new(end, Invariant($"{parts.Domain.Nodes[head.Source.Stream.Source].Id}/{head.Source.Number}/{head.Seq}/"), batch, messages);
+    }
+
+    /// <summary>Lets consecutive messages share their route.</summary>
+    private ref struct MessageMaker(ReadOnlySpan<byte> bytes)
+    {
+        private readonly ReadOnlySpan<byte> _bytes = bytes;
+        private PublishedMessage _last;
+        private Route? _route;
+
+        public Message Make(PublishedMessage message, int index)
+        {
+            if (_route is null || !message.Topic.SequenceEqual(_last.Topic) || !message.Client.SequenceEqual(_last.Client)
+                || !message.ClientId.SequenceEqual(_last.ClientId))
+            {
+                var utf8 = Encoding.UTF8;
+                _route = new(utf8.GetString(message.Topic), utf8.GetString(message.Client), utf8.GetString(message.ClientId));
+                _last = message;
+            }
+
+            return new()
+            {
+                Route = _route,
+                Payload = RangeOf(message.Payload),
+                Properties = RangeOf(message.Properties),
+                Index = (ushort)index,
+                Qos = (byte)message.Qos,
+            };
+        }
+
+        private readonly Range RangeOf(ReadOnlySpan<byte> part) => _bytes.Overlaps(part, out var at) ? at..(at + part.Length) : default;
+    }
+}

@@ -1,0 +1,84 @@
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+
+namespace Massif.Broker.Queues;
+
+/// <summary>The queues of a broker, one for each <see cref="Lane"/>.</summary>
+internal sealed class MessageStore
+{
+    private readonly BrokerContext _context;
+    private Place _head;
+    private long _directTime;
+
+    public MessageStore(BrokerContext context)
+    {
+        var decoder = new BlockDecoder(context.Parts);
+        _context = context;
+        Logs = [new(context, "mqtt_bulk", decoder.OfItem), new(context, "mqtt_urgent", decoder.OfItem),
+            new(context, "mqtt_direct", decoder.OfDirect)];
+        (_head, _directTime) = (Place.Max(Logs[Lane.Bulk].Last, Logs[Lane.Urgent].Last), Logs[Lane.Direct].Last.Time);
+    }
+
+    public MessageLog[] Logs { get; }
+
+    /// <summary>Gets whether the position of the queues in the feed is known.</summary>
+    public bool IsOpen { get; private set; }
+
+    /// <summary>
+    /// Gets whether both ordered queues are complete up to the same position. After a crash, one can lack what the cores send again.
+    /// </summary>
+    public bool IsAligned { get; private set; }
+
+    /// <summary>Gets or sets whether subscribers have something new to read.</summary>
+    public bool HasNews { get; set; }
+
+    public long Bytes => Logs[Lane.Bulk].Bytes + Logs[Lane.Urgent].Bytes + Logs[Lane.Direct].Bytes;
+
+    /// <summary>Gets whether appending must wait until old files are deleted.</summary>
+    public bool IsFull => Bytes > _context.Parts.Limits.QueueBytes + (4 * MessageLog.FileBytes);
+
+    /// <summary>Returns a place after all present messages of a lane, and before all later ones.</summary>
+    public Place HeadOf(int lane) => lane == Lane.Direct ? Place.AtTime(_directTime = Math.Max(_directTime, _context.Wall)) : _head;
+
+    /// <summary>The feed continues after a position; <paramref name="resumes"/> if all before it was appended here.</summary>
+    public void Open(ulong position, bool resumes)
+    {
+        foreach (var log in Logs[..Lane.Direct])
+            log.SetCompleteAfter(resumes && (IsOpen || !log.IsNew) ? Math.Min(log.CompleteAfter, position) : position);
+        IsOpen = true;
+        Advance(position);
+    }
+
+    /// <summary>The cores no longer have what comes up to a position.</summary>
+    public void AddGap(ulong position)
+    {
+        foreach (var log in Logs[..Lane.Direct]) log.SetCompleteAfter(position);
+        HasNews = true;
+    }
+
+    /// <summary>Everything up to a position has been appended.</summary>
+    public void Advance(ulong position)
+    {
+        if (position < _head.Position) return;
+        HasNews |= !IsAligned;
+        (_head, IsAligned) = (new(_head.Time, position, Place.End), true);
+    }
+
+    public void Append(ulong position, in OutputItemHead head, ReadOnlySpan<byte> payload)
+    {
+        var isBulk = head.Kind is OutputItemKind.Batch or OutputItemKind.Selection && head.Source.Stream.Class == StreamClass.Bulk;
+        var (log, end) = (Logs[isBulk ? Lane.Bulk : Lane.Urgent], new Place(head.Time, position, Place.End));
+        if (!end.IsAfter(log.Last)) return; // It was stored just before a restart.
+        var item = new byte[head.Length + payload.Length];
+        head.Write(item);
+        payload.CopyTo(item.AsSpan(head.Length));
+        log.Append(end, item);
+        (_head, HasNews) = (Place.Max(_head, end), true);
+    }
+
+    public void AppendDirect(ReadOnlyMemory<byte> frame)
+    {
+        Logs[Lane.Direct].Append(Place.AtTime(_directTime = Math.Max(_directTime + 1, _context.Wall)), frame);
+        HasNews = true;
+    }
+}

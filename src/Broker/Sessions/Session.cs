@@ -1,0 +1,76 @@
+using System.Text;
+using Massif.Broker.Packets;
+using Massif.Broker.Queues;
+using Massif.Reb.Protocol;
+
+namespace Massif.Broker.Sessions;
+
+/// <summary>The connection that uses a session.</summary>
+internal interface ISessionOwner
+{
+    void Disconnect(Reason reason);
+}
+
+/// <summary>An MQTT session. It is identified by client name and client ID, so that no client can take over another's.</summary>
+internal sealed class Session
+{
+    /// <summary>The longest session expiry interval: 30 days.</summary>
+    public const uint ExpirySecondsMax = 30 * 86_400;
+
+    public Session(BrokerContext context, MessageStore store, string client, string clientId)
+    {
+        (Client, ClientId, Key) = (client, clientId, KeyOf(client, clientId));
+        (Subscriptions, Losses) = (new(context, client, clientId), new(context));
+        Readers = [.. Enumerable.Range(0, Lane.Count).Select(lane => new LaneReader(context, store, lane, Subscriptions, Losses))];
+    }
+
+    public string Client { get; }
+
+    public string ClientId { get; }
+
+    public Digest Key { get; }
+
+    public SubscriptionSet Subscriptions { get; }
+
+    public LaneReader[] Readers { get; }
+
+    public InFlight InFlight { get; } = new();
+
+    public Losses Losses { get; }
+
+    public ISessionOwner? Owner { get; set; }
+
+    /// <summary>Gets or sets how long it outlasts its connection.</summary>
+    public uint ExpirySeconds { get; set; }
+
+    /// <summary>Gets or sets when it ends if it has no connection, in nanoseconds since 1970 UTC.</summary>
+    public long EndsAt { get; set; }
+
+    /// <summary>Gets or sets what was last written to its register; null if it has none.</summary>
+    public RegisterValue? Saved { get; set; }
+
+    public Instant SavedAt { get; set; }
+
+    /// <summary>Gets or sets whether the register lacks a change.</summary>
+    public bool IsDirty { get; set; }
+
+    /// <summary>Gets or sets the will of its last connection, while its delay lasts.</summary>
+    public (Instant Due, Action Publish)? Will { get; set; }
+
+    public static Digest KeyOf(string client, string clientId) => Digest.Of(Encoding.UTF8.GetBytes($"mqtt session\n{client}\n{clientId}"));
+
+    /// <summary>Returns the place up to which the client has acknowledged everything in a queue (B9).</summary>
+    public Place AcknowledgedIn(int lane)
+    {
+        foreach (var sent in InFlight.All)
+            if (sent.Lane == lane) return sent.Before;
+        return Readers[lane].Cursor;
+    }
+
+    public void PublishWill()
+    {
+        var will = Will;
+        Will = null;
+        will?.Publish();
+    }
+}

@@ -1,0 +1,159 @@
+using Massif.Broker.Packets;
+using Massif.Broker.Queues;
+using Massif.Reb.Protocol;
+
+namespace Massif.Broker.Sessions;
+
+/// <summary>What a CONNECT asks of its session.</summary>
+internal sealed record SessionRequest(string Client, string ClientId, bool CleanStart, uint ExpirySeconds);
+
+/// <summary>The sessions of a broker: how they start, move here from another gateway, are saved, and end (B9).</summary>
+internal sealed class SessionTable
+{
+    /// <summary>The most persistent sessions of a gateway, and of one client there.</summary>
+    public const int PersistentMax = 8_192, PersistentPerClientMax = 2_048;
+
+    private const int RefreshSeconds = 60, SavesPerTick = 200;
+
+    private readonly BrokerContext _context;
+    private readonly MessageStore _store;
+    private readonly SessionLog _log;
+    private readonly Dictionary<Digest, Session> _sessions = [];
+
+    public SessionTable(BrokerContext context, MessageStore store)
+    {
+        (_context, _store, _log) = (context, store, new(context.Parts.Disk));
+        foreach (var session in _log.Values.Select(value => SessionFormat.Read(value, context, store)).OfType<Session>())
+            (_sessions[session.Key], session.IsDirty) = (session, true);
+    }
+
+    public Dictionary<Digest, Session>.ValueCollection All => _sessions.Values;
+
+    /// <summary>Returns why a session cannot be opened; null if it can.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="isRead">Whether a quorum responded to the read of its register.</param>
+    public Reason? Check(SessionRequest request, bool isRead)
+    {
+        if (_sessions.GetValueOrDefault(Session.KeyOf(request.Client, request.ClientId)) is { Saved: not null }) return null;
+        if (!isRead && !request.CleanStart) return Reason.Unavailable; // It may exist at another gateway.
+        if (request.ExpirySeconds == 0 || _sessions.Count < PersistentPerClientMax) return null;
+        var stored = All.Where(session => session.Saved is not null).ToList();
+        return stored.Count >= PersistentMax || stored.Count(session => session.Client == request.Client) >= PersistentPerClientMax
+            ? Reason.Quota.Because("this client or this gateway has too many persistent sessions")
+            : null;
+    }
+
+    public bool IsConnected(Digest key) => _sessions.GetValueOrDefault(key)?.Owner is not null;
+
+    /// <summary>Gives a connection its session: the newer of the local one and that in the register, or a new one.</summary>
+    public Session Open(SessionRequest request, bool isRead, RegisterValue? register, ISessionOwner owner, out bool isResumed)
+    {
+        var key = Session.KeyOf(request.Client, request.ClientId);
+        _sessions.GetValueOrDefault(key)?.Owner?.Disconnect(Reason.TakenOver);
+        var local = _sessions.GetValueOrDefault(key);
+        var (newest, known) = (local?.Saved, local);
+        if (register is not null && (newest is null || register.Stamp.IsAfter(newest.Stamp)))
+            (newest, known) = (register, SessionFormat.Read(register, _context, _store));
+        isResumed = !request.CleanStart && known?.Key == key && known.EndsAt > _context.Wall;
+        if (!isResumed) local?.PublishWill();
+        var session = _sessions[key] = isResumed ? known! : new(_context, _store, request.Client, request.ClientId);
+        (session.Owner, session.ExpirySeconds, session.Will) = (owner, request.ExpirySeconds, null);
+        if (request.ExpirySeconds == 0 && !(known?.EndsAt > _context.Wall))
+        {
+            if (local is not null) _log.Set(key, null);
+            return session;
+        }
+
+        // Without a quorum the generation stays, so that a gateway that has taken the session over keeps it.
+        var stamp = !isRead && newest is not null ? newest.Stamp : new((newest?.Stamp.Generation ?? 0) + 1, _context.Parts.Self.Value, 0);
+        session.Saved = new(stamp, newest?.Expires ?? 0, default);
+        Save(session);
+        return session;
+    }
+
+    /// <summary>The connection of a session has ended.</summary>
+    public void Detach(Session session)
+    {
+        (session.Owner, session.EndsAt) = (null, _context.Wall + (session.ExpirySeconds * BrokerContext.Second));
+        if (_sessions.GetValueOrDefault(session.Key) != session) return;
+        if (session.ExpirySeconds == 0) (session.EndsAt, session.Subscriptions.All) = (0, []);
+        Save(session);
+        if (session.ExpirySeconds == 0) session.PublishWill();
+        if (session.Saved is null) Remove(session); // Any other stays until its register says that it has ended.
+    }
+
+    /// <summary>Writes a persistent session to the disk and to its register, and calls back when the cores have responded.</summary>
+    public void Save(Session session, Action? done = null)
+    {
+        session.IsDirty = false;
+        if (session.Saved is not { } before)
+        {
+            done?.Invoke();
+            return;
+        }
+
+        // If this gateway fails, the connection may have lasted until the next refresh.
+        var lifetime = (session.ExpirySeconds + (2 * RefreshSeconds)) * BrokerContext.Second;
+        if (session.Owner is not null) session.EndsAt = session.ExpirySeconds == 0 ? 0 : _context.Wall + lifetime;
+        var stamp = before.Stamp with { Revision = before.Stamp.Revision + 1 };
+        var value = new RegisterValue(stamp, Math.Max(before.Expires, session.EndsAt), SessionFormat.Write(session));
+        (session.Saved, session.SavedAt, _context.MustSync) = (value, _context.Now, true);
+        if (_context.Parts.Disk.Trouble is null) _log.Set(session.Key, value);
+        _context.Parts.Registers.Write(session.Key, value, outcome =>
+        {
+            if (ReferenceEquals(_sessions.GetValueOrDefault(session.Key)?.Saved, value)) OnSaved(session, outcome);
+            done?.Invoke();
+        });
+    }
+
+    /// <summary>Applies a new table. A client loses the subscriptions that it forbids, with their queues.</summary>
+    public void OnTable()
+    {
+        foreach (var session in All.ToList())
+        {
+            var isRemoved = _context.Table.FindClient(session.Client) is null && session.EndsAt != 0;
+            if (!session.Subscriptions.RemoveForbidden() && !isRemoved) continue;
+            session.Owner?.Disconnect(Reason.Revoked);
+            (session.IsDirty, session.EndsAt) = (true, isRemoved ? 0 : session.EndsAt);
+        }
+    }
+
+    /// <summary>Publishes delayed wills, ends expired sessions and saves changed ones. Call it once a second.</summary>
+    public void Tick()
+    {
+        foreach (var session in All)
+        {
+            if (session.Will?.Due <= _context.Now) session.PublishWill();
+            if (session is not { Owner: null, Saved: { } saved }) continue;
+            if ((session.EndsAt == 0 ? saved.Expires : session.EndsAt) > _context.Wall) continue;
+            session.PublishWill();
+            Remove(session);
+        }
+
+        var stale = _context.Now.PlusMilliseconds(-RefreshSeconds * 1000);
+        var due = All.Where(one => one.Saved is not null && (one.IsDirty || (one.Owner is not null && one.SavedAt < stale)));
+        foreach (var session in due.OrderBy(one => one.SavedAt).Take(SavesPerTick).ToList()) Save(session);
+    }
+
+    private void OnSaved(Session session, RegisterOutcome outcome)
+    {
+        session.IsDirty |= outcome == RegisterOutcome.Unavailable;
+        if (outcome == RegisterOutcome.Superseded)
+        {
+            Remove(session);
+            session.Owner?.Disconnect(Reason.TakenOver);
+        }
+        else if (!session.IsDirty && session.EndsAt == 0)
+        {
+            if (session.Owner is null) _sessions.Remove(session.Key);
+            session.Saved = null;
+            _log.Set(session.Key, null);
+        }
+    }
+
+    private void Remove(Session session)
+    {
+        _sessions.Remove(session.Key);
+        if (session.Saved is not null) _log.Set(session.Key, null);
+    }
+}

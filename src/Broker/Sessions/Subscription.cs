@@ -1,0 +1,60 @@
+using Massif.Broker.Queues;
+using Massif.Cep;
+using Massif.Contracts;
+
+namespace Massif.Broker.Sessions;
+
+/// <summary>One topic filter of a session, with its options.</summary>
+/// <param name="Filter">The topic filter.</param>
+/// <param name="Qos">The highest QoS at which messages are delivered.</param>
+/// <param name="NoLocal">Whether the session's own messages are left out.</param>
+/// <param name="Identifier">The subscription identifier of MQTT 5; 0 for none.</param>
+/// <param name="Where">The condition on the content; null for none.</param>
+/// <param name="Since">It matches the ordered messages after this place.</param>
+/// <param name="SinceDirect">It matches the crash-tolerant messages after this time.</param>
+internal sealed record Subscription(
+    string Filter, byte Qos, bool NoLocal, uint Identifier, ContentFilter? Where, Place Since, long SinceDirect)
+{
+    private readonly bool _hasWildcard = TopicFilter.HasWildcard(Filter);
+
+    public bool Matches(string name) => _hasWildcard ? TopicFilter.Overlap(Filter, name) : Filter == name;
+
+    /// <summary>Returns the topics that it covers and that a client may subscribe to.</summary>
+    public IEnumerable<Topic> TopicsIn(TopicTable table, string client) => _hasWildcard
+        ? table.Topics.Where((topic, index) => table.MaySubscribe(index, client) && TopicFilter.Overlap(Filter, topic.Name))
+        : table.IndexOf(Filter) is var only && table.MaySubscribe(only, client) ? [table.Topics[only]] : [];
+
+    public bool IsAllowed(TopicTable table, string client) => Filter == Topic.Lost || TopicsIn(table, client).Any();
+}
+
+/// <summary>The condition of a subscription, in the rule language.</summary>
+internal sealed class ContentFilter
+{
+    private const int LengthMax = 1024;
+
+    private readonly EventFilter? _events;
+    private readonly Predicate<Alarm>? _alarms;
+    private readonly (Place Block, bool[] Selected)[] _last = new (Place, bool[])[Lane.Count];
+
+    private ContentFilter(string text, EventFilter? events, Predicate<Alarm>? alarms) => (Text, _events, _alarms) = (text, events, alarms);
+
+    public string Text { get; }
+
+    public static ContentFilter? Parse(string text, string topicFilter, out string? error)
+    {
+        error = text.Length > LengthMax ? "it is longer than 1,024 characters"
+            : topicFilter.StartsWith('$') && topicFilter != Topic.Alarms ? $"of the system topics, only {Topic.Alarms} supports it"
+            : null;
+        if (error is not null) return null;
+        if (topicFilter != Topic.Alarms) return EventFilter.TryParse(text, out var events, out error) ? new(text, events, null) : null;
+        return RecordFilter.TryParse(text, AlarmFields.All, out var alarms, out error) ? new(text, null, alarms) : null;
+    }
+
+    /// <summary>Returns whether it holds for a message of an ordered lane.</summary>
+    public bool Holds(int lane, MessageBlock block, int number)
+    {
+        if (_events is null) return _alarms!(block.Alarm!);
+        if (_last[lane].Block != block.End) _last[lane] = (block.End, block.Select(_events));
+        return _last[lane].Selected[number];
+    }
+}
