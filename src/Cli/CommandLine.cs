@@ -56,6 +56,8 @@ internal static class CommandLine
         root.Add(RulesCommand.Create());
         root.Add(OutputCommand.Create());
         root.Add(TopicCommand.Create());
+        root.Add(PubCommand.Create());
+        root.Add(SubCommand.Create());
         root.Add(BackupCommand.Create());
         root.Add(RestoreCommand.Create());
         root.Add(ArchiveCommand.Create());

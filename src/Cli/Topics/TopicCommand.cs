@@ -105,7 +105,8 @@ internal static class TopicCommand
         {
             var (errors, session) = (new ConfigErrors(), topics.Session);
             if (TopicFile.Load(parse.GetValue(path)!, errors) is not { } file) return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
-            if (file.Domain != session.Domain.Name) return topics.Reject($"the file is for domain {file.Domain}, not {session.Domain.Name}");
+            if (file.Domain != session.Domain.Name)
+                return topics.Reject($"the file is for domain {file.Domain}, not {session.Domain.Name}");
             var edits = file.EditsFrom(topics.Table);
             if (edits is { Clients: [], Topics: [] })
             {

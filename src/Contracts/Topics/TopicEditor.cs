@@ -107,9 +107,13 @@ public sealed class TopicEditor
         };
         return null;
 
-        IReadOnlyList<string> Rights(IReadOnlyList<string> current, IReadOnlyList<string>? names) => names is null
-            ? current
-            : Sorted(edit.Do switch { TopicAction.Grant => current.Concat(names), TopicAction.Revoke => current.Except(names), _ => names });
+        IReadOnlyList<string> Rights(IReadOnlyList<string> current, IReadOnlyList<string>? names) => edit.Do switch
+        {
+            _ when names is null => current,
+            TopicAction.Grant => Sorted(current.Concat(names)),
+            TopicAction.Revoke => Sorted(current.Except(names)),
+            _ => Sorted(names),
+        };
     }
 
     // Only what the edit names is checked, so that an edge that has left the domain does not block other changes.

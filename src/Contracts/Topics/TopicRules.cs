@@ -55,7 +55,8 @@ public static class TopicRules
 
         static bool IsHash(string? text) => text is null or "" || (text.Length == 64 && text.All(char.IsAsciiHexDigitLower));
 
-        static bool IsKey(Algorithm algorithm, string? text) => text is null or "" || MessageProtection.ReadKey(algorithm, text) is not null;
+        static bool IsKey(Algorithm algorithm, string? text) =>
+            text is null or "" || MessageProtection.ReadKey(algorithm, text) is not null;
     }
 
     internal static string? ErrorIn(TopicEdit edit)
