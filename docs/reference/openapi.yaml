@@ -1020,6 +1020,24 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/topics:
+    get:
+      operationId: getTopics
+      summary: Get the broker's topics and clients
+      description: The table is empty at feature level 1.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TopicsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/domain/{epoch}:
     get:
       operationId: getDescription
@@ -2615,6 +2633,85 @@ components:
           type: string
           format: date-time
           description: When it last suppressed an alarm.
+    Topic:
+      type: object
+      description: A topic of the broker.
+      required: [name, publish, subscribe, channel, order, tolerate, protect, keep_seconds, queue, edges]
+      properties:
+        name:
+          type: string
+          description: A topic name, or a filter that stands for all names that it matches. No two topics overlap.
+        publish:
+          type: array
+          items:
+            type: string
+          description: The clients that may publish, in ordinal order.
+        subscribe:
+          type: array
+          items:
+            type: string
+          description: The clients that may subscribe, in ordinal order.
+        channel:
+          type: string
+          description: The channel of its events, which determines their urgency and paths.
+        order:
+          enum: [total, topic, none]
+          description: The order of its messages.
+        tolerate:
+          enum: [byzantine, crash]
+          description: Which faults it tolerates.
+        protect:
+          enum: [identity, hash, signature, encryption]
+          description: The protection of its messages.
+        keep_seconds:
+          type: integer
+          description: How long a message waits for a subscriber, in seconds.
+        queue:
+          type: integer
+          description: How many of its newest messages wait for a subscriber.
+        edges:
+          type: array
+          items:
+            type: string
+          description: The edges through which its messages may enter, in ordinal order; empty for all.
+    TopicClient:
+      type: object
+      description: A client of the broker.
+      required: [name]
+      properties:
+        name:
+          type: string
+          description: Its unique name, which is its MQTT user name.
+        password_sha256:
+          type: string
+          description: The SHA-256 of its generated password in lowercase hex. Absent if it has no password.
+        certificate_key_sha256:
+          type: string
+          description: The SHA-256 of its TLS certificate's SubjectPublicKeyInfo in lowercase hex. Absent if it has none.
+        signing_key:
+          type: string
+          description: Its raw Ed25519 public key in base64. Absent if it has none.
+        encryption_key:
+          type: string
+          description: Its raw X25519 public key in base64. Absent if it has none.
+    TopicsResponse:
+      type: object
+      description: The table of the broker.
+      required: [version, clients, topics]
+      properties:
+        version:
+          type: integer
+          description: The number of its last change in the history; 0 if there is none.
+        clients:
+          type: array
+          items:
+            $ref: '#/components/schemas/TopicClient'
+          description: The clients, ordered by name.
+        topics:
+          type: array
+          items:
+            $ref: '#/components/schemas/Topic'
+          description: The topics, ordered by name.
     UsersResponse:
       type: object
       description: The console users.

@@ -29,6 +29,8 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
         DoEverything(_replica.Order.Cases);
         var rules = new SignedText(DecisionKind.Rules, 1, "operator", DateTimeOffset.UtcNow, Decisions.DecisionRig.Rules, default);
         Assert.Null(_replica.Order.Force(rules));
+        var topics = new TopicDecision([new(TopicAction.Add, "dam", new('a', 64))], [new(TopicAction.Add, "plant/#", ["dam"])]);
+        Assert.Null(_replica.Order.Force(new(TopicTable.DecisionKind, 1, "operator", DateTimeOffset.UtcNow, topics.ToString(), default)));
         _digest = rules.Digest.ToString();
         _api = await CoreApi.StartAsync(
             OwnAddress.AnyPort,
@@ -108,6 +110,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/rules/history/{number}")]
     [InlineData("/v1/rules/history/{number}", "9", 404)]
     [InlineData("/v1/people")]
+    [InlineData("/v1/topics")]
     [InlineData("/v1/domain/{epoch}")]
     [InlineData("/v1/domain/{epoch}", "1", 404)]
     [InlineData("/v1/restart-point")]
