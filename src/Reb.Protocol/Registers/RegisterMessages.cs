@@ -1,7 +1,7 @@
 namespace Massif.Reb.Protocol;
 
 /// <summary>A gateway's request to a replica.</summary>
-/// <param name="Id">Identifies the operation.</param>
+/// <param name="Id">Identifies one round of an operation.</param>
 /// <param name="Key">The register.</param>
 /// <param name="Value">The value to store; null to read.</param>
 public readonly record struct RegisterRequest(ulong Id, Digest Key, SignedRegister? Value);

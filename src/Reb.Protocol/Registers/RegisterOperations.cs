@@ -43,7 +43,7 @@ public sealed class RegisterOperations(Quorums quorums, ulong nonce, IRegisterCl
     public void OnResponse(ReplicaId from, RegisterResponse response)
     {
         if (!_inFlight.TryGetValue(response.Id, out var operation)) return;
-        if ((response.Status == RegisterStatus.Read) != (operation.Value is null)) return; // It belongs to the other round.
+        if ((response.Status == RegisterStatus.Read) != (operation.Value is null)) return;
         if (response.Value is { } value && value.Key != operation.Key) return;
         if (!operation.Responses.Add(from, response)) return;
         if (operation.Value is null) DecideRead(operation);
@@ -119,23 +119,35 @@ public sealed class RegisterOperations(Quorums quorums, ulong nonce, IRegisterCl
         // Q7: a higher value that cannot be verified may be a completed write of a former gateway. Further responses will tell.
         if (responses.NotAbove(highest) < quorums.Intersecting && responses.From.Count < quorums.Replicas) return;
         if (highest is null || responses.Holding(highest) >= quorums.Intersecting)
-        {
             Complete(operation, RegisterOutcome.Done, highest?.Value);
-            return;
-        }
-
-        // Q5: the write-back is sent at the end of the turn.
-        (operation.Value, operation.Responses, operation.Retransmit) = (highest, new(quorums, effects), null);
-        _due = _now;
+        else
+            WriteBack(operation, highest);
     }
 
     private void DecideWrite(Operation operation, SignedRegister value)
     {
         var responses = operation.Responses;
-        var acknowledged = responses.With(RegisterStatus.Stored) + (operation.IsRead ? responses.With(RegisterStatus.Higher) : 0);
+        if (responses.HighestAbove(value) is { } higher)
+        {
+            // Q5, Q6: the lower value may be that of a fenced writer, which no read may return.
+            if (operation.IsRead) WriteBack(operation, higher);
+            else Complete(operation, RegisterOutcome.Superseded);
+            return;
+        }
+
+        var acknowledged = responses.With(RegisterStatus.Stored);
+        if (operation.IsRead && responses.From.Count == quorums.Replicas) acknowledged += responses.With(RegisterStatus.Higher); // Q7
         if (acknowledged >= quorums.Intersecting) Complete(operation, RegisterOutcome.Done, value.Value); // Q3
-        else if (!operation.IsRead && responses.HighestAbove(value) is not null) Complete(operation, RegisterOutcome.Superseded); // Q6
         else if (responses.With(RegisterStatus.Full) > quorums.Replicas - quorums.Intersecting) Fail(operation, RegisterError.Full);
+    }
+
+    /// <summary>Begins another round, which is sent at the end of the turn (Q5). Its new ID keeps earlier responses out.</summary>
+    private void WriteBack(Operation operation, SignedRegister value)
+    {
+        var next = operation with { Id = unchecked(++_lastId), Value = value, Responses = new(quorums, effects), Retransmit = null };
+        _inFlight.Remove(operation.Id);
+        _inFlight.Add(next.Id, next);
+        _due = _now;
     }
 
     private void Complete(Operation operation, RegisterOutcome outcome, RegisterValue? value = null)
@@ -155,7 +167,7 @@ public sealed class RegisterOperations(Quorums quorums, ulong nonce, IRegisterCl
         /// <summary>Gets or sets the value being written or written back; null in the first round of a read.</summary>
         public SignedRegister? Value { get; set; }
 
-        public required RegisterResponses Responses { get; set; }
+        public required RegisterResponses Responses { get; init; }
 
         /// <summary>Gets or sets when the request is repeated; null until this round has been sent.</summary>
         public Instant? Retransmit { get; set; }
