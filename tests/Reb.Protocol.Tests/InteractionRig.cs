@@ -5,7 +5,7 @@ using Massif.Reb.Protocol.Tests.Forwarding;
 namespace Massif.Reb.Protocol.Tests;
 
 /// <summary>
-/// Runs the commands of a transcript. "replica", "source", "start" or "forwarding" selects the core for the other commands.
+/// Runs the commands of a transcript. "replica", "source", "start", "forwarding" or "registers" selects the core for the other commands.
 /// </summary>
 internal sealed class InteractionRig
 {
@@ -21,6 +21,7 @@ internal sealed class InteractionRig
             case "source": _rig = new SourceRig(words, _output); break;
             case "start": _rig = new StartRig(words, _output); break;
             case "forwarding": _rig = new ForwardingRig(words, _output); break;
+            case "registers": _rig = new RegisterRig(_output); break;
             default: _rig!.Run(words); break;
         }
     }

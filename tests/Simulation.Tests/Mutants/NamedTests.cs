@@ -29,6 +29,9 @@ internal sealed class NamedTests(string testClass, string folder, string project
     {
         "Replicated" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
         "Domain" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs"),
+        "Reb" => MutantCompiler.Of(
+            $"src/{project}", folder, "tests/Support", "tests/Reb.Tests/Kernel/FakeLinks.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
+            "tests/Storage.Tests/MemoryDisk.cs"),
         "Mis.Edge" => MutantCompiler.Of(
             $"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
             "tests/Storage.Tests/MemoryDisk.cs", "tests/Domain.Tests/Approvals/SharedDomain.cs"),
