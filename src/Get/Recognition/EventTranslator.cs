@@ -3,6 +3,7 @@ using Massif.Events;
 using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Parsers.Syslog;
+using Massif.Get.Records;
 using Massif.Get.Unwrapping;
 
 namespace Massif.Get.Recognition;
@@ -55,6 +56,7 @@ public sealed class EventTranslator(ParserList parsers)
             }
         }
 
+        if (draft.ParserName is null) JsonPayload.Read(draft);
         if (!draft.Text(EventField.Host).IsEmpty) return;
         draft.SetText(EventField.Host, message.Client);
         draft.Flags &= ~EventFlags.NoHost;
