@@ -28,6 +28,7 @@ public static class Bench
         ("coder", CoderBenchmark.RunAsync),
         ("urgent", UrgentBenchmark.RunAsync),
         ("forwarding", ForwardingBenchmark.RunAsync),
+        (BrokerBenchmark.Name, BrokerBenchmark.RunAsync),
         ("idle", IdleBenchmark.RunAsync),
         ("archive", ArchiveBenchmark.RunAsync),
         (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),

@@ -38,6 +38,9 @@ internal sealed class BenchDomain : IDisposable
     /// <summary>Gets the address of the first edge for live syslog over TCP.</summary>
     public IPEndPoint Syslog => SyslogOf(Edge.Id);
 
+    /// <summary>Gets the address of the first gateway for MQTT.</summary>
+    public IPEndPoint Mqtt => _options[Domain.Gateways[0].Id].Mqtt!.Listen!;
+
     /// <summary>Gets the ids of the replicas.</summary>
     public IReadOnlyList<string> Replicas => [.. Domain.Replicas.Select(node => node.Id)];
 
@@ -196,12 +199,13 @@ internal sealed class BenchDomain : IDisposable
         }
     }
 
-    /// <summary>Runs a command as the operator, and waits for its end.</summary>
-    public void Run(params string[] arguments)
+    /// <summary>Runs a command as the operator, and returns the end of its output.</summary>
+    public string Run(params string[] arguments)
     {
         using var command = _launch(arguments[0], [.. arguments, "--domain", _directory], Path.Combine(_directory, "command.log"));
         command.Start();
         if (!command.WaitForEnd(StartTime)) throw new BenchException($"massif {arguments[0]} timed out: {command.LastWords()}");
+        return command.LastWords();
     }
 
     /// <summary>Returns the process of a node that was started.</summary>

@@ -18,6 +18,12 @@ internal static class BenchCommand
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };
+        var names = new Argument<string[]>("NAME") { Description = "The same as --only NAME.", Arity = ArgumentArity.ZeroOrMore };
+        names.Validators.Add(result =>
+        {
+            foreach (var token in result.Tokens.Where(token => !Bench.Names.Contains(token.Value)))
+                result.AddError($"Unknown benchmark {token.Value}; allowed: {string.Join(", ", Bench.Names)}.");
+        });
         var peer = new Option<string[]>("--peer")
         {
             Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Bench.Peers)}. Repeatable.",
@@ -39,7 +45,7 @@ internal static class BenchCommand
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
-                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, scale, and soak.",
+                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, and soak.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
@@ -75,18 +81,19 @@ internal static class BenchCommand
             "Benchmark Massif on this machine. Nodes run as real processes on loopback ports. For comparison, the same run measures " +
             "memory copy, SHA-256, loopback TCP, and TLS 1.3. All files are removed afterward.")
         {
-            only, peer, seconds, noArchive, archiveLines, rules, json,
+            names, only, peer, seconds, noArchive, archiveLines, rules, json,
         };
         command.Validators.Add(result =>
         {
             string[] Values(Option option) => [.. result.GetResult(option)?.Tokens.Select(token => token.Value) ?? []];
-            if (Bench.CheckPeers(Values(only), Values(peer)) is { } error) result.AddError(error);
+            var named = result.GetResult(names)?.Tokens.Select(token => token.Value) ?? [];
+            if (Bench.CheckPeers([.. named, .. Values(only)], Values(peer)) is { } error) result.AddError(error);
         });
         command.SetAction((parse, cancel) =>
         {
             var request = new BenchRequest
             {
-                Only = parse.GetValue(only) ?? [],
+                Only = [.. parse.GetValue(names) ?? [], .. parse.GetValue(only) ?? []],
                 Peers = parse.GetValue(peer) ?? [],
                 Seconds = parse.GetValue(seconds),
                 SoakSeconds = parse.GetResult(seconds) is { Implicit: false } ? parse.GetValue(seconds) : BenchRequest.SoakSecondsDefault,
@@ -103,6 +110,7 @@ internal static class BenchCommand
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",
+            "massif bench broker  # the MQTT broker, compared with mosquitto and nats-server if they are installed",
             "massif bench --only whole-way --seconds 30 --json",
             "massif bench --only scale-edges  # measure 1, 10, and 50 edges",
             "massif bench --only faults  # measure the stall when a replica fails",

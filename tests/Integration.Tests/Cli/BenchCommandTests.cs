@@ -67,6 +67,16 @@ public sealed class BenchCommandTests
         Assert.All(values, one => Assert.True(one.Value > 0, one.Key));
     }
 
+    [ToolFact("mosquitto")]
+    public async Task Broker_measures_both_classes_and_the_installed_peers()
+    {
+        var values = await MeasureAsync("broker");
+        Assert.Equal(8, values.Keys.Count(name => name.StartsWith("broker: ", StringComparison.Ordinal)));
+        Assert.Contains("broker: crash latency, p99", values);
+        Assert.Contains("peer mosquitto: 50 topics", values);
+        Assert.All(values, one => Assert.True(one.Value > 0, one.Key));
+    }
+
     [ToolFact("rsyslogd")]
     public async Task Sustained_measures_the_default_domain_and_compares_it_with_rsyslog()
     {
