@@ -3,6 +3,7 @@ using Massif.Broker.Packets;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Reb.Protocol;
 using Massif.Storage;
 
 namespace Massif.Broker.Queues;
@@ -51,6 +52,9 @@ internal sealed class MessageBlock(Place end, string id, ReadOnlyMemory<byte> by
 
     /// <summary>Gets or sets the address of the record that follows it.</summary>
     public RecordAddress Next { get; set; }
+
+    /// <summary>Gets or sets when it was appended; null if it was read from the disk.</summary>
+    public Instant? ArrivedAt { get; set; }
 
     /// <summary>Gets or sets whether it was read since the cache last considered evicting it.</summary>
     public bool WasUsed { get; set; }

@@ -65,7 +65,7 @@ internal sealed class MessageLog
         var head = Records.Write(writer => Write(writer, end, block.CountsBefore));
         var address = _log.Append(BlockKind, head, content);
         block.Next = _end = SegmentLog.After(address, head.Length + content.Length);
-        Last = end;
+        (Last, block.ArrivedAt) = (end, _context.Now);
         Cache.AddAppended(address, block);
     }
 

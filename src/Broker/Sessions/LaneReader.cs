@@ -10,7 +10,7 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
 
     private readonly MessageLog _log = store.Logs[lane];
     private RecordAddress _address;
-    private ulong _gapReported; // The position up to which missing messages have been reported.
+    private Place _connectedAt;
     private bool _isFound;
 
     public int Lane => lane;
@@ -29,6 +29,8 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
 
     /// <summary>Gets the identifiers of the subscriptions that the next message matches.</summary>
     public List<uint> Identifiers { get; } = [];
+
+    public void OnConnected() => _connectedAt = _log.Last;
 
     /// <summary>Moves to the end of the queue if nothing before it can be for this session.</summary>
     public void SkipIfIdle()
@@ -75,12 +77,7 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
         Block = _log.Find(Cursor, ref _address);
         var complete = _log.CompleteAfter;
         var isBehind = Cursor.Position < complete || (Cursor.Position == complete && Cursor.Index != Place.End);
-        if (isBehind && _gapReported != complete)
-        {
-            _gapReported = complete;
-            losses.AddGap();
-        }
-
+        if (isBehind) losses.AddGap(lane, complete);
         Number = Block?.CountUpTo(Cursor) ?? 0;
         return Block is not null;
     }
@@ -103,13 +100,16 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
         return false;
     }
 
+    /// <summary>Messages arrive in batches, so a short queue must not overflow before a connected client could read them.</summary>
+    private bool IsLive(MessageBlock block) => block.End.IsAfter(_connectedAt) && context.Now < block.ArrivedAt?.PlusMilliseconds(1_000);
+
     private bool IsDeliverable(MessageBlock block, ref Message message, bool discards, ref int budget)
     {
         var topic = context.Table.Topics[message.Topic];
         var waited = (context.Wall - block.End.Time) / BrokerContext.Second;
         if (!discards && !message.IsChecked && topic.Protect >= Contracts.TopicProtection.Signature) budget -= SignatureCost;
         if (waited >= topic.KeepSeconds) losses.AddExpired();
-        else if (discards || _log.CountOf(topic.Name) - message.Number >= topic.Queue) losses.AddOverflow();
+        else if (discards || (!IsLive(block) && _log.CountOf(topic.Name) - message.Number >= topic.Queue)) losses.AddOverflow();
         else if (Qos == SubscriptionSet.Undecidable) losses.AddRejected("not_parsed");
         else if (block.Check(ref message, context) is not { } properties) losses.AddRejected("protection");
         else if (waited >= properties.ExpirySeconds) losses.AddExpired();

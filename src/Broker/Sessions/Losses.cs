@@ -14,6 +14,8 @@ internal readonly record struct LossCounts(long Expired = 0, long Overflow = 0, 
 /// <summary>Counts the losses of a session until its client has been told, in each of two ways.</summary>
 internal sealed class Losses(BrokerContext context)
 {
+    private readonly ulong[] _gaps = new ulong[Queues.Lane.Count];
+
     /// <summary>Gets or sets what the next message on <c>$massif/lost</c> reports.</summary>
     public LossCounts ForNotice { get; set; }
 
@@ -26,7 +28,12 @@ internal sealed class Losses(BrokerContext context)
 
     public void AddRejected(string reason) => Add(new(Rejected: 1), reason);
 
-    public void AddGap() => Add(new(Gaps: 1), null);
+    /// <summary>Counts a gap up to a position once, however often and in however many queues it is found.</summary>
+    public void AddGap(int lane, ulong upTo)
+    {
+        if (!_gaps.Contains(upTo)) Add(new(Gaps: 1), null);
+        _gaps[lane] = upTo;
+    }
 
     private void Add(LossCounts one, string? reason)
     {

@@ -58,14 +58,17 @@ internal sealed class SessionTable
         if (!isResumed) local?.PublishWill();
         var session = _sessions[key] = isResumed ? known! : new(_context, _store, request.Client, request.ClientId);
         (session.Owner, session.ExpirySeconds, session.Will) = (owner, request.ExpirySeconds, null);
+        foreach (var reader in session.Readers) reader.OnConnected();
         if (request.ExpirySeconds == 0 && !(known?.EndsAt > _context.Wall))
         {
             if (local is not null) _log.Set(key, null);
             return session;
         }
 
+        // The time keeps it above that of an expired register, which a faulty core could replay.
+        var generation = Math.Max((newest?.Stamp.Generation ?? 0) + 1, (ulong)_context.Wall);
         // Without a quorum the generation stays, so that a gateway that has taken the session over keeps it.
-        var stamp = !isRead && newest is not null ? newest.Stamp : new((newest?.Stamp.Generation ?? 0) + 1, _context.Parts.Self.Value, 0);
+        var stamp = !isRead && newest is not null ? newest.Stamp : new(generation, _context.Parts.Self.Value, 0);
         session.Saved = new(stamp, newest?.Expires ?? 0, default);
         Save(session);
         return session;

@@ -31,7 +31,7 @@ internal sealed class BrokerServices
         var parts = new BrokerParts(
             domain, self, limits, runtime.Links, disk, _edge, registers, GatewayBroker.RendererFor(domain), Nonces.Next(), counters)
         {
-            Log = line => logger.LogWarning("mqtt: {Line}", line),
+            Log = line => logger.Log(LogLevel.Warning, new(0, "mqtt_client"), line, null, static (text, _) => $"mqtt: {text}"),
         };
         BrokerHost.AddTo(runtime.Memory, limits);
         Broker = new(new(parts, runtime.Clock.Read()), registers);
