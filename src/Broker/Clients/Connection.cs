@@ -16,6 +16,7 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
     private readonly ClientWire _wire = new(context, link);
     private MqttConnectPacket? _connect;
     private Credentials? _credentials;
+    private SessionRequest? _retry; // Until the CONNECT times out, because the links to the cores may just be starting.
     private Accepted? _accepted;
     private Instant _heardAt = context.Now;
     private bool _isReceiving, _isClosed, _hasEnded, _waitsForCores;
@@ -65,6 +66,7 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
         {
             if (context.Now > _heardAt.PlusMilliseconds(ConnectTimeoutMs))
                 Disconnect(_connect is null ? Reason.Timeout : Reason.Unavailable);
+            else if (_retry is not null) ReadSession(_connect!, _retry);
         }
         else if (_wire.WritingSince < stalled || (_isReceiving && _accepted.Delivery.WaitingSince < stalled))
         {
@@ -182,15 +184,15 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
 
         var expiry = _wire.Codec.IsVersion5 ? connect.SessionExpiryInterval : connect.CleanSession ? 0 : uint.MaxValue;
         var request = new SessionRequest(client!, id, connect.CleanSession, Math.Min(expiry, Session.ExpirySecondsMax));
-        if (id.Length == 0)
-        {
-            Accept(connect, request with { ClientId = table.NewClientId() }, isRead: true, null);
-            return;
-        }
+        if (id.Length == 0) Accept(connect, request with { ClientId = table.NewClientId() }, isRead: true, null);
+        else ReadSession(connect, request);
+    }
 
-        _waitsForCores = true;
+    private void ReadSession(MqttConnectPacket connect, SessionRequest request)
+    {
+        (_waitsForCores, _retry) = (true, null);
         context.Parts.Registers.Read(
-            Session.KeyOf(request.Client, id),
+            Session.KeyOf(request.Client, request.ClientId),
             (outcome, value) => Resume(() => Accept(connect, request, outcome == RegisterOutcome.Done, value)));
     }
 
@@ -203,7 +205,8 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
             : (connect.WillFlag ? publisher.CheckWill(WillOf(connect)) : null) ?? table.Sessions.Check(request, isRead);
         if (rejection is not null)
         {
-            Disconnect(rejection);
+            if (rejection == Reason.Unavailable) _retry = request;
+            else Disconnect(rejection);
             return;
         }
 

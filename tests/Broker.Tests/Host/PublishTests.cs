@@ -121,6 +121,17 @@ public sealed class PublishTests
         Assert.Empty(subscriber.Packets);
         _broker.Pass(4);
         Assert.Equal(["1"], subscriber.Payloads);
-        Assert.Equal(0x88, (int)_broker.Connect("sub", "possibly-elsewhere").ConnAck.ReasonCode);
+    }
+
+    [Fact]
+    public void A_session_that_may_exist_elsewhere_waits_for_a_quorum()
+    {
+        _broker.Registers.IsDown = true;
+        var early = _broker.Connect("sub", "1");
+        _broker.Pass(11);
+        var late = _broker.Connect("sub", "2");
+        _broker.Registers.IsDown = false;
+        _broker.Pass(1);
+        Assert.Equal((0x88, 0), ((int)early.ConnAck.ReasonCode, (int)late.ConnAck.ReasonCode));
     }
 }
