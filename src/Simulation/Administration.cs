@@ -52,12 +52,14 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         Install();
         if (world.Plan.HasUpgrade) Upgrade();
         var isAllowed = world.Outages?.AllowsEpochChange != false && world.Overload?.AllowsEpochChange != false;
-        if (_pending.Count == 0 && _left > 0 && !world.HasHealed && isAllowed && prng.Chance(40)) Sign();
+        var isDue = world.Brokers?.IsMidway ?? !world.HasHealed;
+        if (_pending.Count == 0 && _left > 0 && isDue && isAllowed && prng.Chance(40)) Sign();
         if (world.Plan.HasGivenUpRestart) GiveUp();
         foreach (var signed in _pending) Submit(signed);
         if (Outputs?.Next() is { } outputs) Submit(outputs);
         if (Rules?.Next() is { } rules) Submit(rules);
         if (People?.Next() is { } people) Submit(people);
+        if (world.Brokers?.NextDecision() is { } topics) Submit(topics);
     }
 
     /// <summary>Returns what operators still wait for; null if everything is done.</summary>

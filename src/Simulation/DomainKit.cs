@@ -40,7 +40,7 @@ internal sealed class DomainKit
     private const int KeysMost = 6_000;
 
     [ThreadStatic]
-    private static Dictionary<(int Replicas, int Relays, bool HasLines, bool HasGateway), DomainKit>? _kits;
+    private static Dictionary<(int Replicas, int Relays, bool HasLines, int Gateways), DomainKit>? _kits;
 
     private readonly Dictionary<string, NodeKeys> _keys = new(StringComparer.Ordinal);
     private readonly Dictionary<string, EpochKeys> _epochKeys = new(StringComparer.Ordinal);
@@ -48,7 +48,7 @@ internal sealed class DomainKit
     private readonly NodeKeys _operator = SeededKeys.Of(Operator);
     private readonly NodeKeys _formerOperator = SeededKeys.Of(FormerOperator);
 
-    private DomainKit(int replicas, int relays, bool hasLines, bool hasGateway)
+    private DomainKit(int replicas, int relays, bool hasLines, int gateways)
     {
         (Replicas, Relays, Edges) = (replicas, relays, hasLines ? EdgesOfLines : EdgesOfBatches);
         var nodes = new List<DomainNode>();
@@ -58,7 +58,7 @@ internal sealed class DomainKit
             nodes.Add(NewNode(index, role, since: 1));
         }
 
-        if (hasGateway) nodes.Add(NewNode(nodes.Count, NodeRole.Gateway, since: 1));
+        for (var i = 0; i < gateways; i++) nodes.Add(NewNode(nodes.Count, NodeRole.Gateway, since: 1));
         Nodes = nodes;
     }
 
@@ -97,14 +97,14 @@ internal sealed class DomainKit
         Rules.Rules[0].Definition);
 
     /// <summary>Returns the kit of a run that begins on this thread.</summary>
-    public static DomainKit For(int replicas, int relays, bool hasLines, bool hasGateway)
+    public static DomainKit For(int replicas, int relays, bool hasLines, int gateways)
     {
         _kits ??= [];
         var keys = _kits.Values.SelectMany(one => one._epochKeys.Values);
         if (keys.Sum(one => one.Count) > KeysMost / Environment.ProcessorCount)
             foreach (var one in keys) one.Forget();
-        var which = (replicas, relays, hasLines, hasGateway);
-        if (!_kits.TryGetValue(which, out var kit)) _kits.Add(which, kit = new(replicas, relays, hasLines, hasGateway));
+        var which = (replicas, relays, hasLines, gateways);
+        if (!_kits.TryGetValue(which, out var kit)) _kits.Add(which, kit = new(replicas, relays, hasLines, gateways));
         return kit;
     }
 
@@ -190,7 +190,7 @@ internal sealed class DomainKit
     private static RuleDefinition Counting(string id, params string[] counted) =>
         Rules.Rules[0].Definition with { Id = id, Title = id, AlarmsOf = counted, Where = "", Threshold = 1, WindowSeconds = 60 };
 
-    private static DomainChannel[] ChannelsOf(RunPlan plan) => plan.HasOverload
+    private static DomainChannel[] ChannelsOf(RunPlan plan) => plan.HasOverload || plan.HasBrokers
         ? [new("events", StreamClass.Bulk, plan.Paths), new("urgent", StreamClass.Urgent, plan.Paths)]
         : [new("events", StreamClass.Bulk, plan.Paths) { DeadlineMilliseconds = plan.HasPathAttacks ? PathChecker.DeadlineMs : null }];
 

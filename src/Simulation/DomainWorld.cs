@@ -41,7 +41,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Prng = new((settings.Seed << 8) + (ulong)settings.Replicas);
         Trace = new(_scheduler, lines);
         Plan = RunPlan.Draw(settings, Prng.Fork());
-        Kit = DomainKit.For(settings.Replicas, Plan.Relays, Plan.HasLines, Plan.HasOutputs);
+        Kit = DomainKit.For(settings.Replicas, Plan.Relays, Plan.HasLines, gateways: Plan.HasBrokers ? 2 : Plan.HasOutputs ? 1 : 0);
         Places = Kit.Nodes.Count + (Plan.EpochChanges > 0 ? 1 : 0) + (Plan.HasTheft ? 1 : 0);
         Newest = Kit.FirstEpoch(Plan);
         (Checker, Outputs, Commands) = (new(this), new(this), Plan.HasCommands ? new(this) : null);
@@ -59,6 +59,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
         if (Plan.HasPathAttacks) Paths = new(this, Prng.Fork());
+        if (Plan.HasBrokers) Brokers = new(this, Prng.Fork());
     }
 
     internal RunPlan Plan { get; }
@@ -96,6 +97,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets the attacker of paths; null in other scenarios.</summary>
     internal PathDriver? Paths { get; }
+
+    /// <summary>Gets the driver of MQTT clients; null in other scenarios.</summary>
+    internal BrokerDriver? Brokers { get; }
 
     internal Prng Prng { get; }
 
@@ -302,6 +306,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (node < Kit.Replicas + Kit.Relays)
             return new RelayProcess(this, node, canLie ? Plan.RelayTactics : Reb.Overlay.Misbehaviours.None);
         var edge = node - Kit.Replicas - Kit.Relays;
+        if (Plan.HasBrokers)
+            return edge < Kit.Edges ? new BrokerEdge(this, node) : new BrokerProcess(this, node, _nodes.OfType<BrokerEdge>().First());
         if (edge == Kit.Edges) return new GatewayProcess(this, node);
         if (edge < Plan.CorrectEdges) return Plan.HasLines ? new LineEdge(this, node) : new BatchEdge(this, node);
         return edge >= Kit.Edges - Plan.ByzantineEdges ? new ByzantineEdge(this, node) : null;
@@ -340,7 +346,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         }
 
         return Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
-            ?? Paths?.Checker.Missing();
+            ?? Paths?.Checker.Missing() ?? Brokers?.Missing();
     }
 
     private void Begin()
@@ -355,6 +361,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Outages?.PlanNext();
         Overload?.PlanNext();
         Paths?.PlanNext();
+        Brokers?.PlanNext();
     }
 
     private void RunUntil(long limit)
@@ -383,6 +390,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.Outage: Outages!.Next(); return;
             case WorldEventKind.Archive: Overload!.Next(); return;
             case WorldEventKind.PathAttack: Paths!.Next(); return;
+            case WorldEventKind.Clients: Brokers!.Next(); return;
         }
 
         var node = _atNode[planned.Node]!;
@@ -427,6 +435,7 @@ internal enum WorldEventKind : byte
     Outage,
     Archive,
     PathAttack,
+    Clients,
 }
 
 /// <summary>One planned event.</summary>

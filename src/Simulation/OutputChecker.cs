@@ -136,7 +136,7 @@ internal sealed class OutputChecker(DomainWorld world)
             foreach (var session in core.Host.Replica.Outputs.Sessions)
             {
                 if (session.Sender.Acked == head) continue;
-                var output = world.Gateway!.Host?.Outputs.FirstOrDefault(output => output.Key.Number == session.Key.Number);
+                var output = world.Gateway?.Host?.Outputs.FirstOrDefault(output => output.Key.Number == session.Key.Number);
                 var written = output?.Progress.Position;
                 return $"{core.Name} knows that {session.Sender.Acked} of {head} are written of {session.Definition.Name}, "
                     + $"and the gateway has written {written}";
@@ -166,6 +166,7 @@ internal sealed class OutputChecker(DomainWorld world)
     /// <summary>Operators have decided which outputs there are.</summary>
     private void Define(ulong position, PastDecision decision)
     {
+        if (decision.Kind == TopicTable.DecisionKind) world.Brokers!.OnDecided(position);
         if (decision.Kind != "outputs") return;
         var outputs = OutputList.Parse("outputs", world.Administration!.Outputs!.TextOf(decision.DecidedAt), new())!.Outputs;
         foreach (var output in outputs)

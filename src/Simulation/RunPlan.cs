@@ -84,6 +84,9 @@ internal sealed record RunPlan
     /// <summary>Whether <see cref="PathDriver"/> causes the faults.</summary>
     public bool HasPathAttacks => Scenario == Scenario.Paths;
 
+    /// <summary>Whether two gateways serve the MQTT clients of <see cref="BrokerDriver"/>.</summary>
+    public bool HasBrokers => Scenario == Scenario.Broker;
+
     /// <summary>Whether an edge is stolen and replaced.</summary>
     public bool HasTheft { get; init; }
 
@@ -117,6 +120,7 @@ internal sealed record RunPlan
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
+        if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
         var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
@@ -186,6 +190,25 @@ internal sealed record RunPlan
             PaddingBytes = 48 * 1024,
             Trouble = PathDriver.Duration,
             Constants = new() { Window = 64, DigestMemory = 256, CheckpointInterval = 16 },
+            JournalLimit = 64 * 1024 * 1024,
+        };
+    }
+
+    private static RunPlan DrawBroker(RunSettings settings, Prng prng)
+    {
+        var plan = DrawBatches(Scenario.Random, settings, Quorums.ForGroupOf(settings.Replicas), prng);
+        return plan with
+        {
+            Scenario = Scenario.Broker,
+            Faults = (plan.Faults & ~(FaultKinds.Datagrams | FaultKinds.LoseState)) | FaultKinds.Crash | FaultKinds.PowerCut,
+            More = plan.More & NodeFaults.SlowNodes,
+            Tactics = (Tactics)prng.Subset((ulong)(Tactics.ForgeItems | Tactics.WithholdItems | Tactics.ConfuseGateways)),
+            LossBudget = 0,
+            Trouble = prng.Between(6, 10) * VirtualTime.Second,
+            MeanPause = prng.Between(200, 800) * VirtualTime.Millisecond,
+            EpochChanges = 1,
+            Constants = plan.Constants with { DigestMemory = 4_096, CheckpointInterval = 16 },
+            SpoolLimit = 32 * 1024 * 1024,
             JournalLimit = 64 * 1024 * 1024,
         };
     }

@@ -72,6 +72,9 @@ public enum Scenario
 
     /// <summary>Up to t paths freeze, break or lie, and cores withhold receipts. Every batch must meet its deadline.</summary>
     Paths,
+
+    /// <summary>MQTT clients use two gateways, while a core and an edge lie, nodes crash, and the epoch and the rights change.</summary>
+    Broker,
 }
 
 /// <summary>One run of the simulated domain.</summary>

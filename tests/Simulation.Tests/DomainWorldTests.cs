@@ -61,6 +61,8 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Chains, 4, 40)]
     [InlineData(Scenario.Paths, 4, 80)]
     [InlineData(Scenario.Paths, 7, 10)]
+    [InlineData(Scenario.Broker, 4, 30)]
+    [InlineData(Scenario.Broker, 7, 3)]
     [Trait(Tier.Name, Tier.Deep)]
     public void Every_promise_holds_in_each_scenario(Scenario scenario, int replicas, int seeds)
     {

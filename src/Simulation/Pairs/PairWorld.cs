@@ -38,7 +38,7 @@ public sealed class PairWorld : IDisposable
     /// <param name="lines">Takes the trace as text; null when nobody reads it.</param>
     public PairWorld(ulong seed, Action<string>? lines = null)
     {
-        _kit = DomainKit.For(4, relays: 0, hasLines: false, hasGateway: false);
+        _kit = DomainKit.For(4, relays: 0, hasLines: false, gateways: 0);
         _epoch = _kit.FirstEpoch(RunPlan.Draw(new(0, 4), new(0)));
         _trace = new(new VirtualTime(), lines);
         Edge = _epoch.Domain.Edges[0].Index;

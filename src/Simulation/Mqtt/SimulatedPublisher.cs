@@ -1,0 +1,48 @@
+using System.Text;
+using Massif.Contracts;
+using MQTTnet.Packets;
+using MQTTnet.Protocol;
+
+namespace Massif.Simulation.Mqtt;
+
+/// <summary>Publishes at QoS 1, and resends unacknowledged messages on each new connection.</summary>
+internal sealed class SimulatedPublisher(string name, Func<SimulatedConnection?> connect, MessageChecker checker)
+    : SimulatedClient(name, isPersistent: false, connect)
+{
+    private readonly SortedDictionary<ushort, Publication> _pending = [];
+    private ushort _lastId;
+
+    public int Pending => _pending.Count;
+
+    public void Publish(string topic)
+    {
+        var message = new Publication(Name, topic, FormattableString.Invariant($"message {++_lastId}"));
+        checker.OnPublished(_pending[_lastId] = message);
+        if (IsConnected) Send(_lastId);
+    }
+
+    protected override void OnPacket(MqttPacket packet)
+    {
+        if (packet is MqttConnAckPacket)
+            foreach (var id in _pending.Keys) Send(id);
+        if (packet is not MqttPubAckPacket ack) return;
+        Demand.That(_pending.Remove(ack.PacketIdentifier, out var message), "OneAck", $"{Name} gets an unexpected {ack}");
+        if (message.Topic == TopicPlan.Crash) return; // Rejected while no core is reachable, and lost while a gateway is down.
+        Demand.That(ack.ReasonCode == MqttPubAckReasonCode.Success, "Accepted", $"{message} is rejected: {ack.ReasonCode}");
+        checker.OnAcknowledged(message);
+    }
+
+    private void Send(ushort id)
+    {
+        var payload = Encoding.UTF8.GetBytes(_pending[id].Payload);
+        ReadOnlyMemory<byte> hash = Encoding.UTF8.GetBytes(MessageProtection.Hash(payload));
+        Write(new MqttPublishPacket
+        {
+            PacketIdentifier = id,
+            Topic = _pending[id].Topic,
+            PayloadSegment = payload,
+            QualityOfServiceLevel = MqttQualityOfServiceLevel.AtLeastOnce,
+            UserProperties = _pending[id].Topic == TopicPlan.Hashed ? [new(MessageProtection.HashProperty, hash)] : null,
+        });
+    }
+}
