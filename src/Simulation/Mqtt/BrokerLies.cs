@@ -39,7 +39,7 @@ internal sealed class BrokerLies(ILinks links, Prng prng)
     {
         if (response.Value is not { } signed) return prng.OneIn(4) ? response with { Status = RegisterStatus.Full } : response;
         _oldest.TryAdd(signed.Key, signed);
-        var emptied = new RegisterValue(signed.Value.Stamp with { Generation = uint.MaxValue }, signed.Value.Expires, default);
+        var emptied = new RegisterValue(signed.Value.Stamp with { Generation = long.MaxValue }, signed.Value.Expires, default);
         return prng.Below(3) switch
         {
             0 => new(response.Id, response.Status == RegisterStatus.Higher ? RegisterStatus.Stored : RegisterStatus.Read),
