@@ -20,6 +20,7 @@ internal sealed class SubscriptionRequests(BrokerContext context, MessageStore s
             .Select(one => Encoding.UTF8.GetString(one.ValueBuffer.Span)).ToList();
         var where = conditions.Count > 1 ? string.Join(" and ", conditions.Select(one => $"({one})")) : conditions.FirstOrDefault();
         var (codes, first) = (new List<MqttSubscribeReasonCode>(), default(Reason));
+        var count = session.Subscriptions.All.Count;
         foreach (var filter in packet.TopicFilters)
         {
             var rejection = codes.Count >= (where is null ? SubscriptionsMax : ConditionsMax) ? TooMany
@@ -29,6 +30,7 @@ internal sealed class SubscriptionRequests(BrokerContext context, MessageStore s
             first ??= rejection;
         }
 
+        session.HasChangedFilters |= session.Subscriptions.All.Count > count;
         return () => wire.Write(
             wire.WantsReasons ? first?.Text : null,
             text => new MqttSubAckPacket { PacketIdentifier = packet.PacketIdentifier, ReasonCodes = codes, ReasonString = text });
@@ -39,6 +41,7 @@ internal sealed class SubscriptionRequests(BrokerContext context, MessageStore s
         var left = session.Subscriptions.All.Select(one => one.Filter).ToHashSet();
         var codes = packet.TopicFilters.ConvertAll(
             filter => left.Remove(filter) ? MqttUnsubscribeReasonCode.Success : MqttUnsubscribeReasonCode.NoSubscriptionExisted);
+        session.HasChangedFilters |= left.Count < session.Subscriptions.All.Count;
         session.Subscriptions.All = [.. session.Subscriptions.All.Where(one => left.Contains(one.Filter))];
         return () => wire.Write(new MqttUnsubAckPacket { PacketIdentifier = packet.PacketIdentifier, ReasonCodes = codes });
     }

@@ -54,6 +54,9 @@ internal sealed class Session
     /// <summary>Gets or sets whether the register lacks a change.</summary>
     public bool IsDirty { get; set; }
 
+    /// <summary>Gets or sets whether the client has added or removed a topic filter since the last save.</summary>
+    public bool HasChangedFilters { get; set; }
+
     /// <summary>Gets or sets the will of its last connection, while its delay lasts.</summary>
     public (Instant Due, Action Publish)? Will { get; set; }
 

@@ -14,6 +14,7 @@ internal sealed class SessionTable
     public const int PersistentMax = 8_192, PersistentPerClientMax = 2_048;
 
     private const int RefreshSeconds = 60, SavesPerTick = 200;
+    private const ulong TakeoversPerChange = 1_000_000, ClockMargin = 60 * BrokerContext.Second;
 
     private readonly BrokerContext _context;
     private readonly MessageStore _store;
@@ -65,8 +66,8 @@ internal sealed class SessionTable
             return session;
         }
 
-        // The time keeps it above that of an expired register, which a faulty core could replay.
-        var generation = Math.Max((newest?.Stamp.Generation ?? 0) + 1, (ulong)_context.Wall);
+        // The time keeps a new session above an expired register, which a faulty core could replay.
+        var generation = Math.Max((newest?.Stamp.Generation ?? 0) + 1, isResumed ? 0 : (ulong)_context.Wall);
         // Without a quorum the generation stays, so that a gateway that has taken the session over keeps it.
         var stamp = !isRead && newest is not null ? newest.Stamp : new(generation, _context.Parts.Self.Value, 0);
         session.Saved = new(stamp, newest?.Expires ?? 0, default);
@@ -99,6 +100,10 @@ internal sealed class SessionTable
         var lifetime = (session.ExpirySeconds + (2 * RefreshSeconds)) * BrokerContext.Second;
         if (session.Owner is not null) session.EndsAt = session.ExpirySeconds == 0 ? 0 : _context.Wall + lifetime;
         var stamp = before.Stamp with { Revision = before.Stamp.Revision + 1 };
+        // Another gateway may have read the register before this change. Its delayed takeover must not undo it.
+        if (session.HasChangedFilters)
+            stamp = stamp with { Generation = Math.Max(stamp.Generation + TakeoversPerChange, (ulong)_context.Wall + ClockMargin) };
+        session.HasChangedFilters = false;
         var value = new RegisterValue(stamp, Math.Max(before.Expires, session.EndsAt), SessionFormat.Write(session));
         (session.Saved, session.SavedAt, _context.MustSync) = (value, _context.Now, true);
         if (_context.Parts.Disk.Trouble is null) _log.Set(session.Key, value);
