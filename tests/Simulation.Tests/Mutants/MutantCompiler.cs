@@ -25,6 +25,7 @@ internal static class MutantCompiler
         global using System.Threading.Tasks;
         [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Simulation")]
         [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Mis.Core")]
+        [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Broker.Tests")]
         """;
 
     private const string UsingsOfTests = "global using Massif.Tests.Support;\nglobal using Xunit;\n";
@@ -36,6 +37,7 @@ internal static class MutantCompiler
         nullableContextOptions: NullableContextOptions.Enable);
 
     private static readonly ConcurrentDictionary<string, Lazy<CSharpCompilation>> Unpatched = new();
+    private static readonly ConcurrentDictionary<string, byte[]> TestImages = new();
 
     private static readonly IReadOnlyDictionary<string, string> Platform =
         ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
@@ -66,6 +68,19 @@ internal static class MutantCompiler
                 .Select(assembly => MetadataReference.CreateFromFile(assembly.Value));
             return Generate(CSharpCompilation.Create(AssemblyOf(project) + (more.Length > 0 ? ".Tests" : ""), trees, references, Options));
         })).Value;
+
+    /// <summary>Compiles a folder of tests into an assembly of its own, which runs against the given sources of their project.</summary>
+    public static Assembly LoadTests(CSharpCompilation project, string name, string folder)
+    {
+        var image = TestImages.GetOrAdd(folder, _ =>
+        {
+            var trees = SourcesBelow(folder).Concat(SourcesBelow("tests/Support")).Select(path => Parse(path, Read(path)))
+                .Append(CSharpSyntaxTree.ParseText(UsingsOfTests + Added, Parsing));
+            var references = Platform.Values.Select(path => MetadataReference.CreateFromFile(path));
+            return Emit(Generate(CSharpCompilation.Create($"{project.AssemblyName}.Tests", trees, references, Options)), folder);
+        });
+        return new Context(project.AssemblyName!, Emit(project, name)).LoadFromStream(new MemoryStream(image));
+    }
 
     /// <summary>Applies a mistake. A patch that does not fit any more is a fault of the list, never a survivor.</summary>
     public static CSharpCompilation Patched(Mutant mutant, CSharpCompilation compilation)

@@ -21,7 +21,7 @@ public sealed class MutantListTests
             .. ApprovalMutants.Mutants, .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
-            .. AuditMutants.Mutants, .. RegisterMutants.Mutants,
+            .. AuditMutants.Mutants, .. BrokerMutants.Mutants, .. RegisterMutants.Mutants,
         ];
         Assert.All(all, mutant =>
         {

@@ -14,20 +14,23 @@ namespace Massif.Simulation.Tests.Mutants;
 internal sealed class NamedTests(string testClass, string folder, string project = "Reb.Protocol", string? testProject = null)
 {
     private readonly ConcurrentDictionary<string, Exception?> _controls = new();
-    private readonly Lazy<Assembly> _control = new(() => Load(Sources(project, folder), "control"));
+    private readonly Lazy<Assembly> _control = new(() => Load(project, folder, Sources(project, folder), "control"));
 
     /// <summary>Runs the test with and without the mistake.</summary>
     public void Check(Mutant mutant)
     {
         // The same sources without the patch, compiled the same way.
         Assert.Null(_controls.GetOrAdd(mutant.KilledBy, test => Failure(_control.Value, test)));
-        Assert.NotNull(Failure(Load(MutantCompiler.Patched(mutant, Sources(project, folder)), mutant.Name), mutant.KilledBy));
+        var patched = MutantCompiler.Patched(mutant, Sources(project, folder));
+        Assert.NotNull(Failure(Load(project, folder, patched, mutant.Name), mutant.KilledBy));
     }
 
     /// <summary>Returns the project and its tests as one assembly.</summary>
     private static CSharpCompilation Sources(string project, string folder) => project switch
     {
-        "Replicated" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
+        "Replicated" or "Mis.Core" =>
+            MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
+        "Broker" => MutantCompiler.Of($"src/{project}"), // Its tests need projects that reference it, so they are compiled separately.
         "Domain" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs"),
         "Reb" => MutantCompiler.Of(
             $"src/{project}", folder, "tests/Support", "tests/Reb.Tests/Kernel/FakeLinks.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
@@ -38,8 +41,9 @@ internal sealed class NamedTests(string testClass, string folder, string project
         _ => MutantCompiler.Of($"src/{project}", folder, "tests/Support"),
     };
 
-    private static Assembly Load(CSharpCompilation sources, string name) =>
-        new AssemblyLoadContext(name).LoadFromStream(new MemoryStream(MutantCompiler.Emit(sources, name)));
+    private static Assembly Load(string project, string folder, CSharpCompilation sources, string name) => project == "Broker"
+        ? MutantCompiler.LoadTests(sources, name, folder)
+        : new AssemblyLoadContext(name).LoadFromStream(new MemoryStream(MutantCompiler.Emit(sources, name)));
 
     /// <summary>Runs a test; returns how it fails, or null.</summary>
     private Exception? Failure(Assembly assembly, string test)
