@@ -22,7 +22,7 @@ internal sealed class BrokerDriver
 
     public BrokerDriver(DomainWorld world, Prng prng)
     {
-        (_world, _prng, _checker) = (world, prng, new(world.Trace));
+        (_world, _prng, _checker) = (world, prng, new(world.Trace, world.Outputs.HasUnattestedEntry));
         _edges = [.. world.Nodes.OfType<BrokerEdge>()];
         _gateways = [.. world.Nodes.OfType<BrokerProcess>()];
         _publishers = [.. TopicPlan.Publishers.Select(name => new SimulatedPublisher(name, () => Connect(name, null), _checker))];

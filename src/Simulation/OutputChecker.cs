@@ -146,6 +146,12 @@ internal sealed class OutputChecker(DomainWorld world)
         return null;
     }
 
+    /// <summary>
+    /// Returns whether fewer than f + 1 correct replicas can serve an entry, as when the others entered an epoch through its checkpoint.
+    /// </summary>
+    public bool HasUnattestedEntry() => _feed.Keys.Any(position => world.Domain.Quorums.OneCorrect
+        > world.CorrectCores.Count(core => core.Alive && (core.Host!.Feed.Head < position || Has(core, position, needsPayload: true))));
+
     /// <summary>Every record stands at its destination once.</summary>
     public void CheckEnd()
     {

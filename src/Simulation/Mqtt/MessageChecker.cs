@@ -7,11 +7,13 @@ internal readonly record struct Publication(string Client, string Topic, string 
 internal readonly record struct ReceivedMessage(Publication Message, string Id, ulong Position);
 
 /// <summary>Compares what subscribers receive with what was published, and with each other.</summary>
-internal sealed class MessageChecker(Trace trace)
+/// <param name="trace">The trace of the run.</param>
+/// <param name="isGapPossible">Returns whether the correct cores are unable to attest some position of the feed (F7).</param>
+internal sealed class MessageChecker(Trace trace, Func<bool> isGapPossible)
 {
     private readonly HashSet<Publication> _published = [], _acknowledged = [];
     private readonly List<ReceivedMessage> _sequence = [];
-    private readonly HashSet<string> _lackDirect = [.. TopicPlan.Subscribers];
+    private readonly HashSet<string> _lackDirect = [.. TopicPlan.Subscribers], _toldOfGap = [];
     private readonly Dictionary<string, OrderedDictionary<string, ReceivedMessage>> _received =
         TopicPlan.Subscribers.ToDictionary(name => name, _ => new OrderedDictionary<string, ReceivedMessage>());
 
@@ -26,6 +28,14 @@ internal sealed class MessageChecker(Trace trace)
     public void OnPublished(Publication message) => _published.Add(message);
 
     public void OnAcknowledged(Publication message) => _acknowledged.Add(message);
+
+    /// <summary>A subscriber is told of a gap. Its sequence is not compared from here on.</summary>
+    public void OnGap(string subscriber)
+    {
+        trace.Write($"{subscriber} is told of a gap");
+        Demand.That(isGapPossible(), "NoGap", $"{subscriber} is told of a gap, and the correct cores can attest everything");
+        _toldOfGap.Add(subscriber);
+    }
 
     public void OnReceived(string subscriber, ReceivedMessage next)
     {
@@ -46,7 +56,7 @@ internal sealed class MessageChecker(Trace trace)
             var isForbidden = next.Message.Topic == TopicPlan.Bulk && next.Position > RevokedAt;
             Demand.That(!isForbidden, "Revocation", $"{subscriber} receives {next}, and lost the right at {RevokedAt}");
         }
-        else
+        else if (!_toldOfGap.Contains(subscriber))
         {
             if (received.Count > _sequence.Count) _sequence.Add(next);
             var expected = _sequence[received.Count - 1];
@@ -57,9 +67,11 @@ internal sealed class MessageChecker(Trace trace)
     /// <summary>Returns what has not arrived yet; null if everything has.</summary>
     public string? Missing()
     {
+        var complete = _received.Where(one => !_toldOfGap.Contains(one.Key)).ToList();
+        if (complete.TrueForAll(one => one.Key == TopicPlan.Revoked)) return null;
         if (_acknowledged.Except(_sequence.Select(one => one.Message)).ToList() is [var lost, ..])
             return $"{lost} was acknowledged, and no subscriber has it";
-        foreach (var (subscriber, received) in _received)
+        foreach (var (subscriber, received) in complete)
         {
             bool IsDue(ReceivedMessage one) => subscriber != TopicPlan.Revoked || one.Message.Topic != TopicPlan.Bulk;
             if (!received.Values.Where(IsDue).SequenceEqual(_sequence.Where(IsDue)))
