@@ -346,6 +346,16 @@ groups:
           description: "{{ $value }} records were rejected permanently and are waiting for massif output retry."
           runbook: docs/operate/runbook.md#massifoutputrejectingrecords
 
+      - alert: MassifBrokerWithoutEdge
+        expr: massif_mqtt_edge_connected == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "MQTT clients of {{ $labels.instance }} cannot publish"
+          description: "The gateway reaches none of its edges."
+          runbook: docs/operate/runbook.md#massifbrokerwithoutedge
+
       - alert: MassifOutputFallingBehind
         expr: |
           max by (domain, output) (massif_output_lag_events) > 10000
