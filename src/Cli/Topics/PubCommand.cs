@@ -43,7 +43,7 @@ internal static class PubCommand
             return await run.RunAsync(parse.GetValue(topic)!, payloads, cancel) ? ExitCodes.Ok : ExitCodes.Failed;
         }).WithExamples(
             "massif pub plant/level 4.2 --user dam-1 --password-file dam-1.password",
-            "massif pub plant/level -u dam-1 --broker gw.example.org:8883 --table topics.yaml --keys dam-1.pem < readings.txt");
+            "massif pub plant/level -u dam-1 --broker gw.example.org:8883 --table topics.yaml --keys dam-1.pem");
     }
 
     /// <summary>Splits standard input at LF or CRLF. An overlong line is cut off at a length that is still rejected.</summary>

@@ -31,8 +31,7 @@ internal static class TopicOptions
         {
             result =>
             {
-                if (result.Tokens is [{ Value: var path }] && !System.IO.File.Exists(path))
-                    result.AddError($"{name}: {path} does not exist, or is not a file.");
+                if (result.Tokens is [{ Value: "" }]) result.AddError($"{name} is empty.");
             },
         },
     };
