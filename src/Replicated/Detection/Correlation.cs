@@ -88,6 +88,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         }
     }
 
+    /// <summary>Gets the batches that another application has already unpacked; null for none.</summary>
+    internal RecentBatches? Unpacked { get; init; }
+
     /// <summary>Gets or sets an observer of the batches in the order in which the rules evaluate them.</summary>
     internal Action<BatchHeader>? Released { get; set; }
 
@@ -206,6 +209,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         Released?.Invoke(header);
         var stream = StreamNames.Of(_domain, header.Instance.Incarnation);
         payload = PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength);
+        payload = Unpacked?.Take(new(payload, header.UnpackedLength)) ?? payload;
         var matches = UsableAhead?.Take(header) ?? _engine.Find(payload.Span, header.UnpackedLength);
         Clocks.Take(header.Instance.Stream.Source, matches.Quality);
         if (_engine.OnBatch(stream, header.Instance.Seq, matches, this) == BatchOutcome.Unreadable) _unreadable.Add();

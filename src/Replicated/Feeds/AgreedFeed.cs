@@ -43,6 +43,9 @@ public abstract class AgreedFeed : IOrderedApplication
     /// <summary>Gets or sets what selects the messages for subscribers; null at feature level 1.</summary>
     internal AgreedTopics? Topics { get; set; }
 
+    /// <summary>Gets the batches that it has unpacked for the ledger, which correlation needs next.</summary>
+    internal RecentBatches Unpacked { get; } = new();
+
     /// <summary>Gets the position of the last entry, including those of the cut under way.</summary>
     internal ulong Position => Head + (ulong)_cut.Count;
 
@@ -102,8 +105,9 @@ public abstract class AgreedFeed : IOrderedApplication
         Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
         if (Ledger is null) return;
-        var batch = Ledger.Add(Position, head, payload.Span);
-        if (Topics is not null) _cut[^1] = _cut[^1] with { Data = Topics.Select(source.Stream.Source, batch) };
+        var batch = Unpacked.Unpack(new(payload, header.UnpackedLength));
+        Ledger.Add(Position, head, batch);
+        if (Topics is not null) _cut[^1] = _cut[^1] with { Data = Topics.Select(source.Stream.Source, batch.Span) };
     }
 
     /// <summary>Takes an alarm that correlation raised in this cut.</summary>

@@ -15,24 +15,19 @@ namespace Massif.Replicated.Ledgers;
 internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger)
 {
     private readonly HashSet<string> _individual = [.. domain.Channels.Where(channel => channel.Ledger).Select(channel => channel.Name)];
-    private readonly BatchUnpacker _unpacker = new();
     private readonly ContentSplitter _splitter = new();
     private readonly EventJsonWriter _events = new();
-    private readonly ArrayBufferWriter<byte> _batch = new(), _json = new();
+    private readonly ArrayBufferWriter<byte> _json = new();
 
     /// <summary>Seals a batch, and gives each event of a ledger channel a leaf.</summary>
-    /// <returns>The unpacked batch, valid until the next call.</returns>
-    public ReadOnlySpan<byte> Add(ulong position, in OutputItemHead head, ReadOnlySpan<byte> payload)
+    public void Add(ulong position, in OutputItemHead head, ReadOnlyMemory<byte> unpacked)
     {
-        _batch.ResetWrittenCount();
-        _batch.Write(_unpacker.Unpack(payload, head.UnpackedLength));
         var id = new EventId(domain.Nodes[head.Source.Stream.Source].Id, head.Source.Number, head.Seq, 0);
         var batch = new SealedBatch(position, head.Time, id, head.DeadlineMilliseconds, []);
-        var contents = _splitter.Split(new BatchPart(_batch.WrittenMemory, default));
+        var contents = _splitter.Split(new BatchPart(unpacked, default));
         foreach (var content in contents.Where(content => _individual.Contains(content.Channel)))
             foreach (var part in content.Parts) AddEvents(batch, content.Channel, part);
         ledger.Add(batch, contents);
-        return _batch.WrittenSpan;
     }
 
     /// <summary>Appends a revision of an alarm.</summary>
