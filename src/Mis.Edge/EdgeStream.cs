@@ -10,7 +10,7 @@ namespace Massif.Mis.Edge;
 /// <summary>One stream of an edge, for the channels of one class: its open batch and its source of the bus.</summary>
 internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockReading now)
 {
-    private const int PromptBatchesMax = 8;
+    private const int PromptBatchesMax = 4, LaggingBatches = 12;
 
     private readonly BatchBuilder _batch = new();
     private readonly byte[] _written = new byte[BatchBuilder.BytesMax];
@@ -54,13 +54,15 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     /// <inheritdoc cref="BatchTimer.OnAwaited" />
     public void OnAwaited() => timer.OnAwaited();
 
+    /// <summary>Like <see cref="OnAwaited"/>, unless the cores lag. Larger batches then cost them less per message.</summary>
+    public void OnPublished()
+    {
+        if (Source.NextSeq <= Source.Released + LaggingBatches) timer.OnAwaited();
+    }
+
     /// <summary>Lets the open batch skip its delay, because publishers wait for their acknowledgments.</summary>
     /// <remarks>It does so only while the disk and the cores keep up. Otherwise small batches would pile up in the spool.</remarks>
-    public void ClosePromptly()
-    {
-        _isPrompt = true;
-        timer.OnAwaited();
-    }
+    public void ClosePromptly() => _isPrompt = true;
 
     /// <summary>Closes the open batch if it has waited long enough.</summary>
     public void CloseIfDue(long trusted, in ClockReading now)

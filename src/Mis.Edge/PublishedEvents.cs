@@ -40,7 +40,7 @@ internal sealed class PublishedEvents(EdgeStreams streams, SourceWatch sources, 
             addAlerts(trusted, trusted.Nanoseconds, now);
         }
 
-        streams.Bulk.OnAwaited(); // The acknowledgment covers both streams.
+        streams.Bulk.OnPublished(); // The acknowledgment covers both streams.
         return count;
     }
 }
