@@ -55,12 +55,12 @@ internal sealed class ClientWire(BrokerContext context, IClientLink link)
     public void WriteConnectError(Reason reason)
     {
         CountRejected("connect", reason);
-        var code = reason.Code switch { 0x84 => 1, 0x85 => 2, 0x88 or 0x8B or 0x97 => 3, 0x86 => 4, 0x81 or 0x82 => 0, _ => 5 };
+        var code = reason.Code switch { 0x84 => 1, 0x85 => 2, 0x88 or 0x89 or 0x8B or 0x97 => 3, 0x86 => 4, 0x81 or 0x82 => 0, _ => 5 };
         if (!Codec.HasVersion || (code == 0 && !Codec.IsVersion5)) return;
         Write(reason.Text, text => new MqttConnAckPacket
         {
             ReturnCode = (MqttConnectReturnCode)code,
-            ReasonCode = (MqttConnectReasonCode)(reason == Reason.ShuttingDown ? Reason.Unavailable : reason).Code,
+            ReasonCode = (MqttConnectReasonCode)(reason.Code switch { 0x8B => 0x88, 0x99 => 0x83, var other => other }), // Paho lacks 0x99.
             ReasonString = text,
             MaximumQoS = MqttQualityOfServiceLevel.AtLeastOnce,
         });

@@ -94,7 +94,7 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
         if (_isClosed) return;
         if (_accepted is null) _wire.WriteConnectError(reason);
         else _wire.WriteDisconnect(reason);
-        Close(withWill: reason != Reason.ShuttingDown);
+        Close(withWill: reason != Reason.ShuttingDown && reason != Reason.Moved);
     }
 
     private static MqttPublishPacket WillOf(MqttConnectPacket connect) => new()
@@ -135,11 +135,18 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
     {
         switch (packet)
         {
-            case MqttPublishPacket publish: _accepted!.Publisher.OnPublish(publish); break;
+            case MqttPublishPacket publish: _accepted!.Publisher.OnPublish(publish, _accepted.Session.Unreleased); break;
             case MqttPubAckPacket ack: _accepted!.Delivery.OnAcknowledged(ack.PacketIdentifier); break;
             case MqttPingReqPacket: _wire.Write(MqttPingRespPacket.Instance); break;
             case MqttConnectPacket connect: _connect = connect; break;
-            case MqttSubscribePacket subscribe: RespondWhenSaved(_accepted!.Requests.Subscribe(subscribe)); break;
+            case MqttSubscribePacket subscribe:
+                subscribe.TopicFilters.ForEach(filter => filter.NoLocal |= _connect!.TryPrivate); // A bridge would loop otherwise.
+                RespondWhenSaved(_accepted!.Requests.Subscribe(subscribe));
+                break;
+            case MqttPubRelPacket release:
+                _accepted!.Session.Unreleased.Remove(release.PacketIdentifier);
+                _wire.Write(new MqttPubCompPacket { PacketIdentifier = release.PacketIdentifier });
+                break;
             case MqttUnsubscribePacket unsubscribe: RespondWhenSaved(_accepted!.Requests.Unsubscribe(unsubscribe)); break;
             case MqttDisconnectPacket { SessionExpiryInterval: > 0 } when _accepted!.Session.ExpirySeconds == 0:
                 Disconnect(Reason.ProtocolError);
@@ -224,7 +231,7 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
             MaximumQoS = MqttQualityOfServiceLevel.AtLeastOnce,
             RetainAvailable = false,
             SharedSubscriptionAvailable = false,
-            SubscriptionIdentifiersAvailable = true,
+            SubscriptionIdentifiersAvailable = false,
             WildcardSubscriptionAvailable = true,
         });
     }

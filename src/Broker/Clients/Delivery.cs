@@ -24,6 +24,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
     private readonly byte[] _id = new byte[160], _position = new byte[32];
     private readonly Counters.Counter _delivered = context.Parts.Counters.Of("massif_mqtt_delivered_total");
     private Instant _progressAt = context.Now;
+    private int _directBudget; // Separate, so that a core that floods a crash-tolerant topic cannot starve the others.
     private bool _wasDirect;
 
     /// <summary>Gets since when the client owes an acknowledgment without sending any; null if it owes none.</summary>
@@ -43,7 +44,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
     {
         if (Outstanding <= 0) _progressAt = context.Now;
         while (HasRoom && _toResend.TryDequeue(out var sent)) Resend(sent);
-        var budget = BudgetPerTurn;
+        var budget = _directBudget = BudgetPerTurn;
         while (HasRoom && !session.InFlight.IsFull && TryChoose(ref budget, out var reader))
         {
             if (session.Losses.ForNotice != default) Notify();
@@ -53,7 +54,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
 
         foreach (var reader in session.Readers) reader.Release();
         _packet.Payload = default;
-        return budget <= 0;
+        return budget <= 0 || _directBudget <= 0;
     }
 
     private static ReadOnlyMemory<byte> TextOf(long number) => Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture));
@@ -63,8 +64,8 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
     {
         var (bulk, urgent, direct) = (session.Readers[Lane.Bulk], session.Readers[Lane.Urgent], session.Readers[Lane.Direct]);
         next = null;
-        if (!direct.Seek(ref budget)) return false;
-        if (store.IsAligned && (direct.Block is null || _wasDirect))
+        var hasDirect = direct.Seek(ref _directBudget) && direct.Block is not null;
+        if (store.IsAligned && (!hasDirect || _wasDirect))
         {
             if (!urgent.Seek(ref budget)) return false;
             var overtakes = urgent.Block is { } block
@@ -74,7 +75,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
             next = overtakes || isUrgentFirst ? urgent : bulk;
         }
 
-        if (next?.Block is null) next = direct.Block is null ? null : direct;
+        if (next?.Block is null) next = hasDirect ? direct : null;
         _wasDirect = next == direct;
         return true;
     }
@@ -84,7 +85,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
         var (block, lost) = (reader.Block!, session.Losses.ForMessage);
         ref readonly var message = ref block.Messages[reader.Number];
         (_packet.PacketIdentifier, _packet.Dup) = (reader.Qos == 0 ? default : session.InFlight.NextId, false);
-        if (Write(block, message, reader.Identifiers, lost))
+        if (Write(block, message, lost))
         {
             if (reader.Qos > 0) session.InFlight.Add(reader.Lane, block.PlaceOf(message), lost);
             (session.Losses.ForMessage, session.IsDirty) = (default, true);
@@ -110,8 +111,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
             return false;
         }
 
-        var (number, identifiers) = (block.CountUpTo(sent.Before), new List<uint>());
-        ref var message = ref block.Messages[number];
+        ref var message = ref block.Messages[block.CountUpTo(sent.Before)];
         if (!context.Table.MaySubscribe(message.Topic, session.Client)) return false;
         if (block.Check(ref message, context) is null)
         {
@@ -119,15 +119,13 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
             return false;
         }
 
-        session.Subscriptions.Match(sent.Lane, block, number, identifiers);
         (_packet.PacketIdentifier, _packet.Dup) = (sent.Id, true);
-        return Write(block, message, identifiers, sent.Lost);
+        return Write(block, message, sent.Lost);
     }
 
-    private bool Write(MessageBlock block, in Message message, List<uint> identifiers, LossCounts lost)
+    private bool Write(MessageBlock block, in Message message, LossCounts lost)
     {
         (_packet.Topic, _packet.Payload) = (message.Route.TopicName, new(block.PayloadOf(message)));
-        _packet.SubscriptionIdentifiers = identifiers.Count == 0 ? null : identifiers;
         _packet.QualityOfServiceLevel = (MqttQualityOfServiceLevel)Math.Sign(_packet.PacketIdentifier);
         if (wire.Codec.IsVersion5) SetProperties(block, message, lost);
         if (wire.Write(_packet)) return true;
@@ -150,12 +148,11 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
 
     private void Notify()
     {
-        if (session.Subscriptions.ForLosses is not { } subscription) return;
+        if (!session.Subscriptions.WantsLosses) return;
         wire.Write(new MqttPublishPacket
         {
             Topic = Topic.Lost,
             PayloadSegment = JsonSerializer.SerializeToUtf8Bytes(session.Losses.ForNotice, ApiJson.Options),
-            SubscriptionIdentifiers = subscription.Identifier == 0 ? null : [subscription.Identifier],
         });
         (session.Losses.ForNotice, session.IsDirty) = (default, true);
     }

@@ -15,7 +15,7 @@ internal sealed class Publisher(BrokerContext context, Outbox outbox, ClientWire
 
     private readonly byte[] _client = Encoding.UTF8.GetBytes(client), _clientId = Encoding.UTF8.GetBytes(clientId);
     private readonly byte[] _address = wire.Link.Peer.Address.GetAddressBytes();
-    private readonly Queue<(long Bundle, ushort Id, Reason? Rejection)> _responses = [];
+    private readonly Queue<(long Bundle, ushort Id, bool IsQos2, Reason? Rejection, Topic? Topic)> _responses = [];
     private readonly MqttPubAckPacket _ack = new();
     private Target? _target; // Of the last message.
     private long _lastBundle;
@@ -27,19 +27,28 @@ internal sealed class Publisher(BrokerContext context, Outbox outbox, ClientWire
     /// <summary>Gets whether the client must wait until the edge has caught up.</summary>
     public bool IsPaused => _fatal is not null || _responses.Count > ReceiveMaximum || (IsPending && outbox.Bytes > Outbox.PauseBytes);
 
-    public void OnPublish(MqttPublishPacket packet)
+    public void OnPublish(MqttPublishPacket packet, Dictionary<ushort, long> unreleased)
     {
+        var (id, isQos2) = (packet.PacketIdentifier, packet.QualityOfServiceLevel == MqttQualityOfServiceLevel.ExactlyOnce);
+        if (isQos2 && packet.Dup && unreleased.TryGetValue(id, out var bundle))
+        {
+            _responses.Enqueue((_lastBundle = Math.Max(_lastBundle, bundle), id, true, null, null));
+            return;
+        }
+
         var unsupported = UnsupportedIn(packet);
         var rejection = unsupported ?? Publish(packet);
+        if (isQos2 && rejection is null && unreleased.Count < ReceiveMaximum) unreleased[id] = _lastBundle;
         if (rejection is not null) wire.CountRejected("publish", rejection);
-        // Without a negative acknowledgment, closing the connection is the only way to report an error.
-        var canReject = unsupported is null && packet.PacketIdentifier != 0 && wire.Codec.IsVersion5;
+        // Without a negative acknowledgment, closing the connection is the only way to report an error. Clients never
+        // repeat a message after one, so a temporary error closes it too.
+        var canReject = unsupported is null && id != 0 && wire.Codec.IsVersion5 && rejection?.Code != Reason.Busy.Code;
         if (rejection is not null && !canReject) _fatal = rejection;
-        else if (packet.PacketIdentifier != 0) _responses.Enqueue((_lastBundle, packet.PacketIdentifier, rejection));
+        else if (id != 0) _responses.Enqueue((_lastBundle, id, isQos2, rejection, rejection is null ? _target!.Topic : null));
     }
 
     /// <summary>Returns why a will cannot be published; null if it can.</summary>
-    public Reason? CheckWill(MqttPublishPacket will) => (wire.Codec.IsVersion5 ? UnsupportedIn(will) : null) ?? Check(will, out _);
+    public Reason? CheckWill(MqttPublishPacket will) => UnsupportedIn(will) ?? Check(will, out _);
 
     public void PublishWill(MqttPublishPacket will)
     {
@@ -52,9 +61,10 @@ internal sealed class Publisher(BrokerContext context, Outbox outbox, ClientWire
         while (_responses.TryPeek(out var next) && next.Bundle <= outbox.Durable)
         {
             _responses.Dequeue();
+            if (CheckEdge(next.Topic) is { } afterFailover) return afterFailover; // The cores will reject the message.
             (_ack.PacketIdentifier, _ack.ReasonCode) = (next.Id, (MqttPubAckReasonCode)(next.Rejection?.Code ?? 0));
             _ack.ReasonString = wire.WantsReasons && wire.WaitingBytes < ClientWire.DeliveryBytesMax ? next.Rejection?.Text : null;
-            if (wire.Write(_ack)) continue;
+            if (wire.Write(next.IsQos2 ? new MqttPubRecPacket { PacketIdentifier = next.Id } : _ack)) continue;
             _ack.ReasonString = null;
             wire.Write(_ack);
         }
@@ -62,16 +72,18 @@ internal sealed class Publisher(BrokerContext context, Outbox outbox, ClientWire
         return _responses.Count == 0 ? _fatal : null;
     }
 
+    /// <summary>MQTT 3 cannot announce missing features, and its clients would resend a rejected message forever.</summary>
     private Reason? UnsupportedIn(MqttPublishPacket packet) =>
-        packet.QualityOfServiceLevel == MqttQualityOfServiceLevel.ExactlyOnce ? Reason.Qos
+        !wire.Codec.IsVersion5 ? null
+        : packet.QualityOfServiceLevel == MqttQualityOfServiceLevel.ExactlyOnce ? Reason.Qos
         : packet.TopicAlias != 0 ? Reason.Alias
-        : packet.Retain && wire.Codec.IsVersion5 ? Reason.Retain
+        : packet.Retain ? Reason.Retain
         : null;
 
     private Reason? Publish(MqttPublishPacket packet)
     {
         if (Check(packet, out var properties) is { } rejection) return rejection;
-        if (outbox.Bytes > Outbox.BytesMax) return Reason.Quota.Because("too many messages wait for an edge");
+        if (outbox.Bytes > Outbox.BytesMax) return Reason.Busy.Because("too many messages wait for an edge");
         var isDirect = _target!.Topic.Tolerate == TopicTolerance.Crash;
         if (isDirect && !outbox.HasCore) return Reason.NoCore;
         if (packet.Retain) context.Parts.Counters.Of("massif_mqtt_retain_ignored_total").Add();
@@ -104,9 +116,8 @@ internal sealed class Publisher(BrokerContext context, Outbox outbox, ClientWire
             _target = new(table, name, Encoding.UTF8.GetBytes(name), table.Topics[index], EventChannel.Encode(table.Topics[index].Channel));
         }
 
-        if (context.Parts.Edge is not { } edge) return Reason.NoEdge;
-        if (_target.Topic.Edges is [_, ..] allowed && edge.Edge is { } current && !allowed.Contains(current))
-            return Reason.NotAuthorized.Because($"{name} does not accept messages through {current}");
+        if (context.Parts.Edge is null) return Reason.NoEdge;
+        if (CheckEdge(_target.Topic) is { } wrongEdge) return wrongEdge;
         if (MessageProperties.Of(packet) is not { } properties) return Reason.BadProperties;
         if ((json = properties.ToBytes()).Length > PublishedMessage.PropertyBytesMax) return Reason.BadProperties;
         if (_target.Topic.Protect == TopicProtection.Identity) return null;
@@ -114,6 +125,10 @@ internal sealed class Publisher(BrokerContext context, Outbox outbox, ClientWire
             context.Parts.Domain.Name, _target.Topic.Protect, table.FindClient(client), name, properties.Find, packet.Payload.FirstSpan);
         return error is null ? null : Reason.Unprotected.Because(error);
     }
+
+    private Reason? CheckEdge(Topic? topic) => topic?.Edges.Count > 0 && context.Parts.Edge!.Edge is { } edge && !topic.Edges.Contains(edge)
+        ? Reason.NotAuthorized.Because($"{topic.Name} does not accept messages through {edge}")
+        : null;
 
     private sealed record Target(TopicTable Table, string Name, byte[] NameBytes, Topic Topic, ReadOnlyMemory<byte> Channel);
 }

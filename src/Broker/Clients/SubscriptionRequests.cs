@@ -14,6 +14,9 @@ internal sealed class SubscriptionRequests(BrokerContext context, MessageStore s
 {
     public const int SubscriptionsMax = 1024, ConditionsMax = 16;
 
+    // A gateway that is catching up must not pass old messages to a new subscription. This much allows for its clock.
+    private const long LagMax = 60 * BrokerContext.Second;
+
     public Action Subscribe(MqttSubscribePacket packet)
     {
         var conditions = (packet.UserProperties ?? []).Where(one => one.Name == "where")
@@ -24,7 +27,8 @@ internal sealed class SubscriptionRequests(BrokerContext context, MessageStore s
         foreach (var filter in packet.TopicFilters)
         {
             var rejection = codes.Count >= (where is null ? SubscriptionsMax : ConditionsMax) ? TooMany
-                : Add(filter, packet.SubscriptionIdentifier, filter.Topic == Topic.Lost ? null : where);
+                : packet.SubscriptionIdentifier != 0 ? Reason.Identifier
+                : Add(filter, filter.Topic == Topic.Lost ? null : where);
             if (rejection is not null) wire.CountRejected("subscribe", rejection);
             codes.Add((MqttSubscribeReasonCode)(rejection?.Code ?? QosOf(filter)));
             first ??= rejection;
@@ -50,14 +54,15 @@ internal sealed class SubscriptionRequests(BrokerContext context, MessageStore s
 
     private static byte QosOf(MqttTopicFilter filter) => (byte)Math.Min(1, (int)filter.QualityOfServiceLevel);
 
-    private Reason? Add(MqttTopicFilter filter, uint identifier, string? where)
+    private Reason? Add(MqttTopicFilter filter, string? where)
     {
         if (filter.Topic.StartsWith("$share/", StringComparison.Ordinal)) return Reason.Shared;
         if (TopicFilter.ErrorIn(filter.Topic) is { } error) return Reason.BadFilter.Because($"the topic filter {error}");
         var before = session.Subscriptions.All;
         var replaced = before.FirstOrDefault(one => one.Filter == filter.Topic); // Its queue stays.
-        var (since, sinceDirect) = (replaced?.Since ?? store.HeadOf(Lane.Bulk), replaced?.SinceDirect ?? store.HeadOf(Lane.Direct).Time);
-        var added = new Subscription(filter.Topic, QosOf(filter), filter.NoLocal, identifier, null, since, sinceDirect);
+        var start = Place.Max(store.HeadOf(Lane.Bulk), new(context.Wall - LagMax, 0, 0));
+        var (since, sinceDirect) = (replaced?.Since ?? start, replaced?.SinceDirect ?? store.HeadOf(Lane.Direct).Time);
+        var added = new Subscription(filter.Topic, QosOf(filter), filter.NoLocal, null, since, sinceDirect);
         if (!added.IsAllowed(context.Table, session.Client))
             return Reason.NotAuthorized.Because($"{session.Client} has no right to subscribe to {filter.Topic}");
         if (where is not null)

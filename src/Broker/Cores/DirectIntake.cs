@@ -41,8 +41,14 @@ internal sealed class DirectIntake(BrokerContext context, MessageStore store)
         _seen.Add((digest.A, digest.B));
         _order.Enqueue((digest.A, digest.B));
         var unsynced = store.Logs[Lane.Direct].Cache.UnsyncedBytes;
-        if (store.IsFull || unsynced > 4 * BlockCache.BytesMax) context.CountDropped("disk", count - forbidden);
-        else store.AppendDirect(forbidden == 0 ? frame : DirectFrame.Build(origin, admitted.WrittenSpan));
+        if (store.IsFull(Lane.Direct) || unsynced > 4 * BlockCache.BytesMax)
+        {
+            context.CountDropped("disk", count - forbidden);
+            store.AddDirectGap();
+            return true;
+        }
+
+        store.AppendDirect(forbidden == 0 ? frame : DirectFrame.Build(origin, admitted.WrittenSpan));
         context.MustSync |= unsynced > MessageLog.FileBytes;
         return true;
     }

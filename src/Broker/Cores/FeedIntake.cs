@@ -12,7 +12,7 @@ public sealed class FeedIntake
 
     // Bounded by the forwarding window.
     private readonly Queue<(ulong Position, OutputItemHead? Head, ReadOnlyMemory<byte> Payload, bool IsGap, long Version)> _waiting = [];
-    private readonly Queue<(long Ticket, ulong Position)> _syncing = [];
+    private readonly Queue<(long Ticket, ulong Position, byte[] Mark)> _syncing = [];
     private ulong _appended;
     private bool _isUnsynced;
 
@@ -21,13 +21,16 @@ public sealed class FeedIntake
     /// <summary>Gets the position up to which the queues are durable.</summary>
     public ulong Durable { get; private set; }
 
-    /// <summary>The feed continues after a position; <paramref name="resumes"/> if all before it was added to this broker.</summary>
-    public void Open(ulong position, bool resumes)
+    /// <summary>Gets what must be stored together with <see cref="Durable"/>.</summary>
+    public ReadOnlyMemory<byte> Mark { get; private set; }
+
+    /// <summary>The feed continues after a position, with its <see cref="Mark"/>; empty for a new broker.</summary>
+    public void Open(ulong position, ReadOnlyMemory<byte> mark)
     {
         _waiting.Clear();
         _syncing.Clear();
         Durable = _appended = position;
-        _store.Open(position, resumes);
+        _store.Open(position, (Mark = mark).ToArray());
         _isUnsynced = _context.MustSync = true;
     }
 
@@ -40,7 +43,7 @@ public sealed class FeedIntake
 
     internal void Advance()
     {
-        while (!_store.IsFull && _waiting.TryPeek(out var next) && next.Version <= _context.Table.Version)
+        while (!_store.IsFull(Lane.Bulk) && _waiting.TryPeek(out var next) && next.Version <= _context.Table.Version)
         {
             _waiting.Dequeue();
             if (next.IsGap) _store.AddGap(next.Position);
@@ -55,12 +58,12 @@ public sealed class FeedIntake
 
     internal void OnSyncRequested(long ticket)
     {
-        if (_isUnsynced) _syncing.Enqueue((ticket, _appended));
+        if (_isUnsynced) _syncing.Enqueue((ticket, _appended, _store.Mark));
         _isUnsynced = false;
     }
 
     internal void OnSynced(long ticket)
     {
-        while (_syncing.TryPeek(out var oldest) && oldest.Ticket <= ticket) Durable = _syncing.Dequeue().Position;
+        while (_syncing.TryPeek(out var oldest) && oldest.Ticket <= ticket) (_, Durable, Mark) = _syncing.Dequeue();
     }
 }

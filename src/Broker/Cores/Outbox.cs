@@ -33,7 +33,7 @@ internal sealed class Outbox(BrokerContext context)
     /// <summary>Adds a message, and returns the value of <see cref="Durable"/> at which it is durable.</summary>
     public long Add(in PublishedMessage message)
     {
-        if (_bundle.WrittenCount + message.Length > 80 * 1024) Flush(); // Larger arrays are costly to collect.
+        if (_bundle.WrittenCount + message.Length > PublishedMessage.BundleBytesMax) Flush();
         message.WriteTo(_bundle);
         _messages++;
         _pending.Add(message.Length);

@@ -8,8 +8,11 @@ internal static class MqttText
     {
         if (!text.ContainsAnyExceptInRange(' ', '~')) return true;
         foreach (var rune in text.EnumerateRunes())
-            if (rune.Value is < 0x20 or (>= 0x7F and <= 0x9F) or (>= 0xFDD0 and <= 0xFDEF) or 0xFFFD || (rune.Value & 0xFFFE) == 0xFFFE)
-                return false;
+        {
+            if (rune.Value is < 0x20 or (>= 0x7F and <= 0x9F) or (>= 0xFDD0 and <= 0xFDEF) || (rune.Value & 0xFFFE) == 0xFFFE) return false;
+            if (rune.Value is 0xFFFD or 0xFEFF) return false; // MQTT allows the byte order mark, but Paho for Python does not.
+        }
+
         return true;
     }
 }

@@ -12,9 +12,10 @@ internal sealed class PacketCodec
 {
     public const int PacketBytesMax = 128 * 1024;
 
-    private const int Connect = 1, Publish = 3, Subscribe = 8, Unsubscribe = 10;
+    private const int Connect = 1, Publish = 3, PubAck = 4, PubRel = 6, Subscribe = 8, Unsubscribe = 10, Ping = 12, Disconnect = 14;
 
-    private MqttPacketFormatterAdapter _formatter = new(new MqttBufferWriter(256, 4096));
+    // MQTTnet does not grow a buffer for a variable-length integer, so this one must hold what precedes the properties of any packet.
+    private MqttPacketFormatterAdapter _formatter = new(new MqttBufferWriter(512, 4096));
     private byte[] _input = [];
     private int _start, _end;
 
@@ -103,8 +104,9 @@ internal sealed class PacketCodec
     private Reason? ErrorIn(byte first)
     {
         var (type, flags) = (first >> 4, first & 0x0F);
-        if (type == 0 || (type != Publish && flags != (type is 6 or Subscribe or Unsubscribe ? 2 : 0))) return Reason.Malformed;
-        var isExpected = HasVersion ? type is Publish or 4 or Subscribe or Unsubscribe or 12 or 14 : type == Connect;
+        if (type == 0 || (type != Publish && flags != (type is PubRel or Subscribe or Unsubscribe ? 2 : 0))) return Reason.Malformed;
+        var isExpected = HasVersion ? type is Publish or PubAck or PubRel or Subscribe or Unsubscribe or Ping or Disconnect
+            : type == Connect;
         return isExpected ? null : Reason.ProtocolError;
     }
 

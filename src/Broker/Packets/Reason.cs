@@ -10,7 +10,7 @@ internal sealed record Reason(byte Code, string Label, string Text)
         Malformed = new(0x81, "malformed", "the packet is malformed"),
         ProtocolError = new(0x82, "protocol_error", "the packet is not allowed at this point"),
         NoEdge = new(0x83, "no_edge", "this gateway has no edge in mqtt.edges, so clients can only subscribe"),
-        NoCore = new(0x83, "no_core", "this gateway cannot reach any core"),
+        NoCore = new(0x89, "no_core", "this gateway cannot reach any core"),
         BadCondition = new(0x83, "invalid_condition", "the condition is invalid"),
         BadProperties = new(0x83, "invalid_properties", "the properties exceed 8 KiB, or one is not valid"),
         BadVersion = new(0x84, "unsupported_version", "the protocol is not MQTT 5, 3.1.1 or 3.1"),
@@ -24,6 +24,7 @@ internal sealed record Reason(byte Code, string Label, string Text)
         BadMethod = new(0x8C, "unsupported_authentication", "enhanced authentication is not supported"),
         Timeout = new(0x8D, "timeout", "the client sent nothing in time"),
         TakenOver = new(0x8E, "taken_over", "another connection uses this client ID"),
+        Moved = new(0x8E, "taken_over", "the session has moved to another gateway"),
         BadFilter = new(0x8F, "invalid_filter", "the topic filter is invalid or longer than 256 bytes"),
         BadTopic = new(0x90, "invalid_topic", "the topic name is invalid or longer than 256 bytes"),
         Alias = new(0x94, "topic_alias", "topic aliases are not supported"),
@@ -33,7 +34,8 @@ internal sealed record Reason(byte Code, string Label, string Text)
         Unprotected = new(0x99, "protection", "the message lacks the protection of its topic"),
         Retain = new(0x9A, "retain", "retained messages are not supported"),
         Qos = new(0x9B, "qos", "QoS 2 is not supported"),
-        Shared = new(0x9E, "shared_subscription", "shared subscriptions are not supported");
+        Shared = new(0x9E, "shared_subscription", "shared subscriptions are not supported"),
+        Identifier = new(0xA1, "subscription_identifier", "subscription identifiers are not supported");
 
     public Reason Because(string text) => this with { Text = MqttText.IsValid(text) ? text : Text };
 }

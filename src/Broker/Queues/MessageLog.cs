@@ -30,23 +30,19 @@ internal sealed class MessageLog
                 _files.Add((SegmentLog.After(SegmentLog.FirstOf(file), body.Length), PlaceIn(body)));
         }
 
-        IsNew = _files.Count == 0;
-        if (!IsNew) _log.Scan(SegmentLog.FirstOf(_files[^1].First.FileIndex), Restore);
+        if (_files.Count > 0) _log.Scan(SegmentLog.FirstOf(_files[^1].First.FileIndex), Restore);
         if (_log.Damage.Count > 0) CompleteAfter = Math.Max(CompleteAfter, Last.Position);
-        if (IsNew || _log.Damage.Count > 0 || _end.FileIndex != _log.NewestFile) Roll();
+        if (_files.Count == 0 || _log.Damage.Count > 0 || _end.FileIndex != _log.NewestFile) Roll();
         CompleteAfter = Math.Max(CompleteAfter, _files[0].Before.Position);
     }
 
     public BlockCache Cache { get; } = new();
 
-    /// <summary>Gets whether the log did not exist before this start.</summary>
-    public bool IsNew { get; }
-
     /// <summary>Gets the end of the last block.</summary>
     public Place Last { get; private set; }
 
-    /// <summary>Gets the position after which no message is missing.</summary>
-    public ulong CompleteAfter { get; private set; }
+    /// <summary>Gets or sets the position after which no message is missing. <see cref="SetCompleteAfter"/> also stores it.</summary>
+    public ulong CompleteAfter { get; set; }
 
     public long Bytes => _log.TotalBytes;
 

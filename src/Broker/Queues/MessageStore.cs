@@ -17,6 +17,7 @@ internal sealed class MessageStore
         Logs = [new(context, "mqtt_bulk", decoder.OfItem), new(context, "mqtt_urgent", decoder.OfItem),
             new(context, "mqtt_direct", decoder.OfDirect)];
         (_head, _directTime) = (Place.Max(Logs[Lane.Bulk].Last, Logs[Lane.Urgent].Last), Logs[Lane.Direct].Last.Time);
+        AddDirectGap();
     }
 
     public MessageLog[] Logs { get; }
@@ -34,17 +35,33 @@ internal sealed class MessageStore
 
     public long Bytes => Logs[Lane.Bulk].Bytes + Logs[Lane.Urgent].Bytes + Logs[Lane.Direct].Bytes;
 
-    /// <summary>Gets whether appending must wait until old files are deleted.</summary>
-    public bool IsFull => Bytes > _context.Parts.Limits.QueueBytes + (4 * MessageLog.FileBytes);
+    /// <summary>Gets the ends of the ordered queues, with which a later start can tell whether they are intact.</summary>
+    public byte[] Mark => Records.Write(writer => Array.ForEach(Logs[..Lane.Direct], log => log.Last.Write(writer)));
+
+    /// <summary>Returns by how many bytes a queue exceeds its limit. The ordered ones share seven eighths of the space.</summary>
+    public long ExcessOf(int lane) => lane == Lane.Direct
+        ? Logs[lane].Bytes - (_context.Parts.Limits.QueueBytes / 8)
+        : Logs[Lane.Bulk].Bytes + Logs[Lane.Urgent].Bytes - (_context.Parts.Limits.QueueBytes / 8 * 7);
+
+    /// <summary>Returns whether appending must wait until old files are deleted.</summary>
+    public bool IsFull(int lane) => ExcessOf(lane) > 4 * MessageLog.FileBytes;
+
+    /// <summary>Crash-tolerant messages may have been missed up to this moment.</summary>
+    public void AddDirectGap() => Logs[Lane.Direct].CompleteAfter = (ulong)(_directTime = Math.Max(_directTime + 1, _context.Wall));
 
     /// <summary>Returns a place after all present messages of a lane, and before all later ones.</summary>
     public Place HeadOf(int lane) => lane == Lane.Direct ? Place.AtTime(_directTime = Math.Max(_directTime, _context.Wall)) : _head;
 
-    /// <summary>The feed continues after a position; <paramref name="resumes"/> if all before it was appended here.</summary>
-    public void Open(ulong position, bool resumes)
+    /// <summary>The feed continues after a position, at which the queues had a <see cref="Mark"/>; empty if they are new.</summary>
+    public void Open(ulong position, byte[] mark)
     {
+        using var ends = Records.Open(mark);
         foreach (var log in Logs[..Lane.Direct])
-            log.SetCompleteAfter(resumes && (IsOpen || !log.IsNew) ? Math.Min(log.CompleteAfter, position) : position);
+        {
+            var isIntact = mark.Length > 0 && !Place.Read(ends).IsAfter(log.Last);
+            log.SetCompleteAfter(isIntact ? Math.Min(log.CompleteAfter, position) : position);
+        }
+
         IsOpen = true;
         Advance(position);
     }

@@ -27,9 +27,6 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
     /// <summary>Gets the QoS at which the next message is delivered.</summary>
     public int Qos { get; private set; }
 
-    /// <summary>Gets the identifiers of the subscriptions that the next message matches.</summary>
-    public List<uint> Identifiers { get; } = [];
-
     public void OnConnected() => _connectedAt = _log.Last;
 
     /// <summary>Moves to the end of the queue if nothing before it can be for this session.</summary>
@@ -77,7 +74,7 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
         Block = _log.Find(Cursor, ref _address);
         var complete = _log.CompleteAfter;
         var isBehind = Cursor.Position < complete || (Cursor.Position == complete && Cursor.Index != Place.End);
-        if (isBehind) losses.AddGap(lane, complete);
+        if (isBehind && (lane != Queues.Lane.Direct || subscriptions.CoversCrashTopic)) losses.AddGap(lane, complete);
         Number = Block?.CountUpTo(Cursor) ?? 0;
         return Block is not null;
     }
@@ -88,8 +85,7 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
         var block = Block!;
         while ((Number = subscriptions.SkipIgnored(block.Messages, Number)) < block.Messages.Length)
         {
-            budget--;
-            Qos = subscriptions.Match(lane, block, Number, Identifiers);
+            Qos = subscriptions.Match(lane, block, Number, ref budget);
             if (Qos != SubscriptionSet.NoMatch && IsDeliverable(block, ref block.Messages[Number], discards, ref budget)) return true;
             Take();
             if (budget <= 0 && !discards) return false;

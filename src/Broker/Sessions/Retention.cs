@@ -24,8 +24,13 @@ internal sealed class Retention(BrokerContext context, MessageStore store, Sessi
         return false;
     }
 
-    private bool MustMakeRoom(MessageLog log) =>
-        store.Bytes > context.Parts.Limits.QueueBytes && log == store.Logs.MaxBy(static other => other.Bytes);
+    /// <summary>One core can flood the crash-tolerant queue, so that has a share of its own.</summary>
+    private bool MustMakeRoom(MessageLog log)
+    {
+        var (bulk, urgent) = (store.Logs[Lane.Bulk], store.Logs[Lane.Urgent]);
+        if (log != bulk && log != urgent) return store.ExcessOf(Lane.Direct) > 0;
+        return store.ExcessOf(Lane.Bulk) > 0 && log.Bytes >= Math.Max(bulk.Bytes, urgent.Bytes);
+    }
 
     /// <summary>Moves the sessions that are furthest behind first, so that they share each decoded block.</summary>
     private bool Discard(int lane, Place end, ref int budget)

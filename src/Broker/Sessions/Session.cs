@@ -36,6 +36,9 @@ internal sealed class Session
 
     public InFlight InFlight { get; } = new();
 
+    /// <summary>Gets the bundle of each message that the client has published at QoS 2 and not released, by packet identifier.</summary>
+    public Dictionary<ushort, long> Unreleased { get; } = [];
+
     public Losses Losses { get; }
 
     public ISessionOwner? Owner { get; set; }
@@ -56,6 +59,9 @@ internal sealed class Session
 
     /// <summary>Gets or sets whether the client has added or removed a topic filter since the last save.</summary>
     public bool HasChangedFilters { get; set; }
+
+    /// <summary>Gets or sets whether it was read from the disk, and not yet compared with its register.</summary>
+    public bool IsRestored { get; set; }
 
     /// <summary>Gets or sets the will of its last connection, while its delay lasts.</summary>
     public (Instant Due, Action Publish)? Will { get; set; }

@@ -28,7 +28,6 @@ internal static class SessionFormat
             writer.Write((byte)(one.Qos | (one.NoLocal ? NoLocal : 0) | (hasStart ? HasStart : 0)));
             writer.Write(one.Filter);
             writer.Write(one.Where?.Text ?? "");
-            writer.Write7BitEncodedInt((int)one.Identifier);
             if (!hasStart) continue;
             one.Since.Write(writer);
             writer.Write(one.SinceDirect);
@@ -51,7 +50,7 @@ internal static class SessionFormat
             var subscriptions = new List<Subscription>();
             while (reader.BaseStream.Position < value.Data.Length) subscriptions.Add(ReadSubscription(reader, now.Time));
             session.Subscriptions.All = subscriptions;
-            return session;
+            return Write(session).Length <= RegisterValue.DataBytesMax ? session : null;
         }
         catch (Exception e) when (e is IOException or FormatException)
         {
@@ -61,11 +60,11 @@ internal static class SessionFormat
 
     private static Subscription ReadSubscription(BinaryReader reader, long now)
     {
-        var (flags, filter, where, identifier) = (reader.ReadByte(), reader.ReadString(), reader.ReadString(), reader.Read7BitEncodedInt());
+        var (flags, filter, where) = (reader.ReadByte(), reader.ReadString(), reader.ReadString());
         var (since, sinceDirect) = (flags & HasStart) == 0 ? default : (Place.Read(reader), Math.Min(now, reader.ReadInt64()));
-        if (TopicFilter.ErrorIn(filter) is not null || identifier >> 28 != 0) throw new FormatException("Invalid subscription.");
+        if (TopicFilter.ErrorIn(filter) is not null) throw new FormatException("Invalid subscription.");
         var condition = where.Length == 0 ? null : ContentFilter.Parse(where, filter, out var error) ?? throw new FormatException(error);
-        return new(filter, (byte)(flags & AtLeastOnce), (flags & NoLocal) != 0, (uint)identifier, condition, since, sinceDirect);
+        return new(filter, (byte)(flags & AtLeastOnce), (flags & NoLocal) != 0, condition, since, sinceDirect);
     }
 
     private static LossCounts ReadLosses(BinaryReader reader) =>

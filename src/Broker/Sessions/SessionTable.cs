@@ -1,5 +1,6 @@
 using Massif.Broker.Packets;
 using Massif.Broker.Queues;
+using Massif.Contracts;
 using Massif.Reb.Protocol;
 
 namespace Massif.Broker.Sessions;
@@ -15,17 +16,19 @@ internal sealed class SessionTable
 
     private const int RefreshSeconds = 60, SavesPerTick = 200;
     private const ulong TakeoversPerChange = 1_000_000, ClockMargin = 60 * BrokerContext.Second;
+    private const long TombstoneNanoseconds = 3_600 * BrokerContext.Second; // An ended session counts toward the limits for so long.
 
     private readonly BrokerContext _context;
     private readonly MessageStore _store;
     private readonly SessionLog _log;
     private readonly Dictionary<Digest, Session> _sessions = [];
+    private TopicTable _table;
 
     public SessionTable(BrokerContext context, MessageStore store)
     {
-        (_context, _store, _log) = (context, store, new(context.Parts.Disk));
+        (_context, _store, _log, _table) = (context, store, new(context.Parts.Disk), context.Table);
         foreach (var session in _log.Values.Select(value => SessionFormat.Read(value, context, store)).OfType<Session>())
-            (_sessions[session.Key], session.IsDirty) = (session, true);
+            (_sessions[session.Key], session.IsDirty, session.IsRestored) = (session, true, true);
     }
 
     public Dictionary<Digest, Session>.ValueCollection All => _sessions.Values;
@@ -37,9 +40,10 @@ internal sealed class SessionTable
     {
         if (_sessions.GetValueOrDefault(Session.KeyOf(request.Client, request.ClientId)) is { Saved: not null }) return null;
         if (!isRead && !request.CleanStart) return Reason.Unavailable; // It may exist at another gateway.
-        if (request.ExpirySeconds == 0 || _sessions.Count < PersistentPerClientMax) return null;
+        var limit = Math.Min(PersistentMax, RegisterStore.DefaultCapacity / _context.Parts.Domain.Gateways.Count);
+        if (request.ExpirySeconds == 0 || _sessions.Count < Math.Min(limit, PersistentPerClientMax)) return null;
         var stored = All.Where(session => session.Saved is not null).ToList();
-        return stored.Count >= PersistentMax || stored.Count(session => session.Client == request.Client) >= PersistentPerClientMax
+        return stored.Count >= limit || stored.Count(session => session.Client == request.Client) >= PersistentPerClientMax
             ? Reason.Quota.Because("this client or this gateway has too many persistent sessions")
             : null;
     }
@@ -58,9 +62,9 @@ internal sealed class SessionTable
         isResumed = !request.CleanStart && known?.Key == key && known.EndsAt > _context.Wall;
         if (!isResumed) local?.PublishWill();
         var session = _sessions[key] = isResumed ? known! : new(_context, _store, request.Client, request.ClientId);
-        (session.Owner, session.ExpirySeconds, session.Will) = (owner, request.ExpirySeconds, null);
+        (session.Owner, session.ExpirySeconds, session.Will, session.IsRestored) = (owner, request.ExpirySeconds, null, false);
         foreach (var reader in session.Readers) reader.OnConnected();
-        if (request.ExpirySeconds == 0 && !(known?.EndsAt > _context.Wall))
+        if (request.ExpirySeconds == 0 && !(newest?.Expires > _context.Wall))
         {
             if (local is not null) _log.Set(key, null);
             return session;
@@ -69,7 +73,9 @@ internal sealed class SessionTable
         // The time keeps a new session above an expired register, which a faulty core could replay.
         var generation = Math.Max((newest?.Stamp.Generation ?? 0) + 1, isResumed ? 0 : (ulong)_context.Wall);
         // Without a quorum the generation stays, so that a gateway that has taken the session over keeps it.
-        var stamp = !isRead && newest is not null ? newest.Stamp : new(generation, _context.Parts.Self.Value, 0);
+        var stamp = !isRead && !request.CleanStart && newest is not null
+            ? newest.Stamp
+            : new(generation, _context.Parts.Self.Value, 0);
         session.Saved = new(stamp, newest?.Expires ?? 0, default);
         Save(session);
         return session;
@@ -83,7 +89,7 @@ internal sealed class SessionTable
         if (session.ExpirySeconds == 0) (session.EndsAt, session.Subscriptions.All) = (0, []);
         Save(session);
         if (session.ExpirySeconds == 0) session.PublishWill();
-        if (session.Saved is null) Remove(session); // Any other stays until its register says that it has ended.
+        if (session.Saved is null) Remove(session); // Any other stays as long as its register.
     }
 
     /// <summary>Writes a persistent session to the disk and to its register, and calls back when the cores have responded.</summary>
@@ -104,7 +110,9 @@ internal sealed class SessionTable
         if (session.HasChangedFilters)
             stamp = stamp with { Generation = Math.Max(stamp.Generation + TakeoversPerChange, (ulong)_context.Wall + ClockMargin) };
         session.HasChangedFilters = false;
-        var value = new RegisterValue(stamp, Math.Max(before.Expires, session.EndsAt), SessionFormat.Write(session));
+        var expires = session.EndsAt == 0 ? Math.Min(before.Expires, _context.Wall + TombstoneNanoseconds)
+            : Math.Max(before.Expires, session.EndsAt);
+        var value = new RegisterValue(stamp, expires, SessionFormat.Write(session));
         (session.Saved, session.SavedAt, _context.MustSync) = (value, _context.Now, true);
         if (_context.Parts.Disk.Trouble is null) _log.Set(session.Key, value);
         _context.Parts.Registers.Write(session.Key, value, outcome =>
@@ -117,12 +125,14 @@ internal sealed class SessionTable
     /// <summary>Applies a new table. A client loses the subscriptions that it forbids, with their queues.</summary>
     public void OnTable()
     {
+        var affected = RightsIn(_table).Except(RightsIn(_table = _context.Table)).Select(right => right.Client).ToHashSet();
         foreach (var session in All.ToList())
         {
             var isRemoved = _context.Table.FindClient(session.Client) is null && session.EndsAt != 0;
-            if (!session.Subscriptions.RemoveForbidden() && !isRemoved) continue;
+            if (!(affected.Contains(session.Client) && session.Subscriptions.RemoveForbidden()) && !isRemoved) continue;
             session.Owner?.Disconnect(Reason.Revoked);
-            (session.IsDirty, session.EndsAt) = (true, isRemoved ? 0 : session.EndsAt);
+            // Some clients subscribe only if their session is new.
+            (session.IsDirty, session.EndsAt) = (true, isRemoved || session.Subscriptions.All.Count == 0 ? 0 : session.EndsAt);
         }
     }
 
@@ -131,16 +141,44 @@ internal sealed class SessionTable
     {
         foreach (var session in All)
         {
-            if (session.Will?.Due <= _context.Now) session.PublishWill();
-            if (session is not { Owner: null, Saved: { } saved }) continue;
+            // The write shows whether the session has resumed at another gateway, which cancels the will.
+            if (session.Will is { } will && will.Due <= _context.Now && session.SavedAt < will.Due)
+                Save(session, () => PublishIfDue(session));
+            else if (session.Will?.Due.PlusMilliseconds(1_000) <= _context.Now) session.PublishWill();
+            if (session.Saved is not { } saved || (session.Owner is not null && session.EndsAt != 0)) continue;
             if ((session.EndsAt == 0 ? saved.Expires : session.EndsAt) > _context.Wall) continue;
             session.PublishWill();
-            Remove(session);
+            if (session.Owner is null) _sessions.Remove(session.Key);
+            _log.Set(session.Key, session.Saved = null);
         }
 
         var stale = _context.Now.PlusMilliseconds(-RefreshSeconds * 1000);
         var due = All.Where(one => one.Saved is not null && (one.IsDirty || (one.Owner is not null && one.SavedAt < stale)));
-        foreach (var session in due.OrderBy(one => one.SavedAt).Take(SavesPerTick).ToList()) Save(session);
+        foreach (var session in due.OrderBy(one => one.SavedAt).Take(SavesPerTick).ToList())
+        {
+            if (session.IsRestored) Reconcile(session);
+            else Save(session);
+        }
+    }
+
+    /// <summary>After a crash, the register can be newer than the disk, so it is read before it is written.</summary>
+    private void Reconcile(Session session)
+    {
+        session.SavedAt = _context.Now;
+        _context.Parts.Registers.Read(session.Key, (outcome, register) =>
+        {
+            if (outcome != RegisterOutcome.Done || !session.IsRestored || _sessions.GetValueOrDefault(session.Key) != session) return;
+            session.IsRestored = false;
+            if (register?.Stamp.IsAfter(session.Saved!.Stamp) == true) Remove(session);
+        });
+    }
+
+    private static IEnumerable<(string Topic, string Client)> RightsIn(TopicTable table) =>
+        table.Topics.SelectMany(topic => topic.Subscribe.Select(client => (topic.Name, client)));
+
+    private void PublishIfDue(Session session)
+    {
+        if (session.Will?.Due <= _context.Now) session.PublishWill();
     }
 
     private void OnSaved(Session session, RegisterOutcome outcome)
@@ -149,13 +187,8 @@ internal sealed class SessionTable
         if (outcome == RegisterOutcome.Superseded)
         {
             Remove(session);
-            session.Owner?.Disconnect(Reason.TakenOver);
-        }
-        else if (!session.IsDirty && session.EndsAt == 0)
-        {
-            if (session.Owner is null) _sessions.Remove(session.Key);
-            session.Saved = null;
-            _log.Set(session.Key, null);
+            session.Will = null;
+            session.Owner?.Disconnect(Reason.Moved);
         }
     }
 

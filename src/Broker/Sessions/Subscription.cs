@@ -8,12 +8,10 @@ namespace Massif.Broker.Sessions;
 /// <param name="Filter">The topic filter.</param>
 /// <param name="Qos">The highest QoS at which messages are delivered.</param>
 /// <param name="NoLocal">Whether the session's own messages are left out.</param>
-/// <param name="Identifier">The subscription identifier of MQTT 5; 0 for none.</param>
 /// <param name="Where">The condition on the content; null for none.</param>
 /// <param name="Since">It matches the ordered messages after this place.</param>
 /// <param name="SinceDirect">It matches the crash-tolerant messages after this time.</param>
-internal sealed record Subscription(
-    string Filter, byte Qos, bool NoLocal, uint Identifier, ContentFilter? Where, Place Since, long SinceDirect)
+internal sealed record Subscription(string Filter, byte Qos, bool NoLocal, ContentFilter? Where, Place Since, long SinceDirect)
 {
     private readonly bool _hasWildcard = TopicFilter.HasWildcard(Filter);
 
@@ -51,10 +49,11 @@ internal sealed class ContentFilter
     }
 
     /// <summary>Returns whether it holds for a message of an ordered lane.</summary>
-    public bool Holds(int lane, MessageBlock block, int number)
+    public bool Holds(int lane, MessageBlock block, int number, ref int budget)
     {
         if (_events is null) return _alarms!(block.Alarm!);
-        if (_last[lane].Block != block.End) _last[lane] = (block.End, block.Select(_events));
+        if (_last[lane].Block != block.End)
+            (_last[lane], budget) = ((block.End, block.Select(_events)), budget - (2 * block.Messages.Length));
         return _last[lane].Selected[number];
     }
 }

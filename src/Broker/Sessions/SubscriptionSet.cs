@@ -12,15 +12,26 @@ internal sealed class SubscriptionSet(BrokerContext context, string client, stri
     private readonly Dictionary<int, Subscription[]> _candidates = []; // By the index of the topic.
     private bool[] _isIgnored = [];
     private TopicTable? _table;
+    private bool? _coversCrashTopic;
 
     public IReadOnlyList<Subscription> All
     {
         get;
-        set => (field, _table, ForLosses) = (value, null, value.FirstOrDefault(one => one.Matches(Topic.Lost)));
+        set => (field, _table, WantsLosses) = (value, null, value.Any(one => one.Matches(Topic.Lost)));
     } = [];
 
-    /// <summary>Gets the subscription that covers <c>$massif/lost</c>; null if there is none.</summary>
-    public Subscription? ForLosses { get; private set; }
+    /// <summary>Gets whether a subscription covers <c>$massif/lost</c>.</summary>
+    public bool WantsLosses { get; private set; }
+
+    public bool CoversCrashTopic
+    {
+        get
+        {
+            UseCurrentTable();
+            return _coversCrashTopic ??=
+                All.SelectMany(one => one.TopicsIn(context.Table, client)).Any(topic => topic.Tolerate == TopicTolerance.Crash);
+        }
+    }
 
     /// <summary>Returns the number of the first message from <paramref name="number"/> on that is not known to be irrelevant.</summary>
     public int SkipIgnored(Message[] messages, int number)
@@ -30,20 +41,20 @@ internal sealed class SubscriptionSet(BrokerContext context, string client, stri
         return number;
     }
 
-    /// <summary>Returns the QoS at which a message is delivered, and adds the identifiers of the matching subscriptions.</summary>
-    public int Match(int lane, MessageBlock block, int number, List<uint> identifiers)
+    /// <summary>Returns the QoS at which a message is delivered.</summary>
+    public int Match(int lane, MessageBlock block, int number, ref int budget)
     {
         ref readonly var message = ref block.Messages[number];
         var (route, qos) = (message.Route, NoMatch);
-        identifiers.Clear();
-        foreach (var one in CandidatesFor(message.Topic))
+        var candidates = CandidatesFor(message.Topic, ref budget);
+        budget -= 1 + candidates.Length;
+        foreach (var one in candidates)
         {
             if (!one.Matches(route.TopicName) || (one.NoLocal && route.Client == client && route.ClientId == clientId)) continue;
             if (!block.End.IsAfter(block.IsDirect ? Place.AtTime(one.SinceDirect) : one.Since)) continue;
             if (one.Where is not null && block.IsDirect) qos = Math.Max(qos, Undecidable);
-            if (one.Where is { } where && (block.IsDirect || !where.Holds(lane, block, number))) continue;
+            if (one.Where is { } where && (block.IsDirect || !where.Holds(lane, block, number, ref budget))) continue;
             qos = Math.Max(qos, Math.Min(one.Qos, message.Qos));
-            if (one.Identifier != 0) identifiers.Add(one.Identifier);
         }
 
         return qos;
@@ -57,10 +68,11 @@ internal sealed class SubscriptionSet(BrokerContext context, string client, stri
         return All.Count < before;
     }
 
-    private Subscription[] CandidatesFor(int topic)
+    private Subscription[] CandidatesFor(int topic, ref int budget)
     {
         UseCurrentTable();
         if (_candidates.TryGetValue(topic, out var found)) return found;
+        budget -= All.Count;
         found = context.Table.MaySubscribe(topic, client) ? Covering(context.Table.Topics[topic].Name) : [];
         if (found.Length == 0) _isIgnored[topic] = true;
         else _candidates[topic] = found;
@@ -74,5 +86,6 @@ internal sealed class SubscriptionSet(BrokerContext context, string client, stri
         if (_table == context.Table) return;
         (_table, _isIgnored) = (context.Table, new bool[context.Table.Topics.Count]);
         _candidates.Clear();
+        _coversCrashTopic = null;
     }
 }

@@ -17,7 +17,7 @@ internal sealed class SubscribeRun(
 {
     private const ushort LossesId = 1, FiltersId = 2;
 
-    private bool _getsLossReports = true;
+    private bool _wasLossReported; // Since the last message. A report has QoS 0, so it can be lost itself.
     private long _dropped;
 
     /// <summary>Gets whether the broker has accepted the filters.</summary>
@@ -83,12 +83,7 @@ internal sealed class SubscribeRun(
 
     private void Check(MqttSubAckPacket ack)
     {
-        if (ack.PacketIdentifier == LossesId)
-        {
-            _getsLossReports = ack.ReasonCodes is [< MqttSubscribeReasonCode.UnspecifiedError];
-            return;
-        }
-
+        if (ack.PacketIdentifier == LossesId) return;
         foreach (var (filter, code) in request.Filters.Zip(ack.ReasonCodes))
         {
             if (code >= MqttSubscribeReasonCode.UnspecifiedError)
@@ -104,10 +99,13 @@ internal sealed class SubscribeRun(
         if (message.Topic == Topic.Lost)
         {
             Say($"Messages were lost: {Encoding.UTF8.GetString(message.Payload)}");
+            _wasLossReported = true;
             return;
         }
 
-        if (!_getsLossReports && message.Properties.TryGetValue("massif-lost", out var lost)) Say($"Messages were lost: {lost}");
+        if (!_wasLossReported && message.Properties.TryGetValue("massif-lost", out var lost)) Say($"Messages were lost: {lost}");
+        if (!_wasLossReported && message.Properties.ContainsKey("massif-gaps")) Say("An unknown number of messages may be lost.");
+        _wasLossReported = false;
 
         // Otherwise a gateway could pass off a message of an unprotected topic. It stays unacknowledged, so a session keeps it.
         if (!TopicFilter.IsName(message.Topic) || !request.Filters.Any(filter => TopicFilter.Overlap(filter, message.Topic)))

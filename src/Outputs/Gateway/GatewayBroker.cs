@@ -15,8 +15,6 @@ namespace Massif.Outputs.Gateway;
 /// <param name="registers">The registers that the broker uses.</param>
 public sealed class GatewayBroker(BrokerHost host, RegisterClient registers) : IOutputWriters
 {
-    private static readonly byte[] Resumable = [1]; // The mark of a progress that this broker has reported.
-
     private WriterReport? _reported;
 
     /// <summary>Gets the broker.</summary>
@@ -46,7 +44,7 @@ public sealed class GatewayBroker(BrokerHost host, RegisterClient registers) : I
 
     void IOutputWriters.Close(uint output) => _reported = null;
 
-    internal void Open(OutputProgress progress) => host.Feed.Open(progress.Position, resumes: !progress.Mark.IsEmpty);
+    internal void Open(OutputProgress progress) => host.Feed.Open(progress.Position, progress.Mark);
 
     internal bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame) =>
         RegisterClient.Handles((FrameType)Frames.TypeOf(frame.Span)) ? registers.OnFrame(from, frame) : host.OnFrame(from, frame);
@@ -58,6 +56,6 @@ public sealed class GatewayBroker(BrokerHost host, RegisterClient registers) : I
         host.EndTurn();
         registers.EndTurn(now.Now);
         if (_reported?.Progress is not { } before || before.Position == host.Feed.Durable) return null;
-        return _reported = _reported with { Progress = before with { Position = host.Feed.Durable, Mark = Resumable } };
+        return _reported = _reported with { Progress = before with { Position = host.Feed.Durable, Mark = host.Feed.Mark } };
     }
 }

@@ -77,7 +77,9 @@ public sealed class ConnectionTests
         WithWill('2', 5).Drop();
         WithWill('3', 5).Drop();
         WithWill('4', 0).Drop();
+        WithWill('6', 5).Drop();
         _broker.Connect("pub", "3");
+        new TestBroker(_broker.Registers).Connect("pub", "6");
         _broker.Pass(6);
         _broker.Store();
         Assert.Equal(["4", "2"], subscriber.Payloads);
@@ -167,7 +169,7 @@ public sealed class ConnectionTests
         },
         new MqttSubscribePacket
         {
-            PacketIdentifier = 1, SubscriptionIdentifier = 3, TopicFilters = [new() { Topic = "a/+" }, new() { Topic = "#" }],
+            PacketIdentifier = 1, TopicFilters = [new() { Topic = "a/+" }, new() { Topic = "#" }],
             UserProperties = [TestClient.Property("where", "message == \"x\"")],
         },
         new MqttPublishPacket

@@ -91,6 +91,16 @@ public sealed class LossTests
     }
 
     [Fact]
+    public void A_durable_record_that_is_cut_off_is_a_gap()
+    {
+        _broker.Order("b", "1");
+        var file = _broker.Disk.Files.Last(file => file.StartsWith("mqtt_bulk", StringComparison.Ordinal));
+        _broker.Disk.Truncate(file, _broker.Disk.LengthOf(file) - 1);
+        _broker.Restart();
+        Assert.Equal([Notice(gaps: 1)], _broker.Connect("sub", "s").Payloads);
+    }
+
+    [Fact]
     public void A_message_that_is_too_large_for_the_client_is_counted()
     {
         _broker.Order("b", new string('x', 300), "small");

@@ -1,6 +1,8 @@
 using Massif.Contracts;
 using Massif.Reb.Wire;
 using MQTTnet.Formatter;
+using MQTTnet.Packets;
+using MQTTnet.Protocol;
 using static Massif.Broker.Tests.Host.TestBroker;
 using static Massif.Broker.Tests.Host.TestClient;
 
@@ -32,6 +34,50 @@ public sealed class PublishTests
         foreach (var topic in new[] { "b", "unknown", "b" }) client.Publish(topic, "1");
         _broker.Store();
         Assert.Equal((1, true, 1), (client.AckCodes.Count, client.IsClosed, _broker.Count("published_total")));
+    }
+
+    [Fact]
+    public void Version_3_can_publish_at_qos_2_and_a_retransmission_is_stored_once()
+    {
+        TestClient Send(bool isRepeated)
+        {
+            var client = _broker.Dial(MqttProtocolVersion.V311).Connect("pub", "p");
+            client.Publish("b", "1", one => (one.QualityOfServiceLevel, one.Dup) = (MqttQualityOfServiceLevel.ExactlyOnce, isRepeated));
+            return client;
+        }
+
+        Send(isRepeated: false).Drop();
+        var client = Send(isRepeated: true);
+        Assert.Single(client.Packets);
+        _broker.Store();
+        client.Write(new MqttPubRelPacket { PacketIdentifier = 1 });
+        Assert.True(client.Packets is [_, MqttPubRecPacket, MqttPubCompPacket]);
+        Assert.Equal(1, _broker.Count("published_total"));
+    }
+
+    [Fact]
+    public void Topics_and_properties_that_end_at_the_encoders_buffer_are_delivered()
+    {
+        var broker = new TestBroker();
+        for (var length = 236; length <= 256; length++)
+        {
+            var client = broker.Connect("pub");
+            client.Subscribe("#");
+            client.Publish("a/".PadRight(length, 'x'), "1", one => one.CorrelationData = new byte[length + 768]);
+            broker.Store();
+            Assert.Equal(length + 768, Assert.Single(client.Messages).CorrelationData.Length);
+        }
+    }
+
+    [Fact]
+    public void A_message_that_fails_over_to_an_excluded_edge_is_not_acknowledged()
+    {
+        var client = _broker.Connect("pub");
+        _broker.Edge = "edge2";
+        client.Publish("elsewhere", "1");
+        _broker.Edge = "edge1";
+        _broker.Store();
+        Assert.Equal((0, 0x87), (client.AckCodes.Count, client.DisconnectCode));
     }
 
     [Fact]
@@ -98,7 +144,7 @@ public sealed class PublishTests
         client.Publish("crash", "nowhere");
         _broker.Store();
         Assert.Equal(["same", "same"], subscriber.Payloads);
-        Assert.Equal([0, 0, 0x83], client.AckCodes);
+        Assert.Equal((2, 0x89), (client.AckCodes.Count, client.DisconnectCode));
     }
 
     [Fact]
@@ -115,12 +161,13 @@ public sealed class PublishTests
     {
         _broker.Subscriber(id: "s").Drop();
         (_broker.HasCores, _broker.Registers.IsDown) = (false, true);
+        _broker.Pass(1);
         _broker.Restart();
         _broker.Receive(0, DirectFrame.Build(new(new(5), 1), BundleOf("crash", ["1"])));
         var subscriber = _broker.Connect("sub", "s");
         Assert.Empty(subscriber.Packets);
         _broker.Pass(4);
-        Assert.Equal(["1"], subscriber.Payloads);
+        Assert.Equal(("1", "1"), (Assert.Single(subscriber.Payloads), subscriber.PropertyOf(0, "massif-gaps")));
     }
 
     [Fact]

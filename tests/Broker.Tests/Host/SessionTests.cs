@@ -60,8 +60,28 @@ public sealed class SessionTests
         _broker.Connect("sub", "s", connect => connect.SessionExpiryInterval = 2).Drop();
         _broker.Connect("sub", "t").Write(Convert.FromHexString("E00700051100000000"));
         _broker.Pass(3);
-        Assert.Equal(0, _broker.Count("sessions"));
         Assert.All(["s", "t"], id => Assert.False(_broker.Connect("sub", id).ConnAck.IsSessionPresent));
+    }
+
+    [Fact]
+    public void Ended_sessions_count_toward_the_limit_of_their_client()
+    {
+        for (var i = 0; i < 2048; i++) _broker.Connect("sub", $"{i}").Write(Convert.FromHexString("E00700051100000000"));
+        Assert.Equal((0x97, false), ((int)_broker.Connect("sub", "x").ConnAck.ReasonCode, _broker.Connect("pub", "x").IsClosed));
+    }
+
+    [Fact]
+    public void An_outdated_disk_does_not_overwrite_the_register()
+    {
+        var client = _broker.Subscriber("a", "s");
+        var outdated = _broker.Disk.Duplicate();
+        client.Subscribe("b");
+        _broker.Disk.Wipe();
+        _broker.Disk.Restore(outdated);
+        _broker.Restart();
+        _broker.Pass(3);
+        _broker.Order("b", "1");
+        Assert.Equal(["1"], _broker.Connect("sub", "s").Payloads);
     }
 
     [Fact]
@@ -69,9 +89,9 @@ public sealed class SessionTests
     {
         var client = _broker.Connect("sub", "s");
         var codes = Enumerable.Range(0, 200).Select(i => client.Subscribe($"a/{i:d28}")).ToList();
-        Assert.Equal((1, 0x97), (codes[100], codes[^1]));
+        Assert.Equal((1, 0x97), (codes[60], codes[^1]));
         _broker.Restart();
-        _broker.Order($"a/{100:d28}", "1");
+        _broker.Order($"a/{60:d28}", "1");
         Assert.Equal(["1"], _broker.Connect("sub", "s").Payloads);
     }
 }

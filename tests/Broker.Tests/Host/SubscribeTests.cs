@@ -37,10 +37,11 @@ public sealed class SubscribeTests
         Assert.Equal(code, _broker.Connect("sub").Subscribe(filter, where));
 
     [Fact]
-    public void Conditions_identifiers_and_options_apply_per_subscription()
+    public void Conditions_and_options_apply_per_subscription()
     {
         var client = _broker.Connect("pub", "s");
-        client.Subscribe("a/#", "message == \"high\"", one => one.SubscriptionIdentifier = 7);
+        client.Subscribe("a/#", "message == \"high\"");
+        Assert.Equal(0xA1, client.Subscribe("b", change: one => one.SubscriptionIdentifier = 7));
         client.Subscribe("a/1", change: one => (one.TopicFilters[0].NoLocal, one.TopicFilters[0].QualityOfServiceLevel) = (true, 0));
         _broker.Restart();
         client = _broker.Connect("pub", "s");
@@ -50,9 +51,7 @@ public sealed class SubscribeTests
         _broker.Store();
         client.Write(new MqttUnsubscribePacket { PacketIdentifier = 9, TopicFilters = ["a/#"] });
         _broker.Order("a/2", "high");
-        Assert.Equal(
-            ["a/2 1 7", "a/1 0 ", "a/1 1 7"],
-            client.Messages.Select(one => $"{one.Topic} {(int)one.QualityOfServiceLevel} {one.SubscriptionIdentifiers?.Single()}"));
+        Assert.Equal(["a/2 1", "a/1 0", "a/1 1"], client.Messages.Select(one => $"{one.Topic} {(int)one.QualityOfServiceLevel}"));
     }
 
     [Fact]
@@ -137,7 +136,7 @@ public sealed class SubscribeTests
         var subscriber = _broker.Subscriber();
         foreach (var payload in new[] { "1", "2", "3" }) _broker.Order("b", payload);
         _broker.Pass(1);
-        _broker.Host.Feed.Open(_broker.Position = 1, resumes: true);
+        _broker.Host.Feed.Open(_broker.Position = 1, _broker.Host.Feed.Mark);
         _broker.Order("b", "4");
         Assert.Equal(["1", "2", "3", "4"], subscriber.Payloads);
     }
@@ -155,6 +154,14 @@ public sealed class SubscribeTests
         _broker.Pass(61);
         Assert.Equal((0x97, 1), (stalled.DisconnectCode, _broker.Count("disconnects_total{reason='stalled'}")));
         Assert.Equal(payloads, _broker.Connect("sub", "s").Payloads);
+    }
+
+    [Fact]
+    public void A_gateway_that_catches_up_gives_no_old_messages_to_a_new_subscription()
+    {
+        var subscriber = _broker.Subscriber();
+        foreach (var lag in new[] { 3600, 5 }) _broker.Order("b", $"{_broker.LagSeconds = lag}");
+        Assert.Equal(["5"], subscriber.Payloads);
     }
 
     private static byte[] Decision(long number) => new PastDecision(number, default, default, "admin", "topics", 1, ["x"]).ToJson();

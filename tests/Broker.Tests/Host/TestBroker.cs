@@ -34,7 +34,7 @@ internal sealed class TestBroker : ILinks, IEdgeLink
     {
         (Registers, _self, Position) = (registers ?? new(), Domain.Gateways[registers is null ? 0 : 1].Index, start);
         Table = new(1, [ClientNamed("pub"), ClientNamed("sub")], topics.Length > 0 ? topics : [TopicNamed("a/#"), TopicNamed("b")]);
-        Open(resumes: false);
+        Open(default);
     }
 
     public BrokerHost Host { get; private set; } = null!;
@@ -57,7 +57,10 @@ internal sealed class TestBroker : ILinks, IEdgeLink
 
     public List<ReadOnlyMemory<byte>> DirectFrames { get; } = [];
 
-    public string? Edge => "edge1";
+    public string? Edge { get; set; } = "edge1";
+
+    /// <summary>Gets or sets how long ago the next items were ordered.</summary>
+    public long LagSeconds { get; set; }
 
     private ClockReading Now => new(new(_elapsed), Start + _elapsed, default, null);
 
@@ -150,7 +153,8 @@ internal sealed class TestBroker : ILinks, IEdgeLink
     public void Add(OutputItemKind kind, byte[] payload, StreamClass stream = StreamClass.Bulk)
     {
         var source = new StreamIncarnation(new(Domain.Edges[0].Index.Value, stream), 7);
-        Host.Feed.Add(++Position, new(kind, Now.WallNanoseconds, source, Position, payload.Length, default), payload, isGap: false);
+        var time = Now.WallNanoseconds - (LagSeconds * 1_000_000_000);
+        Host.Feed.Add(++Position, new(kind, time, source, Position, payload.Length, default), payload, isGap: false);
         Run();
     }
 
@@ -168,7 +172,7 @@ internal sealed class TestBroker : ILinks, IEdgeLink
     {
         Disk.CutPower();
         _clients.Clear();
-        Open(resumes: true);
+        Open(Host.Feed.Mark);
     }
 
     /// <summary>Runs turns until nothing is left to do.</summary>
@@ -214,12 +218,12 @@ internal sealed class TestBroker : ILinks, IEdgeLink
         return new("test", 1, 0, 0, 1, false, [.. nodes], [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), FeatureLevels.Level2);
     }
 
-    private void Open(bool resumes)
+    private void Open(ReadOnlyMemory<byte> mark)
     {
         (Counters, _stored) = (new(), 0);
         var limits = new BrokerLimits(16 * 1024 * 1024, 1_001, TimeSpan.FromSeconds(60));
         Host = new(new(Domain, _self, limits, this, Disk, this, Registers, GatewayBroker.RendererFor(Domain), 1, Counters), Now);
-        Host.Feed.Open(Position, resumes);
+        Host.Feed.Open(Position, mark);
         if (HasCores) Offer(Table, 0, 1);
     }
 }
