@@ -28,6 +28,9 @@ public sealed class BatchMatches
     /// <summary>Gets the quality of the edge's clock at its last events; null without events.</summary>
     public TimeQuality? Quality { get; internal set; }
 
+    /// <summary>Gets about how much memory it holds, in bytes.</summary>
+    public long MemoryBytes => _keys.Length + (64L * _items.Capacity) + (8L * _replayed.Capacity);
+
     /// <summary>Gets the matches, in the order of the events, and for each event in the order of the rules.</summary>
     internal ReadOnlySpan<RuleMatch> Items => CollectionsMarshal.AsSpan(_items);
 

@@ -158,6 +158,9 @@ public sealed class CorrelationEngine
         return _found;
     }
 
+    /// <summary>Finds the matches of an unpacked batch, for a later call of <c>OnBatch</c>.</summary>
+    public void Find(ReadOnlySpan<byte> batch, BatchMatches found) => _matcher.Find(batch, found);
+
     /// <summary>Processes the next delivered batch, whose matches were found before.</summary>
     /// <param name="stream">Its stream.</param>
     /// <param name="seq">Its seq.</param>

@@ -36,7 +36,7 @@ internal static class CoreMemory
         bound.Add("tables of rules, for live events and for replayed events per edge", 1, state);
         bound.Add("copies of these tables in snapshots and checkpoints", 2, state);
         bound.Add("batches that wait for earlier ones of other edges", 1, TimeOrder.BytesMax + domain.Protocol.BatchBytesMax);
-        bound.Add("batches that are unpacked for the ledger and the rules", 2, Events.RecentBatches.MemoryBytes);
+        bound.Add("matches of these batches", 2, EarlyMatches.BytesMax);
         bound.Add("chained digests of incarnations, for the status", replica.Broadcast.IncarnationsMax,
             ChainPointBytes * IncarnationProgress.RecentMax);
         bound.Add("latest alarms and decisions of the feed", 1, FeedLog.RecentBytesMax);

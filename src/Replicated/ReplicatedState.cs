@@ -45,7 +45,8 @@ public sealed class ReplicatedState
         History = new(domain, feed);
         Cases = new(counters, domain);
         Commands = new(domain, authorizer, History, counters);
-        Correlation = new(domain, rules, counters, Cases, Raise) { Unpacked = feed.Unpacked };
+        Correlation = new(domain, rules, counters, Cases, Raise);
+        feed.Unpacked = Correlation.MatchEarly;
         EdgeTroubles = new(domain);
         Outages = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, Correlation) : null;
         DecisionHandler[] handlers =

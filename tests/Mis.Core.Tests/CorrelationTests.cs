@@ -49,6 +49,32 @@ public sealed class CorrelationTests : IDisposable
         Assert.Equal(Snapshot(original), Snapshot(restored));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Matching_early_gives_the_same_state_also_if_the_rules_change_meanwhile(bool changesRules)
+    {
+        var first = changesRules ? RuleSet.Empty : Rules;
+        Correlation early = new(_test.Domain, first, new()), late = new(_test.Domain, first, new());
+        foreach (var correlation in (Correlation[])[early, late])
+        {
+            correlation.BeginCut(9_000_000_000);
+            for (ulong seq = 1; seq <= 3; seq++)
+            {
+                var batch = FakeReplica.Logins(1, 2, $"192.0.2.{seq}");
+                ApplyInCut(correlation, seq, batch);
+                var header = default(BatchHeader) with { Instance = new(1, Incarnation.Stream, Incarnation.Number, seq) };
+                if (correlation == early) early.MatchEarly(header, batch);
+            }
+
+            if (changesRules) correlation.Replace(Rules, "", 1);
+            correlation.EndCut();
+        }
+
+        Assert.Equal(3, early.Store.Last);
+        Assert.Equal(Snapshot(late), Snapshot(early));
+    }
+
     [Fact]
     public void The_feed_is_told_each_alarm_once()
     {

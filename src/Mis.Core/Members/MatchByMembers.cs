@@ -39,6 +39,9 @@ internal sealed class MatchByMembers(DomainDescription domain, string ownText, I
     }
 
     /// <inheritdoc />
+    public bool Covers(in BatchHeader header) => _asked.ContainsKey(header.Instance);
+
+    /// <inheritdoc />
     public BatchMatches? Take(in BatchHeader header) =>
         _asked.Remove(header.Instance, out var found) && found.IsCompletedSuccessfully ? found.Result : null;
 

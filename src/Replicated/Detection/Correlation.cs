@@ -26,6 +26,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private long _rulesSigned; // When, by the operator's clock, in seconds since 1970 UTC.
     private long _eventsBefore, _forgottenBefore; // Of earlier rules.
     private readonly TimeOrder _inTime;
+    private readonly EarlyMatches _early = new();
     private readonly Counters.Counter _delivered;
     private readonly Counters.Counter _correlated;
     private readonly Counters.Counter _alarmsMade;
@@ -88,9 +89,6 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         }
     }
 
-    /// <summary>Gets the batches that another application has already unpacked; null for none.</summary>
-    internal RecentBatches? Unpacked { get; init; }
-
     /// <summary>Gets or sets an observer of the batches in the order in which the rules evaluate them.</summary>
     internal Action<BatchHeader>? Released { get; set; }
 
@@ -137,9 +135,16 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     public void EndCut()
     {
         _inTime.EndCut(Correlate);
+        if (_inTime.Count == 0) _early.Clear();
         _engine.OnTime(this);
         _late.Value = _inTime.Late;
         _forgotten.Value = _forgottenBefore + _engine.ForgottenKeys;
+    }
+
+    /// <summary>Matches a waiting batch that another application has unpacked, so that it need not be unpacked again.</summary>
+    internal void MatchEarly(BatchHeader header, ReadOnlySpan<byte> batch)
+    {
+        if (UsableAhead?.Covers(header) != true) _early.Add(header.Instance, batch, _engine);
     }
 
     /// <summary>Replaces the rules at this position of the total order. Unchanged rules keep their state.</summary>
@@ -209,8 +214,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         Released?.Invoke(header);
         var stream = StreamNames.Of(_domain, header.Instance.Incarnation);
         payload = PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength);
-        payload = Unpacked?.Take(new(payload, header.UnpackedLength)) ?? payload;
-        var matches = UsableAhead?.Take(header) ?? _engine.Find(payload.Span, header.UnpackedLength);
+        var matches = UsableAhead?.Take(header) ?? _early.Take(header.Instance) ?? _engine.Find(payload.Span, header.UnpackedLength);
         Clocks.Take(header.Instance.Stream.Source, matches.Quality);
         if (_engine.OnBatch(stream, header.Instance.Seq, matches, this) == BatchOutcome.Unreadable) _unreadable.Add();
         _delivered.Value = _correlated.Value = _eventsBefore + _engine.Counters.Events;
@@ -220,6 +224,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void Use(RuleSet rules)
     {
+        _early.Clear();
         _eventsBefore += _engine.Counters.Events;
         _forgottenBefore += _engine.ForgottenKeys;
         _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels };

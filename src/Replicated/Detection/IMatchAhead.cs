@@ -18,6 +18,9 @@ public interface IMatchAhead
     /// <summary>Begins to look for the matches of a batch, unless it already does.</summary>
     void Ask(in BatchHeader header, ReadOnlyMemory<byte> payload);
 
+    /// <summary>Returns whether it is looking for the matches of a batch, or has found them.</summary>
+    bool Covers(in BatchHeader header) => true;
+
     /// <summary>Returns the matches of a batch that was asked for, and forgets it; null if they are not known.</summary>
     BatchMatches? Take(in BatchHeader header);
 }

@@ -24,6 +24,8 @@ public abstract class AgreedFeed : IOrderedApplication
     private const int BytesPerRecord = 256 * 1024;
 
     private readonly List<FeedEntry> _cut = []; // Of the cut under way.
+    private readonly BatchUnpacker _unpacker = new();
+    private readonly ArrayBufferWriter<byte> _batch = new();
     private readonly uint _restartedIn;
     private FeedState _state = new();
 
@@ -43,8 +45,8 @@ public abstract class AgreedFeed : IOrderedApplication
     /// <summary>Gets or sets what selects the messages for subscribers; null at feature level 1.</summary>
     internal AgreedTopics? Topics { get; set; }
 
-    /// <summary>Gets the batches that it has unpacked for the ledger, which correlation needs next.</summary>
-    internal RecentBatches Unpacked { get; } = new();
+    /// <summary>Gets or sets what receives each columnar batch once it is unpacked. Rules may read other batches only in part.</summary>
+    internal Action<BatchHeader, ReadOnlySpan<byte>>? Unpacked { get; set; }
 
     /// <summary>Gets the position of the last entry, including those of the cut under way.</summary>
     internal ulong Position => Head + (ulong)_cut.Count;
@@ -105,9 +107,11 @@ public abstract class AgreedFeed : IOrderedApplication
         Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
         if (Ledger is null) return;
-        var batch = Unpacked.Unpack(new(payload, header.UnpackedLength));
-        Ledger.Add(Position, head, batch);
-        if (Topics is not null) _cut[^1] = _cut[^1] with { Data = Topics.Select(source.Stream.Source, batch.Span) };
+        _batch.ResetWrittenCount();
+        _batch.Write(_unpacker.Unpack(payload.Span, header.UnpackedLength));
+        Ledger.Add(Position, head, _batch.WrittenMemory);
+        if (PackedBatch.IsColumnar(payload.Span, header.UnpackedLength)) Unpacked?.Invoke(header, _batch.WrittenSpan);
+        if (Topics is not null) _cut[^1] = _cut[^1] with { Data = Topics.Select(source.Stream.Source, _batch.WrittenSpan) };
     }
 
     /// <summary>Takes an alarm that correlation raised in this cut.</summary>
