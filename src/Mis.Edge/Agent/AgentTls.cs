@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge.Inputs.Sockets;
 
 namespace Massif.Mis.Edge.Agent;
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Globalization;
 using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
@@ -62,20 +63,12 @@ public sealed class AgreedTopics(DomainDescription domain, Counters counters) : 
     }
 
     /// <inheritdoc />
+    /// <remarks>A line for each grace period, and then the table. Neither names nor its JSON contain a line feed.</remarks>
     public void Snapshot(IBufferWriter<byte> destination)
     {
         if (Table.Version == 0) return;
-        using var bytes = new MemoryStream();
-        using var writer = new BinaryWriter(bytes);
-        writer.Write(_revoked.Count);
-        foreach (var ((topic, client), until) in _revoked.OrderBy(one => $"{one.Key.Client} {one.Key.Topic}", StringComparer.Ordinal))
-        {
-            writer.Write(topic);
-            writer.Write(client);
-            writer.Write(until);
-        }
-
-        destination.Write(bytes.ToArray());
+        var lines = _revoked.Select(one => FormattableString.Invariant($"{one.Value} {one.Key.Client} {one.Key.Topic}\n"));
+        foreach (var line in lines.Order(StringComparer.Ordinal)) Encoding.UTF8.GetBytes(line, destination);
         destination.Write(Table.ToBytes().Span);
     }
 
@@ -85,9 +78,13 @@ public sealed class AgreedTopics(DomainDescription domain, Counters counters) : 
         _revoked.Clear();
         Table = TopicTable.Empty;
         if (state.IsEmpty) return;
-        using var reader = new BinaryReader(new MemoryStream(state.ToArray()));
-        for (var count = reader.ReadInt32(); count > 0; count--) _revoked[(reader.ReadString(), reader.ReadString())] = reader.ReadInt64();
-        Table = TopicTable.Read(state[(int)reader.BaseStream.Position..]) ?? throw new FormatException("The topic table cannot be read.");
+        for (int end; (end = state.IndexOf((byte)'\n')) >= 0; state = state[(end + 1)..])
+        {
+            var words = Encoding.UTF8.GetString(state[..end]).Split(' ', 3);
+            _revoked[(words[2], words[1])] = long.Parse(words[0], CultureInfo.InvariantCulture);
+        }
+
+        Table = TopicTable.Read(state) ?? throw new FormatException("The topic table cannot be read.");
     }
 
     /// <summary>Replaces the table at an agreed time, in nanoseconds since 1970 UTC.</summary>

@@ -16,7 +16,7 @@ public sealed class BrokerMutants
         Named("A broker gets all of a mixed batch (B1)", "Mis.Core/Outputs/ItemMaker.cs", "== entry.Events", "> 0",
             "BrokerItemTests.A_mixed_batch_leaks_no_other_event"),
         Named("A revocation has no grace period (B2)", Topics, "time + GraceNanoseconds", "time", $"{Grace} false"),
-        Named("A restored grace period never ends (B2)", Topics, "writer.Write(until)", "writer.Write(long.MaxValue)", $"{Grace} true"),
+        Named("A restored grace period never ends (B2)", Topics, "{one.Value}", "{long.MaxValue}", $"{Grace} true"),
         Simulated("The table of one replica is adopted (B3)", "Broker/Cores/TableVote.cs", "Quorums.OneCorrect", "Quorums.Faults",
             "OnlyPublished|Revocation"),
         Named("Messages pass a table that the broker lacks (B4)", Intake, " && next.Version <= _context.Table.Version", "",

@@ -1,7 +1,6 @@
 using System.Net;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge.Inputs.Sockets;
 
 namespace Massif.Mis.Edge.Enforcers.Decisions;
 

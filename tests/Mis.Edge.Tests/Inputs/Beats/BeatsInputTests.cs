@@ -9,7 +9,6 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Beats;
-using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Parsers;
 using Massif.Outputs.Tests.Destinations.Syslog;
 using Microsoft.Extensions.Time.Testing;
