@@ -25,6 +25,10 @@ public sealed class EventFilter
     public static bool TryParseSearch(string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error) =>
         TryParse(text, FieldTests.SearchMaker, out filter, out error);
 
+    /// <summary>Reads the condition of a subscription, which also compares labels that have a fraction.</summary>
+    public static EventFilter? ParseSubscription(string text, out string? error) =>
+        TryParse(text, FieldTests.SubscriptionMaker, out var filter, out error) ? filter : null;
+
     /// <summary>Returns a condition that is true if both are.</summary>
     public EventFilter And(EventFilter other) => new(new AllOf([Condition, other.Condition]), [.. Sources, .. other.Sources]);
 

@@ -14,10 +14,15 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     /// <summary>Gets the instance for searches, which also know the late mark.</summary>
     public static FieldTests SearchMaker { get; } = new(ExpressionNeedle.Of) { IsForSearch = true };
 
+    /// <summary>Gets the instance for subscriptions, which no two nodes need to evaluate alike.</summary>
+    public static FieldTests SubscriptionMaker { get; } = new(ExpressionNeedle.Of) { ComparesDecimals = true };
+
     /// <inheritdoc />
     public string Hint => "";
 
     private bool IsForSearch { get; init; }
+
+    private bool ComparesDecimals { get; init; }
 
     /// <inheritdoc />
     public bool TryFind(string name, out ConditionField field) =>
@@ -101,6 +106,7 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     {
         if (field.Kind != FieldKind.Number && !field.IsLabel)
             throw new MistakeException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
+        if (ComparesDecimals && field.IsLabel) return new LabelDecimal(field.Label, op.Text, value);
         var number = TokenValues.Number(value);
         var (least, most) = op.Text switch
         {

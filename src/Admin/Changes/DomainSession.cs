@@ -38,6 +38,9 @@ internal sealed class DomainSession
     /// <summary>Gets or sets whether new epochs are followed only in memory, without updating the directory.</summary>
     public bool IsReadOnly { get; set; }
 
+    /// <summary>Gets or sets whether the command prints JSON, so that nothing else may go to <see cref="Output"/>.</summary>
+    public bool PrintsJson { get; set; }
+
     /// <summary>Gets or sets the decided rules as this command read them. Its decision fails if they have changed since.</summary>
     public string? RulesRead { get; set; }
 

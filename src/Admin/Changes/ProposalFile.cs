@@ -14,7 +14,8 @@ internal static class ProposalFile
         var file = Path.Combine(folder, $"{ApprovalRules.NameOf(proposal.Kind)}-{proposal.Digest.ToString()[..8]}.proposal");
         Write(file, proposal);
         session.Say($"Nothing is in force yet: this change needs the signatures of {session.Domain.Approvals.For(proposal.Kind)}.");
-        session.Output.WriteLine($"Proposal: {file}");
+        if (session.PrintsJson) session.Say($"Proposal: {file}");
+        else session.Output.WriteLine($"Proposal: {file}");
         session.Say(Invariant($"It is valid until {proposal.Expires:u}, or until the domain's next epoch begins."));
         session.Say("  Each other administrator:  massif proposal sign FILE");
         session.Say("  Then, in this directory:   massif proposal submit FILE");

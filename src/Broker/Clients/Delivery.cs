@@ -129,6 +129,8 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
         _packet.QualityOfServiceLevel = (MqttQualityOfServiceLevel)Math.Sign(_packet.PacketIdentifier);
         if (wire.Codec.IsVersion5) SetProperties(block, message, lost);
         if (wire.Write(_packet)) return true;
+        _packet.UserProperties.RemoveAll(static one => one.Name is "massif-id" or "massif-position" or "massif-publisher");
+        if (wire.Write(_packet)) return true;
         session.Losses.AddRejected("too_large");
         return false;
     }
@@ -144,6 +146,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
         if (!isRecord) properties.Add(new("massif-publisher", message.Route.ClientBytes.AsMemory()));
         if (lost.Expired + lost.Overflow + lost.Rejected is > 0 and var count) properties.Add(new("massif-lost", TextOf(count)));
         if (lost.Gaps > 0) properties.Add(new("massif-gaps", TextOf(lost.Gaps)));
+        if (lost.CrashGaps > 0) properties.Add(new("massif-crash-gaps", TextOf(lost.CrashGaps)));
     }
 
     private void Notify()

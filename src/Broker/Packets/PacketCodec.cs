@@ -13,6 +13,7 @@ internal sealed class PacketCodec
     public const int PacketBytesMax = 128 * 1024;
 
     private const int Connect = 1, Publish = 3, PubAck = 4, PubRel = 6, Subscribe = 8, Unsubscribe = 10, Ping = 12, Disconnect = 14;
+    private const MqttPayloadFormatIndicator Text = MqttPayloadFormatIndicator.CharacterData;
 
     // MQTTnet does not grow a buffer for a variable-length integer, so this one must hold what precedes the properties of any packet.
     private MqttPacketFormatterAdapter _formatter = new(new MqttBufferWriter(512, 4096));
@@ -83,7 +84,7 @@ internal sealed class PacketCodec
 
     private static bool IsWellFormed(MqttPacket packet, ReadOnlySpan<byte> body) => packet switch
     {
-        MqttPublishPacket { SubscriptionIdentifiers: not null } => false,
+        MqttPublishPacket { SubscriptionIdentifiers: not null } or MqttPublishPacket { PayloadFormatIndicator: > Text } => false,
         MqttPublishPacket { QualityOfServiceLevel: MqttQualityOfServiceLevel.AtMostOnce } publish => !publish.Dup,
         MqttPacketWithIdentifier { PacketIdentifier: 0 } => false,
         MqttPublishPacket publish => (int)publish.QualityOfServiceLevel <= 2,

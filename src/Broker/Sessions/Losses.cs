@@ -4,11 +4,12 @@ namespace Massif.Broker.Sessions;
 /// <param name="Expired">They waited longer than their topic or their own expiry interval allows.</param>
 /// <param name="Overflow">Newer messages pushed them out of the queue.</param>
 /// <param name="Rejected">They lack their topic's protection, or are too large for the client.</param>
-/// <param name="Gaps">Times that an unknown number of messages may be missing.</param>
-internal readonly record struct LossCounts(long Expired = 0, long Overflow = 0, long Rejected = 0, long Gaps = 0)
+/// <param name="Gaps">Times that an unknown number of ordered messages may be missing.</param>
+/// <param name="CrashGaps">The same for crash-tolerant messages.</param>
+internal readonly record struct LossCounts(long Expired = 0, long Overflow = 0, long Rejected = 0, long Gaps = 0, long CrashGaps = 0)
 {
     public LossCounts Plus(LossCounts more) =>
-        new(Expired + more.Expired, Overflow + more.Overflow, Rejected + more.Rejected, Gaps + more.Gaps);
+        new(Expired + more.Expired, Overflow + more.Overflow, Rejected + more.Rejected, Gaps + more.Gaps, CrashGaps + more.CrashGaps);
 }
 
 /// <summary>Counts the losses of a session until its client has been told, in each of two ways.</summary>
@@ -31,7 +32,7 @@ internal sealed class Losses(BrokerContext context)
     /// <summary>Counts a gap up to a position once, however often and in however many queues it is found.</summary>
     public void AddGap(int lane, ulong upTo)
     {
-        if (!_gaps.Contains(upTo)) Add(new(Gaps: 1), null);
+        if (!_gaps.Contains(upTo)) Add(lane == Queues.Lane.Direct ? new(CrashGaps: 1) : new(Gaps: 1), null);
         _gaps[lane] = upTo;
     }
 

@@ -68,10 +68,11 @@ internal static class SessionFormat
     }
 
     private static LossCounts ReadLosses(BinaryReader reader) =>
-        new(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64());
+        new(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64());
 
     private static void Write(BinaryWriter writer, LossCounts lost)
     {
-        foreach (var count in (ReadOnlySpan<long>)[lost.Expired, lost.Overflow, lost.Rejected, lost.Gaps]) writer.Write(count);
+        foreach (var count in (ReadOnlySpan<long>)[lost.Expired, lost.Overflow, lost.Rejected, lost.Gaps, lost.CrashGaps])
+            writer.Write(count);
     }
 }

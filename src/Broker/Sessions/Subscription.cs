@@ -44,7 +44,8 @@ internal sealed class ContentFilter
             : topicFilter.StartsWith('$') && topicFilter != Topic.Alarms ? $"of the system topics, only {Topic.Alarms} supports it"
             : null;
         if (error is not null) return null;
-        if (topicFilter != Topic.Alarms) return EventFilter.TryParse(text, out var events, out error) ? new(text, events, null) : null;
+        if (topicFilter != Topic.Alarms)
+            return EventFilter.ParseSubscription(text, out error) is { } events ? new(text, events, null) : null;
         return RecordFilter.TryParse(text, AlarmFields.All, out var alarms, out error) ? new(text, null, alarms) : null;
     }
 

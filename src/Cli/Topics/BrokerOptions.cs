@@ -65,7 +65,12 @@ internal sealed class BrokerOptions
             {
                 session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
                 if (session is null) return ExitCodes.Usage;
-                if (await TopicSession.ReadAsync(session, cancel) is not { } table) return ExitCodes.Failed;
+                if (await TopicSession.ReadAsync(session, cancel) is not { } table)
+                {
+                    session.Say("To work without a quorum of cores, use --table with an earlier output of massif topic show.");
+                    return ExitCodes.Failed;
+                }
+
                 file = new(session.Domain.Name, table);
             }
 

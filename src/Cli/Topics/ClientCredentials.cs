@@ -73,6 +73,7 @@ internal sealed class ClientCredentials(TopicAction action)
         // The keys are stored first, so that the table never has a key whose private part is lost.
         if (directory is not null) OwnerOnly.CreateDirectory(directory);
         foreach (var one in issued) one.WriteKeys();
+        topics.Session.PrintsJson = parse.GetValue(_json);
         var code = await topics.SubmitAsync(decision, cancel);
         if (code is ExitCodes.Ok or ExitCodes.Proposed) Print(parse, topics, issued);
         else if (directory is not null) topics.Session.Say($"The new keys remain in {directory}. Delete them before you try again.");
@@ -108,8 +109,8 @@ internal sealed class ClientCredentials(TopicAction action)
             return;
         }
 
-        var table = new TextTable("CLIENT", "PASSWORD", "KEYS");
-        foreach (var one in issued) table.Row(one.Edit.Name, one.Password ?? "", one.KeyFile ?? "");
+        var table = new TextTable("CLIENT", "PASSWORD", "CERTIFICATE KEY (SHA-256)", "KEYS");
+        foreach (var one in issued) table.Row(one.Edit.Name, one.Password ?? "", one.Edit.CertificateKeySha256 ?? "", one.KeyFile ?? "");
         table.Print(parse);
         if (issued[0].Password is not null) topics.Session.Say("Passwords are not stored and cannot be shown again.");
     }

@@ -60,7 +60,7 @@ internal static class SubCommand
 
             return ExitCodes.Ok;
         }).WithExamples(
-            "massif sub 'plant/+' --user hmi --password-file hmi.password",
+            "massif sub plant/+ --user hmi --password-file hmi.password",
             "massif sub plant/level -u hmi --session panel-1 --count 10 --timeout 1m --json");
     }
 }

@@ -104,7 +104,8 @@ internal sealed class SubscribeRun(
         }
 
         if (!_wasLossReported && message.Properties.TryGetValue("massif-lost", out var lost)) Say($"Messages were lost: {lost}");
-        if (!_wasLossReported && message.Properties.ContainsKey("massif-gaps")) Say("An unknown number of messages may be lost.");
+        if (!_wasLossReported && message.Properties.Keys.Any(name => name is "massif-gaps" or "massif-crash-gaps"))
+            Say("An unknown number of messages may be lost.");
         _wasLossReported = false;
 
         // Otherwise a gateway could pass off a message of an unprotected topic. It stays unacknowledged, so a session keeps it.

@@ -56,7 +56,7 @@ public sealed class EventTranslator(ParserList parsers)
             }
         }
 
-        if (draft.ParserName is null) JsonPayload.Read(draft);
+        JsonPayload.Read(draft);
         if (!draft.Text(EventField.Host).IsEmpty) return;
         draft.SetText(EventField.Host, message.Client);
         draft.Flags &= ~EventFlags.NoHost;

@@ -4,7 +4,7 @@ using Massif.Get.Parsers;
 
 namespace Massif.Get.Records;
 
-/// <summary>Turns a published JSON object that is not a log record, such as a sensor reading, into labels.</summary>
+/// <summary>Turns a published JSON object that no specific parser knows, such as a sensor reading, into labels.</summary>
 /// <remarks>As in <see cref="JsonRecord"/>, nested names are joined with dots, arrays stay JSON text, and nulls are omitted.</remarks>
 internal static class JsonPayload
 {
@@ -14,6 +14,8 @@ internal static class JsonPayload
     /// <summary>Adds the labels if the raw line is an object. An invalid one keeps those before the error, and stays unparsed.</summary>
     public static void Read(EventDraft draft)
     {
+        // The generic log parser takes a reading with a "level" for a log record, and keeps no label for that.
+        if (draft.ParserName is { } parser && !parser.Utf8.SequenceEqual(Name.Utf8)) return;
         var json = draft.Raw.Trim(" \t\r\n\0"u8);
         if (json is not [(byte)'{', .., (byte)'}']) return;
         Span<byte> path = stackalloc byte[RecordFields.NameBytesMax + 1];

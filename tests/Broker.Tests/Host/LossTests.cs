@@ -104,11 +104,11 @@ public sealed class LossTests
     public void A_message_that_is_too_large_for_the_client_is_counted()
     {
         _broker.Order("b", new string('x', 300), "small");
-        Assert.Equal([Notice(rejected: 1), "small"], _broker.Connect("sub", "s", connect => connect.MaximumPacketSize = 200).Payloads);
+        Assert.Equal([Notice(rejected: 1), "small"], _broker.Connect("sub", "s", connect => connect.MaximumPacketSize = 90).Payloads);
     }
 
     private static string Notice(int expired = 0, int overflow = 0, int rejected = 0, int gaps = 0) =>
-        $$"""{"expired":{{expired}},"overflow":{{overflow}},"rejected":{{rejected}},"gaps":{{gaps}}}""";
+        $$"""{"expired":{{expired}},"overflow":{{overflow}},"rejected":{{rejected}},"gaps":{{gaps}},"crash_gaps":0}""";
 
     private void Fill(int messages)
     {

@@ -167,7 +167,7 @@ public sealed class PublishTests
         var subscriber = _broker.Connect("sub", "s");
         Assert.Empty(subscriber.Packets);
         _broker.Pass(4);
-        Assert.Equal(("1", "1"), (Assert.Single(subscriber.Payloads), subscriber.PropertyOf(0, "massif-gaps")));
+        Assert.Equal(("1", "1"), (Assert.Single(subscriber.Payloads), subscriber.PropertyOf(0, "massif-crash-gaps")));
     }
 
     [Fact]

@@ -54,6 +54,19 @@ public sealed class PublishedEventsTests : IDisposable
         Assert.Equal("mqtt", Assert.Single(_host.Sources.All).InputName);
     }
 
+    [Theory]
+    [InlineData("""{"level":5.5}""", true)]
+    [InlineData("""{"level":1e3}""", true)]
+    [InlineData("""{"level":9,"msg":"pump","time":"2026-01-02T03:04:05Z"}""", true)]
+    [InlineData("""{"level":5.2}""", false)]
+    [InlineData("""{"level":"high"}""", false)]
+    public void A_subscription_compares_a_reading(string json, bool isSelected)
+    {
+        Publish(Bundle([Encoding.UTF8.GetBytes(json)]));
+        var filter = Cep.EventFilter.ParseSubscription("labels.level > 5.2", out _)!;
+        Assert.Equal(isSelected, Assert.Single(Sent(view => filter.Holds(view))));
+    }
+
     [Fact]
     public void The_values_of_a_JSON_object_become_labels()
     {
