@@ -79,8 +79,7 @@ public sealed class MqttClientTests : IAsyncLifetime
         var id = (string)message["properties"]!["user-properties"]!["massif-id"]!;
         await Wait.UntilAsync(
             async () => (await It.CommandAsync("search", "labels.level == 12", "--json")).Output.Contains(id), () => "not searchable");
-        await Wait.UntilAsync(
-            async () => (await It.CommandAsync("ledger", "prove", id, "--out", It.At("proof"))).Code == 0, () => "no proof");
+        await MassifAsync("ledger", "prove", id, "--out", It.At("proof"));
     }
 
     private async Task SubscribersAgreeWhileACoreIsKilledAsync()
