@@ -23,7 +23,7 @@ internal sealed class MqttLoadClient : IDisposable
     /// <summary>Gets the number of requests that the broker has not acknowledged.</summary>
     public int InFlight { get; private set; }
 
-    /// <summary>Gets or sets what receives the payload of each delivered message.</summary>
+    /// <summary>Gets or sets the handler for the payload of each delivered message.</summary>
     public Action<ReadOnlySpan<byte>>? Delivered { get; set; }
 
     /// <summary>Connects with a clean session, and subscribes if there is a filter.</summary>

@@ -41,10 +41,10 @@ public sealed class BrokerHost
         (_retention, _connections, _tickAt) = (new(_context, _store, _sessions), new(_context, _store, _sessions, _outbox), now.Now);
     }
 
-    /// <summary>Gets what receives the events of the clients' connections.</summary>
+    /// <summary>Gets the handler for the events of the clients' connections.</summary>
     public IClientEvents Clients => _connections;
 
-    /// <summary>Gets what receives the items that the cores attest.</summary>
+    /// <summary>Gets the handler for the items that the cores attest.</summary>
     public FeedIntake Feed { get; }
 
     /// <summary>Gets whether clients can connect.</summary>

@@ -21,7 +21,7 @@ public sealed class FeedIntake
     /// <summary>Gets the position up to which the queues are durable.</summary>
     public ulong Durable { get; private set; }
 
-    /// <summary>Gets what must be stored together with <see cref="Durable"/>.</summary>
+    /// <summary>Gets the bytes to store together with <see cref="Durable"/>.</summary>
     public ReadOnlyMemory<byte> Mark { get; private set; }
 
     /// <summary>The feed continues after a position, with its <see cref="Mark"/>; empty for a new broker.</summary>

@@ -39,6 +39,6 @@ public sealed record BrokerParts(
     ulong Nonce,
     Counters Counters)
 {
-    /// <summary>Gets what receives a log line about a rejected request or a closed connection; at most ten per second.</summary>
+    /// <summary>Gets the handler for a log line about a rejected request or a closed connection; at most ten per second.</summary>
     public Action<string>? Log { get; init; }
 }

@@ -17,10 +17,10 @@ internal sealed class Losses(BrokerContext context)
 {
     private readonly ulong[] _gaps = new ulong[Queues.Lane.Count];
 
-    /// <summary>Gets or sets what the next message on <c>$massif/lost</c> reports.</summary>
+    /// <summary>Gets or sets the losses that the next message on <c>$massif/lost</c> reports.</summary>
     public LossCounts ForNotice { get; set; }
 
-    /// <summary>Gets or sets what the properties of the next message report.</summary>
+    /// <summary>Gets or sets the losses that the properties of the next message report.</summary>
     public LossCounts ForMessage { get; set; }
 
     public void AddExpired() => Add(new(Expired: 1), "expired");

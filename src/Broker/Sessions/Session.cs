@@ -49,7 +49,7 @@ internal sealed class Session
     /// <summary>Gets or sets when it ends if it has no connection, in nanoseconds since 1970 UTC.</summary>
     public long EndsAt { get; set; }
 
-    /// <summary>Gets or sets what was last written to its register; null if it has none.</summary>
+    /// <summary>Gets or sets the value last written to its register; null if it has none.</summary>
     public RegisterValue? Saved { get; set; }
 
     public Instant SavedAt { get; set; }

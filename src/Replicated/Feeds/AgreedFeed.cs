@@ -42,10 +42,10 @@ public abstract class AgreedFeed : IOrderedApplication
     /// <summary>Gets or sets what records each entry in the ledger; null at feature level 1.</summary>
     internal LedgerWriter? Ledger { get; set; }
 
-    /// <summary>Gets or sets what selects the messages for subscribers; null at feature level 1.</summary>
+    /// <summary>Gets or sets the table that selects the messages for subscribers; null at feature level 1.</summary>
     internal AgreedTopics? Topics { get; set; }
 
-    /// <summary>Gets or sets what receives each columnar batch once it is unpacked. Rules may read other batches only in part.</summary>
+    /// <summary>Gets or sets the handler for each unpacked columnar batch. Rules may read other batches only in part.</summary>
     internal Action<BatchHeader, ReadOnlySpan<byte>>? Unpacked { get; set; }
 
     /// <summary>Gets the position of the last entry, including those of the cut under way.</summary>
