@@ -53,7 +53,8 @@ public sealed class TeamPageTests : IAsyncLifetime
         await bob.CheckBothAsync("the account");
         await bob.Page.GotoAsync($"{Address}/search?where=user.name+==+root");
         await bob.Page.GetByLabel("Time", new() { Exact = true }).SelectOptionAsync("7d");
-        await bob.Page.WaitForURLAsync(url => url.Contains("range=7d", StringComparison.Ordinal));
+        // WaitForURLAsync can miss a navigation that happens while it starts to wait.
+        await Wait.UntilAsync(() => bob.Page.Url.Contains("range=7d", StringComparison.Ordinal));
         await bob.Page.GetByRole(AriaRole.Link, new() { Name = "Ledger" }).ClickAsync();
         await bob.Page.GetByText("Not available").WaitForAsync(); // These replicas serve none.
         await bob.CheckBothAsync("the ledger");
@@ -83,7 +84,8 @@ public sealed class TeamPageTests : IAsyncLifetime
             await alice.Page.GetByText(button, new() { Exact = true }).ClickAsync();
             await alice.Page.GetByText("Please sign in again").WaitForAsync();
             await SignInAsync(alice, "alice");
-            await alice.Page.WaitForURLAsync(Address + page);
+            await Wait.UntilAsync(() => alice.Page.Url == Address + page);
+            await alice.Page.WaitForLoadStateAsync();
         }
 
         await alice.Page.GotoAsync($"{Address}/account");
@@ -95,7 +97,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         await alice.Page.GetByText("Change password").ClickAsync();
         await alice.Page.GetByText("Please sign in again").WaitForAsync();
         await SignInAsync(alice, "alice"); // With the password as it was.
-        await alice.Page.WaitForURLAsync($"{Address}/account");
+        await Wait.UntilAsync(() => alice.Page.Url == $"{Address}/account");
     }
 
     [ToolFact("chromium")]
