@@ -36,7 +36,10 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
 
     /// <summary>Gets the kinds that can have a rule.</summary>
     public static IReadOnlyList<string> Kinds { get; } =
-        ["domain", "recovery", "ledger", "rules", "outputs", "users", "alarms", "commands", "topics", "intel"];
+    [
+        "domain", "recovery", "ledger", "rules", "outputs", "users", "alarms", "commands", "topics", "intel",
+        "assets", "policy", "contexts",
+    ];
 
     /// <summary>Gets the default: every decision needs one signature.</summary>
     public static ApprovalRules None { get; } = new(new Dictionary<string, ApprovalRule>());
@@ -62,6 +65,9 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
         "rules" => Strongest(["rules", "commands"]),
         // A list decides what a rule matches.
         "intel" => Strongest(["intel", "commands"]),
+        // A response policy issues commands, and the assets decide which addresses it means.
+        "policy" or "contexts" => Strongest([kind, "commands"]),
+        "assets" => Strongest(["assets", "policy", "commands"]),
         var name => Strongest([name]),
     };
 

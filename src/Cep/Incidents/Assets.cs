@@ -84,6 +84,12 @@ public sealed class Assets
     /// <summary>Gets all assets, in the order of their file.</summary>
     public IReadOnlyList<Asset> All { get; }
 
+    /// <summary>Gets the declared zones.</summary>
+    public IReadOnlyList<Zone> Zones { get; init; } = [];
+
+    /// <summary>Gets the declared trust relationships.</summary>
+    public IReadOnlyList<AssetTrust> Trusts { get; init; } = [];
+
     /// <summary>Returns the asset with a host or an address; that of the smallest network if several have it, null if none has.</summary>
     public Asset? Find(AlarmKeyField entity)
     {

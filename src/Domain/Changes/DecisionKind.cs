@@ -22,6 +22,18 @@ public static class DecisionKind
     /// <summary>An edit of an indicator list.</summary>
     public const string Intel = "intel";
 
+    /// <summary>The assets, zones and trust relationships.</summary>
+    public const string Assets = "assets";
+
+    /// <summary>An import or removal of vulnerability scans.</summary>
+    public const string Scans = "scans";
+
+    /// <summary>The response policy.</summary>
+    public const string Policy = "policy";
+
+    /// <summary>The start or end of a context of the response policy.</summary>
+    public const string Contexts = "contexts";
+
     /// <summary>An action on alarms.</summary>
     public const string Alarms = "alarms";
 
