@@ -19,17 +19,20 @@ public sealed class Alarm
     private const byte WithDescription = 4; // The same, and the description at the end.
     private const byte WithTechniques = 5; // The same, then the description and the techniques. Only from feature level 2 on.
     private const byte Targeted = 6; // As 5, then the target. Only from feature level 2 on.
+    private const byte OfProcess = 7; // As 5, then the finding, and the target if there is one. Only from feature level 2 on.
     private readonly byte[] _key;
     private readonly ImmutableArray<string> _keyFields;
 
     internal Alarm(Rule rule, ReadOnlySpan<byte> key)
-        : this(rule.KeyNames, key.ToArray())
+        : this(rule.Definition, rule.KeyNames, key.ToArray())
     {
-        RuleId = rule.Definition.Id;
-        RuleVersion = rule.Definition.Version;
-        Title = rule.Definition.Title;
-        Severity = rule.Definition.Severity;
-        Description = rule.Definition.Description.Trim();
+    }
+
+    internal Alarm(RuleDefinition rule, ImmutableArray<string> keyFields, byte[] key)
+        : this(keyFields, key)
+    {
+        (RuleId, RuleVersion, Title, Severity) = (rule.Id, rule.Version, rule.Title, rule.Severity);
+        Description = rule.Description.Trim();
     }
 
     private Alarm(Alarm other)
@@ -39,7 +42,7 @@ public sealed class Alarm
             (other.Id, other.Revision, other.RuleId, other.RuleVersion, other.Title, other.Severity);
         (Stream, Edges, Channels, Replayed) = (other.Stream, other.Edges, other.Channels, other.Replayed);
         (First, Last, Closes, Count, Description) = (other.First, other.Last, other.Closes, other.Count, other.Description);
-        (Techniques, Target) = (other.Techniques, other.Target);
+        (Techniques, Target, Process) = (other.Techniques, other.Target, other.Process);
     }
 
     private Alarm(ImmutableArray<string> keyFields, byte[] key)
@@ -97,6 +100,9 @@ public sealed class Alarm
 
     /// <summary>Gets the attacked machine, if the key names none; see <see cref="AlarmTargets"/>.</summary>
     public AlarmKeyField? Target { get; private init; }
+
+    /// <summary>Gets the finding, if the rule is a process.</summary>
+    public ProcessFinding? Process { get; internal init; }
 
     /// <summary>Gets the event time of the first event, nanoseconds since 1970 UTC.</summary>
     public long First { get; internal init; }
@@ -163,7 +169,8 @@ public sealed class Alarm
     public void Write(IBufferWriter<byte> destination, bool isDescribed = false)
     {
         var (description, techniques) = isDescribed ? (Description, Techniques) : ("", []);
-        var version = Target is not null ? Targeted
+        var version = Process is not null ? OfProcess
+            : Target is not null ? Targeted
             : !techniques.IsEmpty ? WithTechniques
             : description.Length > 0 ? WithDescription
             : Version;
@@ -195,6 +202,8 @@ public sealed class Alarm
         WriteEvents(destination, Events, Edges);
         if (version >= WithDescription) destination.WriteText(description);
         if (version >= WithTechniques) OpenAlarmsForm.WriteNames(destination, techniques);
+        Process?.Write(destination);
+        if (Process is not null) destination.WriteFlag(Target is not null);
         if (Target is not { } target) return;
         destination.WriteText(target.Field);
         destination.WriteText(target.Value);
@@ -215,8 +224,8 @@ public sealed class Alarm
     {
         var reader = new BinaryFormReader(bytes);
         var version = reader.ReadByte();
-        if (version is < Version or > Targeted)
-            throw new FormatException($"Unsupported alarm version {version}; this program reads {Version} to {Targeted}.");
+        if (version is < Version or > OfProcess)
+            throw new FormatException($"Unsupported alarm version {version}; this program reads {Version} to {OfProcess}.");
         var id = new UInt128(0, 0);
         for (var i = 0; i < AlarmId.Length; i++) id = (id << 8) | reader.ReadByte();
         var (revision, closes) = (reader.ReadInt32(), reader.ReadInt64());
@@ -247,7 +256,8 @@ public sealed class Alarm
             Events = ReadEvents(ref reader, edges),
             Description = version >= WithDescription ? reader.ReadText() : "",
             Techniques = version >= WithTechniques ? ReadTexts(ref reader) : [],
-            Target = version >= Targeted ? new(reader.ReadText(), reader.ReadText()) : null,
+            Process = version == OfProcess ? ProcessFinding.Read(ref reader) : null,
+            Target = version == Targeted || (version == OfProcess && reader.ReadFlag()) ? new(reader.ReadText(), reader.ReadText()) : null,
         };
         return reader.AtEnd ? alarm : throw new FormatException("There are extra bytes after the alarm.");
     }

@@ -44,6 +44,20 @@ public static class AlarmJson
             writer.WriteEndObject();
         }
 
+        if (alarm.Process is { } finding) Write(writer, finding);
+        writer.WriteEndObject();
+    }
+
+    /// <summary>Writes a finding as the property <c>process</c>.</summary>
+    public static void Write(Utf8JsonWriter writer, ProcessFinding finding)
+    {
+        writer.WriteStartObject("process");
+        writer.WriteString("kind", finding.Word);
+        writer.WriteString("goal", finding.Goal);
+        writer.WriteString("activity", finding.Activity);
+        writer.WriteNumber("steps", finding.Steps);
+        writer.WriteBoolean("withdrawn", finding.IsWithdrawn);
+        writer.WriteBoolean("came_true", finding.CameTrue);
         writer.WriteEndObject();
     }
 

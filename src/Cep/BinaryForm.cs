@@ -19,6 +19,8 @@ internal static class BinaryForm
         destination.Advance(1);
     }
 
+    public static void WriteFlag(this IBufferWriter<byte> destination, bool value) => destination.WriteByte(value ? (byte)1 : (byte)0);
+
     public static void WriteInt32(this IBufferWriter<byte> destination, int value)
     {
         BinaryPrimitives.WriteInt32LittleEndian(destination.GetSpan(sizeof(int)), value);
@@ -91,6 +93,8 @@ internal ref struct BinaryFormReader(ReadOnlySpan<byte> bytes)
     public readonly bool AtEnd => _rest.IsEmpty;
 
     public byte ReadByte() => Take(1)[0];
+
+    public bool ReadFlag() => ReadByte() != 0;
 
     public int ReadInt32() => BinaryPrimitives.ReadInt32LittleEndian(Take(sizeof(int)));
 

@@ -136,6 +136,9 @@ public sealed record RuleDefinition
     /// <summary>Gets what must follow an event within the window; if it does not, there is an alarm. Null for nothing.</summary>
     public RuleStep? Unless { get; init; }
 
+    /// <summary>Gets the process whose cases <see cref="Key"/> identifies; null for other rules. Needs feature level 2.</summary>
+    public ProcessDefinition? Process { get; init; }
+
     /// <summary>Gets the window w in seconds of event time, 1 to <see cref="WindowSecondsMax"/>.</summary>
     public int WindowSeconds { get; init; } = 60;
 

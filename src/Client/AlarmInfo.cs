@@ -38,6 +38,9 @@ public sealed record AlarmInfo
     /// <summary>Gets the attacked machine, if the key names none.</summary>
     public AlarmKeyField? Target { get; init; }
 
+    /// <summary>Gets the finding, if the rule is a process.</summary>
+    public ProcessFinding? Process { get; init; }
+
     /// <summary>Gets the event time of the first event, RFC 3339.</summary>
     public required string First { get; init; }
 
@@ -78,6 +81,9 @@ public sealed record AlarmInfo
             Channels = alarm.Channels,
             Key = [.. alarm.Key],
             Target = alarm.Target is { } target ? new(target.Field, target.Value) : null,
+            Process = alarm.Process is { } found && ProcessFinding.KindOf(found.Kind) is { } kind
+                ? new(kind, found.Goal, found.Steps, found.Withdrawn, found.CameTrue, found.Activity)
+                : null,
             First = alarm.First,
             Last = alarm.Last,
             Closes = alarm.Closes,

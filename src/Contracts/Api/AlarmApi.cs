@@ -85,6 +85,7 @@ public sealed record ListedAlarm(long Ordinal, RawJson<AlarmRecord> Alarm);
 /// <param name="Events">IDs of the events since the previous revision.</param>
 /// <param name="EventsOmitted">Number of additional events not listed.</param>
 /// <param name="Target">The attacked machine, if the key names none. Absent if unknown, and at feature level 1.</param>
+/// <param name="Process">The finding, if the rule is a process.</param>
 public sealed record AlarmRecord(
     string Id,
     int Revision,
@@ -104,7 +105,17 @@ public sealed record AlarmRecord(
     long Count,
     IReadOnlyList<string> Events,
     int EventsOmitted,
-    AlarmTarget? Target = null);
+    AlarmTarget? Target = null,
+    AlarmFinding? Process = null);
+
+/// <summary>What a process found in a case.</summary>
+/// <param name="Kind"><c>deviated</c>, <c>violated</c>, <c>inevitable</c>, <c>possible</c> or <c>due_soon</c>.</param>
+/// <param name="Goal">Name of the goal; empty for a deviation.</param>
+/// <param name="Activity">The latest activity of the case.</param>
+/// <param name="Steps">The fewest activities to the violation when it was predicted; 0 if that does not apply.</param>
+/// <param name="Withdrawn">Whether the prediction no longer holds.</param>
+/// <param name="CameTrue">Whether the predicted violation occurred.</param>
+public sealed record AlarmFinding(string Kind, string Goal, string Activity, int Steps, bool Withdrawn, bool CameTrue);
 
 /// <summary>The destination, or else the host, of the event that raised an alarm.</summary>
 /// <param name="Field"><c>destination.ip</c> or <c>host.name</c>.</param>

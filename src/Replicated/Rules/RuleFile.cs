@@ -51,6 +51,7 @@ public static class RuleFile
 
     private static string? NewerKeyOf(Rule rule) => rule switch
     {
+        { Definition.Process: not null } => "process",
         { CountsAlarms: true } => "alarms_of",
         { Definition.Reaction: { Deny: null } reaction } => $"reaction.{reaction.Action.Key}",
         { Lists.IsEmpty: false } => "where.listed_in",
@@ -73,7 +74,8 @@ public static class RuleFile
             var map = RuleReader.MapOf(maps[mistake.Rule], mistake.Step);
             if (told.Contains($"{map.Path}.{mistake.Property}")) continue;
             var (inner, property) = (map, mistake.Property);
-            if (property.Split('.') is [var outer, var last]) (inner, property) = (map.Map(outer)!, last);
+            while (!inner.Has(property) && property.Split('.', 2) is [var outer, var rest] && inner.Map(outer, false) is { } nested)
+                (inner, property) = (nested, rest);
             var place = mistake.Column > 0 ? $"column {mistake.Column}: " : "";
             inner.Error(property, place + mistake.Message);
         }

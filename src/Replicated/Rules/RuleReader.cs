@@ -18,6 +18,7 @@ internal static class RuleReader
         var (steps, first) = (sequence.Count > 0 ? sequence : all, map.Text("first_seen", ""));
         var window = first.Length > 0 ? RuleDefinition.MemorySecondsMax : RuleDefinition.WindowSecondsMax;
         var alarmsOf = AlarmsOf(map);
+        var process = ProcessReader.Find(map);
         var definition = new RuleDefinition
         {
             Id = map.Text("id"),
@@ -27,8 +28,9 @@ internal static class RuleReader
             Severity = map.Enum<AlarmSeverity>("severity", AlarmSeverity.Medium),
             Attack = TextsOf(map, "attack", 0, AttackMax, "an ATT&CK technique"),
             AlarmsOf = alarmsOf,
-            Where = map.Text("where", steps.Count + alarmsOf.Count > 0 ? "" : null),
-            Key = TextsOf(map, "key", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
+            Where = map.Text("where", steps.Count + alarmsOf.Count > 0 || process is not null ? "" : null),
+            Key = TextsOf(process ?? map, process is null ? "key" : "case", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
+            Process = process is null ? null : ProcessReader.Read(process),
             Threshold = map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
             Distinct = map.Text("distinct", ""),
             Sum = map.Text("sum", ""),
