@@ -44,6 +44,7 @@ internal static class CommandLine
         foreach (var command in new AlarmWorkCommands(new AlarmIds()).Create().Concat(ExceptionCommands.Create())) alarm.Add(command);
         root.Add(alarm);
         root.Add(IncidentCommand.Create());
+        root.Add(AssetCommand.Create());
         root.Add(DashboardCommand.Create());
         root.Add(ReportCommand.Create());
         root.Add(EdgeCommandGroup.Create());

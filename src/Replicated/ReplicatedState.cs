@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.AssetLists;
 using Massif.Replicated.Audit;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
@@ -62,6 +63,7 @@ public sealed class ReplicatedState
             .. Topics is null ? Array.Empty<DecisionHandler>() : [new TopicsHandler(domain, Topics)],
             new UsersHandler(domain, People),
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new WorkspaceHandler(Workspace)],
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new AssetsHandler(Assets, _ => null)],
             new AlarmsHandler(Cases),
             new CommandsHandler(Commands),
         ];
@@ -121,6 +123,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the team's dashboards and saved searches; empty at feature level 1.</summary>
     public AgreedWorkspace Workspace { get; } = new();
+
+    /// <summary>Gets the assets and zones; empty at feature level 1.</summary>
+    public AgreedAssets Assets { get; } = new();
 
     /// <summary>Gets the feed, which also holds the definitions of the outputs.</summary>
     public AgreedFeed Feed { get; }

@@ -4,6 +4,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Dashboards;
+using static Massif.Cli.SessionCommand;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -118,17 +119,6 @@ internal static class DashboardCommand
         var workspace = await client.QueryAsync(WorkspaceApi.Get, Empty.Value, cancel);
         if (workspace is null) session.Say(session.Client.WhyUnknown("the team's dashboards"));
         return workspace;
-    }
-
-    private static Command Bind(Command command, Func<ParseResult, DomainSession, CancellationToken, Task<int>> run)
-    {
-        var domain = OperatorAccess.DomainOption();
-        command.Add(domain);
-        command.SetAction(async (parse, cancel) =>
-            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
-                ? await run(parse, session, cancel)
-                : ExitCodes.Usage);
-        return command;
     }
 
     private static Argument<string> Name() => new("NAME") { Description = "The name of the dashboard." };

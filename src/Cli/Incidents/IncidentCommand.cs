@@ -113,9 +113,6 @@ internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Ass
         ParseResult parse, string directory, int? timeout, CancellationToken cancel, bool mergesFloods = true)
     {
         if (!OperatorAccess.TryOpen(directory, parse, out var options)) return (ExitCodes.Usage, null);
-        var errors = new ConfigErrors();
-        var assets = AssetFile.LoadIn(directory, errors) ?? Assets.None;
-        Report.Errors(errors.Items, parse); // A mistake there must not hide incidents.
         using var client = new VotingClient(options.Within(timeout));
         var (worked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
         var list = await client.GetAlarmsAsync(cancel);
@@ -129,6 +126,16 @@ internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Ass
         }
 
         if (!work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
+        var assets = Assets.None;
+        try
+        {
+            assets = await DomainAssets.ReadAsync(client, directory, cancel);
+        }
+        catch (AssetsUnavailableException e)
+        {
+            await error.WriteLineAsync(e.Message); // This must not hide incidents.
+        }
+
         var now = TimeProvider.System.GetUtcNow();
         var incidents = IncidentInfo.Join(list.Alarms, rules, assets, mergesFloods).Select(one => IncidentInfo.Of(one, work, now));
         return (ExitCodes.Ok, new([.. incidents], assets, work, rules));

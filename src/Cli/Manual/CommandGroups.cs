@@ -8,6 +8,7 @@ internal static class CommandGroups
         ("Get started", ["demo", "init", "up", "console"]),
         ("Investigate and respond", ["search", "tail", "alarm", "incident", "command", "dashboard", "report"]),
         ("Configure parsing, detection, and outputs", ["get", "rules", "intel", "output", "check-config"]),
+        ("Assess and reduce risk", ["asset", "scan", "exposure", "response", "process"]),
         ("Publish and subscribe", ["topic", "pub", "sub"]),
         ("Prove what happened", ["ledger", "verify"]),
         ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore", "archive"]),

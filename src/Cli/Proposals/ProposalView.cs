@@ -1,4 +1,5 @@
 using Massif.Admin;
+using Massif.Analysis;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -18,7 +19,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
     public async Task<bool> PrintAsync(CancellationToken cancel)
     {
         var (domain, text) = (session.Domain, proposal.Text);
-        if (proposal.Kind == DecisionKind.Rules && RulesDecision.Parse(text).Rules is var rules)
+        if (proposal.Kind is DecisionKind.Rules or DecisionKind.Assets && RulesDecision.Parse(text).Rules is var rules)
             text = PackedText.Unpack(rules, out _) ?? rules;
         Print("Text:");
         foreach (var line in text.TrimEnd('\n').Split('\n')) Print($"  | {line}");
@@ -57,6 +58,12 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 CheckBase(RulesDecision.Parse(proposal.Text).Replaces, RulesDecision.HashOf(session.RulesRead!));
                 return (RuleFile.Parse("current rules", rules, _errors), RuleFile.Parse("proposal", text, _errors)) is ({ } old, { } next)
                     ? RuleChanges.Between(old, next).ToLines()
+                    : null;
+            case DecisionKind.Assets:
+                var applied = await AssetClient.ReadTextAsync(client, cancel);
+                CheckBase(RulesDecision.Parse(proposal.Text).Replaces ?? "", RulesDecision.HashOf(applied.Text));
+                return AssetReader.Parse("proposal", text, _errors) is { } assets
+                    ? AssetChanges.Between(AssetClient.Parse(applied) ?? Cep.Assets.None, assets).Select(ChangeWording.Of)
                     : null;
             case DecisionKind.Outputs:
                 if (await client.GetOutputsAsync(cancel) is not { } list) return Unknown("the outputs");

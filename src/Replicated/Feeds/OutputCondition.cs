@@ -15,7 +15,10 @@ public sealed class OutputCondition
     private static readonly EventFilter Losses = FilterOf("event.dataset == massif and event.action == loss");
 
     private static readonly IReadOnlyList<RecordField<PastDecision>> ChangeFields = ChangeFieldsOf(
-        [.. DecisionKind.Released, Leaf.LedgerDecision, TopicTable.DecisionKind, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind]);
+        [
+            .. DecisionKind.Released, Leaf.LedgerDecision, TopicTable.DecisionKind, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind,
+            DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
+        ]);
 
     private static readonly IReadOnlyList<RecordField<NodeFault>> FaultFields =
     [

@@ -15,7 +15,10 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
 {
     private const string Nothing = "not exists massif.channel"; // Every event has one.
     private static readonly string[] WithValues =
-        [DecisionKind.Alarms, DecisionKind.Commands, DecisionKind.Outputs, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind];
+    [
+        DecisionKind.Alarms, DecisionKind.Commands, DecisionKind.Outputs, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind,
+        DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
+    ];
 
     // The cores enforce the limit as well. The console still filters, because cores of version 0.1.0 ignore the user's name.
     // It is sent for users without a limit too, for the cores' audit records.

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Configuration;
 
 namespace Massif.WebConsole.Shared;
 
@@ -43,8 +42,14 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
     private static readonly TimeSpan RulesAge = TimeSpan.FromMinutes(1);
     private readonly ConditionalWeakTable<AlarmIndex, Made> _made = [];
     private readonly Lock _gate = new();
-    private (DateTime Changed, Cep.Assets Assets) _assets = (default, Cep.Assets.None);
+    private readonly KnownAssets _assets = new(client, settings);
     private (long Asked, RuleFacts Facts) _rules = (0, RuleFacts.None);
+
+    /// <summary>Gets the assets that were read last.</summary>
+    public Cep.Assets Assets => _assets.Last;
+
+    /// <summary>Returns the current assets; null if they cannot be read.</summary>
+    public Task<Cep.Assets?> ReadAssetsAsync() => _assets.ReadAsync();
 
     /// <summary>Returns the last result for the alarms that a visitor may see; null before the first.</summary>
     public IncidentList? Of(AlarmIndex alarms) => _made.TryGetValue(alarms, out var made) ? made.List : null;
@@ -56,7 +61,8 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
         lock (made)
         {
             if (!made.Task.IsCompleted) return made.Task;
-            var isNew = made.List is not null && (made.Version == alarms.Version || Stopwatch.GetTimestamp() < made.Next);
+            var isSame = made.Version == alarms.Version && made.List?.Assets == Assets && !_assets.IsStale;
+            var isNew = made.List is not null && (isSame || Stopwatch.GetTimestamp() < made.Next);
             if (isNew) return Task.CompletedTask;
             return made.Task = Task.Run(() => MakeAsync(alarms, made));
         }
@@ -65,7 +71,9 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
     private async Task MakeAsync(AlarmIndex alarms, Made made)
     {
         var rules = await RulesAsync();
-        var (begun, version, assets) = (Stopwatch.GetTimestamp(), alarms.Version, ReadAssets());
+        if (_assets.IsStale) await _assets.ReadAsync();
+        var (begun, version, assets) = (Stopwatch.GetTimestamp(), alarms.Version, Assets);
+        if (made.Version == version && made.List?.Assets == assets) return;
         made.List = new(IncidentInfo.Join(alarms.Where(_ => true), rules, assets), assets, rules);
         made.Version = version;
         var now = Stopwatch.GetTimestamp();
@@ -84,22 +92,6 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
         var facts = RuleFacts.Read(text.Length > 0 ? text : settings.OwnRules);
         lock (_gate) _rules.Facts = facts;
         return facts;
-    }
-
-    /// <summary>Reads the file again if it has changed. With a mistake in it, what was known before stays.</summary>
-    private Cep.Assets ReadAssets()
-    {
-        if (settings.Assets is not { } file) return Cep.Assets.None;
-        lock (_gate)
-        {
-            var changed = File.GetLastWriteTimeUtc(file);
-            if (changed == _assets.Changed) return _assets.Assets;
-            var errors = new ConfigErrors();
-            var assets = File.Exists(file) ? AssetFile.Load(file, errors) : Cep.Assets.None;
-            foreach (var error in errors.Items) settings.Log?.Invoke(error.ToString());
-            _assets = (changed, assets ?? _assets.Assets);
-            return _assets.Assets;
-        }
     }
 
     private sealed class Made

@@ -1,0 +1,43 @@
+using Massif.Analysis;
+using Massif.Cep;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Replicated.AssetLists;
+using Massif.Replicated.Decisions;
+
+namespace Massif.Replicated.Handlers;
+
+/// <summary>Replaces the assets. As with rules, the last line of the decision has the hash of the text that it replaces.</summary>
+/// <param name="assets">The state.</param>
+/// <param name="check">Returns why new assets would break the response policy, or null.</param>
+internal sealed class AssetsHandler(AgreedAssets assets, Func<Assets, string?> check)
+    : DecisionHandler<AssetsHandler.Request>(DecisionKind.Assets, assets.Name, PersonRole.Administrator)
+{
+    private const int MaxChanges = 16;
+
+    public override IOrderedApplication State => assets;
+
+    protected override Request? Parse(string text, ConfigErrors errors)
+    {
+        var (body, replaces) = RulesDecision.Parse(text);
+        return AssetReader.ParsePacked(body, errors) is { } parsed ? new(body, replaces ?? "", parsed) : null;
+    }
+
+    protected override Rejection? Validate(Request request, DecisionContext context) =>
+        context.CheckBase(request.Replaces, RulesDecision.HashOf(assets.Source.Text), assets.Revision)
+        ?? (check(request.Assets) is { } error ? Rejection.Invalid(error) : null);
+
+    protected override IReadOnlyList<Change> Describe(Request request)
+    {
+        var changes = AssetChanges.Between(assets.Current, request.Assets).ToList();
+        var omitted = changes.Count - MaxChanges;
+        return omitted > 1 ? [.. changes.Take(MaxChanges), Change.Of("assets.more", ("count", omitted))] : changes;
+    }
+
+    protected override void Apply(Request request, DecisionContext context, PastDecision entry) =>
+        assets.Replace(new(entry.Number, request.Text), request.Assets);
+
+    internal sealed record Request(string Text, string Replaces, Assets Assets);
+}
