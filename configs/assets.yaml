@@ -1,4 +1,4 @@
-# What your machines are worth, for the risk of incidents (docs/detect/alarms.md). Copy this file to the directory with domain.yaml.
+# What your machines are worth, for the risk of incidents (docs/detect/assets.md). To apply it: massif asset apply assets.yaml
 # To check it: massif check-config assets.yaml
 assets:
   - name: Payroll

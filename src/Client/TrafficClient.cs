@@ -27,7 +27,7 @@ public static class TrafficClient
 {
     /// <summary>The condition for an allowed connection. Suricata also reports flows that got no response.</summary>
     public const string Connections =
-        "event.category == network and event.action in [connected, disconnected] and not event.outcome == failure "
+        "event.category == network and event.action in (connected, disconnected) and not event.outcome == failure "
         + "and exists source.ip and exists destination.ip and exists destination.port "
         + "and not (event.dataset starts_with suricata and labels.bytes_received == 0)";
 
@@ -84,7 +84,7 @@ public static class TrafficClient
             if (networks.Sum(one => one.ToString().Length + 4) > MaxNetworksLength) return null;
         }
 
-        return $"[{string.Join(", ", networks.Select(network => $"\"{network}\""))}]";
+        return $"({string.Join(", ", networks.Select(network => $"\"{network}\""))})";
     }
 
     private static string And(string first, string? second) => second is null ? first : $"{first} and ({second})";
