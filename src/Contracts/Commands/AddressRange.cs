@@ -54,6 +54,9 @@ public readonly partial record struct AddressRange
 
     private UInt128 Last => Prefix == 0 && IsIPv6 ? UInt128.MaxValue : _first + ((UInt128.One << (Bits - Prefix)) - 1);
 
+    /// <summary>Returns all addresses of a family.</summary>
+    public static AddressRange All(bool isIPv6) => new(0, 0, isIPv6);
+
     /// <summary>Returns the range of a single address.</summary>
     public static AddressRange Of(IPAddress address)
     {

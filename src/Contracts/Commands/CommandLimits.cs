@@ -26,6 +26,9 @@ public static class CommandLimits
         }.Select(one => (AddressRange.Parse(one.Item1, out _)!.Value, one.Item2)),
     ];
 
+    /// <summary>Gets the ranges that <see cref="IsSpecial"/> tests.</summary>
+    public static IEnumerable<AddressRange> SpecialRanges => Special.Select(one => one.Range);
+
     /// <summary>Returns whether a range has addresses that mean something else on each machine or link, such as loopback.</summary>
     public static bool IsSpecial(AddressRange range) => Special.Any(one => range.Hits(one.Range));
 

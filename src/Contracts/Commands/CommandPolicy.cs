@@ -34,13 +34,20 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
     /// <summary>Gets the policy of a new domain: nothing needs a second person, and edges have only their own limits.</summary>
     public static CommandPolicy Default { get; } = new([], []);
 
+    /// <summary>Gets the accounts that no command may suspend.</summary>
+    public IReadOnlyList<string> NeverAccounts { get; init; } = [AccountName.Root];
+
+    /// <summary>Gets whether <see cref="NeverAccounts"/> differs from the default, which requires feature level 2.</summary>
+    public bool NamesAccounts => NeverAccounts is not [AccountName.Root];
+
     /// <summary>Returns whether a request waits until somebody else approves it.</summary>
     public bool NeedsSecondPerson(CommandRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);
         return SecondPerson.Any(one => one switch
         {
-            CommandClass.Network => request.Addresses.Any(range => !range.IsSingle),
+            CommandClass.Network => request.Addresses.Any(range => !range.IsSingle)
+                || request.Flows.Any(flow => !flow.From.IsSingle || !flow.To.IsSingle),
             CommandClass.Lasting => request.Length > Day,
             CommandClass.Setting => request.Deed is CommandDeed.Set or CommandDeed.Detail,
             _ => true,
@@ -57,7 +64,10 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
                 0,
                 4).Distinct(),
         ],
-        CommandRequest.ReadRanges(root, "never", 0));
+        CommandRequest.ReadRanges(root, "never", 0))
+    {
+        NeverAccounts = root.Has("never_accounts") ? AccountName.ReadList(root, "never_accounts", 0) : Default.NeverAccounts,
+    };
 
     /// <summary>Describes the policy, in lines for people.</summary>
     public IEnumerable<string> ToLines() => ChangeWording.Lines(Describe());
@@ -67,11 +77,13 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
     [
         Change.Of("policy.approval", ("classes", SecondPerson.Select(YamlMap.Word))),
         Change.Of("policy.never_block", ("addresses", Never.Select(one => one.ToString()))),
+        .. NamesAccounts ? [Change.Of("policy.never_suspend", ("accounts", NeverAccounts))] : Array.Empty<Change>(),
     ];
 
     /// <inheritdoc />
     public bool Equals(CommandPolicy? other) =>
-        other is not null && SecondPerson.SequenceEqual(other.SecondPerson) && Never.SequenceEqual(other.Never);
+        other is not null && SecondPerson.SequenceEqual(other.SecondPerson) && Never.SequenceEqual(other.Never)
+        && NeverAccounts.SequenceEqual(other.NeverAccounts);
 
     /// <inheritdoc />
     public override int GetHashCode() => HashCode.Combine(SecondPerson.Count, Never.Count);
@@ -79,5 +91,6 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
     /// <summary>Returns the keys as YAML.</summary>
     public override string ToString() => new StringBuilder()
         .Append("second_person: [").AppendJoin(", ", SecondPerson.Select(YamlMap.Word)).Append("]\n")
-        .Append("never: [").AppendJoin(", ", Never.Select(one => $"\"{one}\"")).Append("]\n").ToString();
+        .Append("never: [").AppendJoin(", ", Never.Select(one => $"\"{one}\"")).Append("]\n")
+        .Append(NamesAccounts ? $"never_accounts: [{string.Join(", ", NeverAccounts.Select(one => $"\"{one}\""))}]\n" : "").ToString();
 }

@@ -81,8 +81,8 @@ public sealed record CommandStep(DateTimeOffset Time, string Did, string? By, st
 /// <summary>A command to edges with its state and history.</summary>
 /// <param name="Id">Its id: 16 hex digits.</param>
 /// <param name="Change">Number of its last change, counted across all commands.</param>
-/// <param name="Action">What it does: deny, allow, set, query, detail or collect.</param>
-/// <param name="Target">An address range, or the name of a setting, query, detail or collection.</param>
+/// <param name="Action">What it does: deny, allow, set, query, detail, collect, restrict or suspend.</param>
+/// <param name="Target">An address range, a flow, or the name of an account, setting, query, detail or collection.</param>
 /// <param name="State">Its state across all edges.</param>
 /// <param name="By">Who issued it, or <c>rule NAME</c>.</param>
 /// <param name="From">When it was issued.</param>
@@ -123,6 +123,13 @@ public sealed record CommandRecord(
 
     /// <summary>Gets the ID of the alarm that triggered it.</summary>
     public string? Alarm { get; init; }
+
+    /// <summary>Gets the context of the response policy that issued it.</summary>
+    public string? Context { get; init; }
+
+    /// <summary>Gets whether a rule or a response policy issued it.</summary>
+    [JsonIgnore]
+    public bool IsAutomatic => Alarm is not null || Context is not null;
 
     /// <summary>Gets the history, oldest first.</summary>
     public ImmutableArray<CommandStep> Steps { get; init; } = [];

@@ -45,6 +45,14 @@ public enum CommandDeed : byte
     /// <summary>Makes edges or agents run a collection once.</summary>
     [JsonStringEnumMemberName("collect")]
     Collect,
+
+    /// <summary>Blocks flows.</summary>
+    [JsonStringEnumMemberName("restrict")]
+    Restrict,
+
+    /// <summary>Suspends accounts.</summary>
+    [JsonStringEnumMemberName("suspend")]
+    Suspend,
 }
 
 /// <summary>What a person wants of edges: a small text that the person signs, and all cores put into their one order.</summary>
@@ -71,6 +79,19 @@ public sealed partial record CommandRequest(CommandDeed Deed)
 
     /// <summary>Gets the addresses to block or to let through.</summary>
     public IReadOnlyList<AddressRange> Addresses { get; init; } = [];
+
+    /// <summary>Gets the flows to restrict.</summary>
+    public IReadOnlyList<Flow> Flows { get; init; } = [];
+
+    /// <summary>Gets the accounts to suspend.</summary>
+    public IReadOnlyList<string> Accounts { get; init; } = [];
+
+    /// <summary>Gets the addresses, flows and accounts as text.</summary>
+    public IEnumerable<string> Targets =>
+        Addresses.Select(one => one.ToString()).Concat(Flows.Select(one => one.ToString())).Concat(Accounts);
+
+    /// <summary>Gets whether it is about flows or accounts, which requires feature level 2.</summary>
+    public bool NamesFlowsOrAccounts => Deed is CommandDeed.Restrict or CommandDeed.Suspend || Policy is { NamesAccounts: true };
 
     /// <summary>Gets the ids of the edges; empty for all of them.</summary>
     public IReadOnlyList<string> Edges { get; init; } = [];
@@ -112,6 +133,8 @@ public sealed partial record CommandRequest(CommandDeed Deed)
             {
                 Addresses = ReadRanges(root, "addresses", 1),
             }),
+            CommandDeed.Restrict => WithPlace(root, request with { Flows = ReadFlows(root, "flows", 1) }),
+            CommandDeed.Suspend => WithPlace(root, request with { Accounts = AccountName.ReadList(root, "accounts", 1) }),
             CommandDeed.Undo or CommandDeed.Approve => request with
             {
                 Commands = ReadWords(root, "commands", IsId, IdForm),
@@ -151,6 +174,8 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         {
             CommandDeed.Deny => [.. Addresses.Select(one => Timed(Change.Of("address.denied", ("address", one))))],
             CommandDeed.Allow => [.. Addresses.Select(one => Timed(Change.Of("address.allowed", ("address", one))))],
+            CommandDeed.Restrict => [.. Flows.Select(one => Timed(Change.Of("flow.restricted", ("flow", one))))],
+            CommandDeed.Suspend => [.. Accounts.Select(one => Timed(Change.Of("account.suspended", ("account", one))))],
             CommandDeed.Undo => [.. Commands.Select(one => Change.Of("command.undone", ("command", one), ("reason", Reason)))],
             CommandDeed.Approve => [.. Commands.Select(one => Change.Of("command.approved", ("command", one), ("reason", Reason)))],
             CommandDeed.Set => [Timed(Change.Of("edge.setting_changed", ("setting", Setting), ("value", Value)))],
@@ -172,6 +197,8 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         string List(IEnumerable<string> items) => $"[{string.Join(", ", items.Select(one => $"\"{one}\""))}]";
         Line($"do: {YamlMap.Word(Deed)}");
         if (Addresses.Count > 0) Line($"addresses: {List(Addresses.Select(one => one.ToString()))}");
+        if (Flows.Count > 0) Line($"flows: {List(Flows.Select(one => one.ToString()))}");
+        if (Accounts.Count > 0) Line($"accounts: [{string.Join(", ", Accounts.Select(one => YamlText.Quoted(one)))}]");
         if (Commands.Count > 0) Line($"commands: {List(Commands)}");
         if (Setting is not null) Line($"{(IsOnDemand ? "name" : "setting")}: {YamlText.Quoted(Setting)}");
         if (Agent is not null) Line($"agent: {YamlText.Quoted(Agent)}");
@@ -200,6 +227,21 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         }
 
         return ranges;
+    }
+
+    /// <summary>Reads a list of flows.</summary>
+    public static IReadOnlyList<Flow> ReadFlows(YamlMap root, string key, int min)
+    {
+        ArgumentNullException.ThrowIfNull(root);
+        var flows = new List<Flow>();
+        foreach (var item in root.List(key, min, TargetsMax))
+        {
+            var error = $"is {item.Kind}";
+            if (item is YamlScalar { Text: var text } && Flow.Parse(text, out error) is { } flow) flows.Add(flow);
+            else root.Error(item, error, Flow.Form);
+        }
+
+        return [.. flows.Distinct()];
     }
 
     private static string? ReadAgent(string text) => text == OnDemand.AllAgents ? text : OnDemand.AgentOf(text);

@@ -44,6 +44,7 @@ public static partial class OnDemand
     public static string Describe(EdgeCommand command)
     {
         ArgumentNullException.ThrowIfNull(command);
+        if (Restrictions.Includes(command)) return $"{YamlMap.Word(command.Kind)} {Restrictions.SubjectOf(command)}";
         var target = Includes(command) ? Describe(NameOf(command), IsForAgents(command) ? command.Value : null) : command.Target;
         return $"{YamlMap.Word(command.Kind)} {target}";
     }

@@ -13,7 +13,8 @@ public static class ChangeWording
     public static string Of(Change change)
     {
         ArgumentNullException.ThrowIfNull(change);
-        return OfHistory(change) ?? OfTopics(change) ?? OfCauses(change) ?? ReleasedWording.Of(change);
+        return OfHistory(change) ?? OfTopics(change) ?? OfCauses(change) ?? OfRestrictions(change)
+            ?? ReleasedWording.Of(change);
     }
 
     private static string? OfHistory(Change c) => c.Code switch
@@ -56,6 +57,24 @@ public static class ChangeWording
         var rights = verb is "granted" or "revoked" ? "rights to " : "";
         return $"{rights}{subject} {c["name"]} {verb}{(settings.Length > 0 ? $" ({settings})" : "")}";
     }
+
+    private static string? OfRestrictions(Change c) => c.Code switch
+    {
+        "flow.restricted" or "account.suspended" => (c["mode"] is { } mode ? $"{mode}: " : "")
+            + (c["flow"] is { } flow ? $"{flow} restricted" : $"account {c["account"]} suspended")
+            + $" at {ReleasedWording.Edges(c)} for {ReleasedWording.Length(c)}{ReleasedWording.Reason(c)}{Alarm(c)}",
+        "commands.more" => $"and {c["count"]} more commands",
+        "commands.rejected" => $"commands of context {c["context"]} rejected: {Of(ReleasedWording.CauseOf(c))}{Alarm(c)}",
+        "policy.never_suspend" => c["accounts"] is { } accounts ? $"never suspended: {accounts}" : "the policy exempts no account",
+        "cause.context" => $"context {c["context"]}",
+        "cause.flow_too_large" => $"{c["flow"]} is too large: one end must be at most a /24 of IPv4 or a /48 of IPv6",
+        "cause.flow_special" => $"{c["flow"]}: loopback, link-local, multicast and reserved addresses are never blocked",
+        "cause.flow_to_node" => $"{c["flow"]} would cut off {c["node"]}",
+        "cause.flow_exempt" => $"{c["flow"]}: the command policy never blocks {c["address"]}",
+        "cause.account_exempt" => $"the command policy never suspends {c["account"]}",
+        "cause.invalid_target" => "the flow or account name is not valid",
+        _ => null,
+    };
 
     private static string Closed(Change c) => "closed"
         + (c["verdict"] is { } verdict ? $" as {verdict.Replace('_', ' ')}" : "")

@@ -56,7 +56,7 @@ public sealed partial record Person(string Name, PersonRole Role)
     /// <summary>Returns whether the person may order something of edges. An analyst can only propose it.</summary>
     public bool MayOrder(CommandDeed deed) => MayDecide(DecisionKind.Commands) && deed switch
     {
-        CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query => true,
+        CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query or CommandDeed.Restrict or CommandDeed.Suspend => true,
         CommandDeed.Policy => Role >= PersonRole.Administrator,
         _ => Role >= PersonRole.Operator,
     };

@@ -63,7 +63,7 @@ public sealed partial class CommandFollower
     private void Limit(Progress one, Instant now, long own)
     {
         var most = one.Command.Kind is CommandKind.Set or CommandKind.Detail && Longest > LongestSetting ? LongestSetting : Longest;
-        if (one.Command.Kind is CommandKind.Deny or CommandKind.Set or CommandKind.Detail)
+        if (one.Command.IsBlock || one.Command.Kind is CommandKind.Set or CommandKind.Detail)
             one.Longest = new(now.Nanoseconds + (long)(most.TotalSeconds * 1e9));
         (one.EndsBy, one.IsEndAgreed) = (EndOf(one, now, own), _clock.IsKnown);
         one.IsInDoubt = !_clock.IsKnown && own >= one.Command.Until && one.Command.Kind != CommandKind.Query;
@@ -258,13 +258,13 @@ public sealed partial class CommandFollower
 
         public bool IsOnlyAnswered => IsForOthers || Command.Kind == CommandKind.Query;
 
-        public bool IsOpenBlock => End is null && Command.Kind == CommandKind.Deny;
+        public bool IsOpenBlock => End is null && Command.IsBlock;
 
-        public bool NeedsEnforcers => Command.Kind is CommandKind.Deny or CommandKind.Allow;
+        public bool NeedsEnforcers => Command.IsBlock || Command.Kind == CommandKind.Allow;
 
         /// <summary>Gets whether it must be in force now. A question is answered instead.</summary>
         public bool IsDue => IsDurable && End is null && !IsInDoubt && !IsOnlyAnswered;
 
-        public bool MustBeConfirmed => Command is { IsConfirmed: false, Kind: CommandKind.Deny };
+        public bool MustBeConfirmed => Command is { IsConfirmed: false, IsBlock: true };
     }
 }

@@ -23,6 +23,12 @@ public enum CommandKind : byte
 
     /// <summary>Runs, once, a collection that the local configuration names. The value is as for <see cref="Detail"/>.</summary>
     Collect,
+
+    /// <summary>Blocks a flow. The value is the flow, a line feed and the reason.</summary>
+    Restrict,
+
+    /// <summary>Suspends an account. The value is its name, a line feed and the reason.</summary>
+    Suspend,
 }
 
 /// <summary>One command as an edge gets it: everything that replicas sign of it (K1).</summary>
@@ -43,6 +49,9 @@ public sealed record EdgeCommand(ulong Id, CommandKind Kind, string Target, stri
     public const int ValueBytesMax = 1_024;
 
     private const int FixedLength = 8 + 1 + 1 + 8 + 1 + 2;
+
+    /// <summary>Gets whether it blocks an address, a flow or an account, so that K6 and the limits of K7 apply.</summary>
+    public bool IsBlock => Kind is CommandKind.Deny or CommandKind.Restrict or CommandKind.Suspend;
 
     /// <summary>Gets the length of its bytes.</summary>
     public int Length => FixedLength + Encoding.UTF8.GetByteCount(Target) + Encoding.UTF8.GetByteCount(Value);
@@ -67,7 +76,7 @@ public sealed record EdgeCommand(ulong Id, CommandKind Kind, string Target, stri
         if (bytes.Length < FixedLength) return null;
         var (kind, flag) = ((CommandKind)bytes[8], bytes[9]);
         int target = bytes[18], value = BinaryPrimitives.ReadUInt16LittleEndian(bytes[19..]);
-        if (kind is < CommandKind.Deny or > CommandKind.Collect || flag > 1 || target is 0 or > TargetBytesMax || value > ValueBytesMax
+        if (kind is < CommandKind.Deny or > CommandKind.Suspend || flag > 1 || target is 0 or > TargetBytesMax || value > ValueBytesMax
             || bytes.Length < FixedLength + target + value)
             return null;
         var command = new EdgeCommand(

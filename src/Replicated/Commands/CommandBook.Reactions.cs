@@ -4,11 +4,73 @@ using Massif.Domain;
 
 namespace Massif.Replicated.Commands;
 
-/// <content>What becomes of the order of a rule.</content>
+/// <content>What becomes of the order of a rule or a response policy.</content>
 public sealed partial class CommandBook
 {
+    private const int RecordedMax = 20; // Commands of a context that one history entry lists.
+    private const int RestrictionBytesMax = 200; // Of a restrict or suspend command at an edge, without the name of its context.
+
     // The ids of the commands of a rule for a target. What was only simulated is apart, so that it never stands in the way of a real one.
     private readonly Dictionary<(string By, string Target, bool IsSimulated), SortedSet<string>> _ordered = [];
+
+    /// <summary>Returns why <see cref="Open"/> would reject an order; null if it would accept all of its commands.</summary>
+    /// <param name="order">The order.</param>
+    /// <param name="checksRoom">Whether to check the limits on open commands too.</param>
+    public Change? Check(ContextOrder order, bool checksRoom = true)
+    {
+        ArgumentNullException.ThrowIfNull(order);
+        var (edges, count) = (EdgesOf(order.Edges).ToList(), order.Flows.Count + order.Accounts.Count);
+        if (count == 0) return null;
+        if (edges.Count == 0) return Change.Of("cause.no_edge");
+        foreach (var request in order.ToRequests())
+            if (RestrictionCause(request.Deed, request.Targets.Single()) is { } cause) return cause;
+        var bytes = (long)count * (RestrictionBytesMax + order.Context.Length);
+        var fits = _ends.Count + count <= OpenMax && _automatic + count <= AutomaticMax
+            && (order.Flows.Count == 0 || _flows + order.Flows.Count <= Restrictions.FlowsMax / 2)
+            && edges.TrueForAll(edge => _edges.HasRoomForAll(edge.Index.Value, count, bytes));
+        return fits || !checksRoom ? null : Change.Of("cause.rule_limit");
+    }
+
+    /// <summary>
+    /// Opens all commands of an order or none, and records that in the history. Call it between the book's <see cref="BeginCut"/> and
+    /// <see cref="EndCut"/>. If one command needs approval, all do.
+    /// </summary>
+    /// <returns>The IDs, one for each flow and then one for each account; empty if <see cref="Check"/> fails or the time is over.</returns>
+    public IReadOnlyList<string> Open(ContextOrder order)
+    {
+        ArgumentNullException.ThrowIfNull(order);
+        if (Check(order) is { } refusal)
+        {
+            _notMade.Add();
+            var rejected = Change.Of("commands.rejected", ("context", order.Context), ("cause", refusal.Code), ("alarm", order.Alarm));
+            history.RecordAutomatic(order.By, _time, [rejected.WithArgsOf(refusal)]);
+            return [];
+        }
+
+        var length = order.Until - _now < CommandRequest.LengthMax ? order.Until - _now : CommandRequest.LengthMax;
+        var requests = order.ToRequests().Select(request => request with { Length = length }).ToList();
+        if (requests.Count == 0 || length <= TimeSpan.Zero) return [];
+        var state = order.Mode == OrderMode.Simulated ? CommandStage.Simulated
+            : order.Mode == OrderMode.NeedsApproval || requests.Exists(_policy.NeedsSecondPerson) ? CommandStage.Proposed
+            : CommandStage.Sent;
+        var mode = state == CommandStage.Sent ? null : YamlMap.Word(state);
+        var changes = requests.Take(RecordedMax)
+            .Select(request => request.Describe()[0].With(("mode", mode), ("context", order.Context), ("alarm", order.Alarm))).ToList();
+        if (requests.Count > RecordedMax) changes.Add(Change.Of("commands.more", ("count", requests.Count - RecordedMax)));
+        history.RecordAutomatic(order.By, _time, [.. changes]);
+        var why = Explanation.Of(order.Cause ?? Change.Of("cause.context", ("context", order.Context)));
+        var trigger = new Trigger(order.Alarm, why.Cause, order.Context);
+        return requests.ConvertAll(one => Add(one with { Reason = why.Text }, one.Targets.Single(), null, order.By, state, trigger));
+    }
+
+    /// <summary>Ends a command that <see cref="Open"/> returned, unless it has ended already.</summary>
+    public void End(string id, string by, Change cause)
+    {
+        var command = Find(id);
+        if (command is { IsOpen: true }) End(command, CommandStage.Undone, by, Explanation.Of(cause));
+        else if (command is { State: CommandStage.Simulated } && command.Until > _now)
+            Put((command with { Until = _now }).With(Explanation.Of(cause).Step(_now, YamlMap.Word(CommandStage.Undone), by)));
+    }
 
     private static (string By, string Target, bool IsSimulated) KeyOf(CommandRecord command) =>
         (command.By, TargetOf(command.Action, command.Target, command.Agent), command.State == CommandStage.Simulated);

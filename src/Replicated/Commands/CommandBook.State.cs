@@ -90,7 +90,7 @@ public sealed partial class CommandBook
         _edges.Restore(0, []);
         _addresses.Clear();
         (_policy, _epoch, _time, _now, _change, _number) = (CommandPolicy.Default, 0, 0, default, 0, 0);
-        (_automatic, _automaticOnDemand, _withoutEffect, _isInCut) = (0, 0, 0, false);
+        (_automatic, _automaticOnDemand, _flows, _withoutEffect, _isInCut) = (0, 0, 0, 0, false);
     }
 
     private void Read(JsonElement state)

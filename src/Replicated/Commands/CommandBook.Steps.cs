@@ -16,18 +16,19 @@ public sealed partial class CommandBook
     private static IEnumerable<(string Target, string? Value)> TargetsOf(CommandRequest request) =>
         request.Deed is CommandDeed.Set or CommandDeed.Query || request.IsOnDemand
             ? [(request.Setting!, request.Value)]
-            : request.Addresses.Distinct().Select(range => (range.ToString(), (string?)null));
+            : request.Targets.Distinct().Select(target => (target, (string?)null));
 
     private IEnumerable<DomainNode> EdgesOf(IReadOnlyList<string> ids) =>
         ids.Count == 0 ? domain.Edges : domain.Edges.Where(edge => ids.Contains(edge.Id));
 
-    private void Add(
+    private string Add(
         CommandRequest request, string target, string? value, string by, CommandStage state,
         Trigger? trigger = null, Change? refusal = null)
     {
         var id = Digest.Of(System.Text.Encoding.UTF8.GetBytes(string.Create(
             CultureInfo.InvariantCulture, $"command {domain.Name} {domain.Epoch} {_time} {++_number}"))).A;
         var until = _now + (state == CommandStage.Proposed ? ApprovalMax : request.Length);
+        if (trigger?.Context is not null && request.Length < ApprovalMax) until = _now + request.Length;
         var command = new CommandRecord(
             id.ToString("x16", CultureInfo.InvariantCulture), 0, request.Deed, target, state, by, _now, until)
         {
@@ -38,12 +39,14 @@ public sealed partial class CommandBook
             Reason = request.Reason,
             Cause = trigger?.Cause,
             Alarm = trigger?.Alarm,
+            Context = trigger?.Context,
             Seconds = (long)request.Length.TotalSeconds,
         };
         (refusal is null ? _made : _notMade).Add();
         var why = refusal is null ? new(request.Reason, trigger?.Cause) : Explanation.Of(refusal);
         Put(command.With(why.Step(_now, state == CommandStage.Sent ? "ordered" : YamlMap.Word(state), by)));
         if (state == CommandStage.Sent) Send(Find(command.Id)!);
+        return command.Id;
     }
 
     /// <summary>Puts a command into the states of its edges.</summary>
@@ -65,7 +68,7 @@ public sealed partial class CommandBook
         }
 
         var before = _edges.Find(edge.Index.Value, next.Target);
-        if (before is null && !_edges.HasRoom(edge.Index.Value, isOfRule: command.Alarm is not null))
+        if (before is null && !_edges.HasRoom(edge.Index.Value, isOfRule: command.IsAutomatic))
         {
             EndAt(Find(command.Id)!, edge.Id, CommandStage.Refused, Explanation.Of("cause.edge_full"));
             return;
@@ -111,8 +114,16 @@ public sealed partial class CommandBook
             CommandDeed.Set => CommandKind.Set,
             CommandDeed.Detail => CommandKind.Detail,
             CommandDeed.Collect => CommandKind.Collect,
+            CommandDeed.Restrict => CommandKind.Restrict,
+            CommandDeed.Suspend => CommandKind.Suspend,
             _ => CommandKind.Query,
         };
+        if (kind is CommandKind.Restrict or CommandKind.Suspend)
+        {
+            var reason = command.Context is null ? command.Reason : $"context {command.Context}";
+            return Restrictions.ToEdge(NumberOf(command.Id), kind, command.Target, reason, NanosecondsOf(command.Until));
+        }
+
         return new(
             NumberOf(command.Id),
             kind,
@@ -128,7 +139,7 @@ public sealed partial class CommandBook
         var next = command with
         {
             State = CommandStage.Sent,
-            Until = _now + TimeSpan.FromSeconds(command.Seconds),
+            Until = (command.Context is null ? _now : command.From) + TimeSpan.FromSeconds(command.Seconds),
             Edges = [.. places],
         };
         Put(next.With(new(_now, "approved", by, reason)));
@@ -301,7 +312,7 @@ public sealed partial class CommandBook
 
     /// <summary>Returns whether a rule ordered it, and nothing came of it.</summary>
     private static bool IsWithoutEffect(CommandRecord command) =>
-        command is { Alarm: not null, State: CommandStage.Refused or CommandStage.Simulated };
+        command is { IsAutomatic: true, State: CommandStage.Refused or CommandStage.Simulated };
 
     private void Keep(CommandRecord command)
     {
@@ -312,7 +323,7 @@ public sealed partial class CommandBook
         if (IsWithoutEffect(command)) _withoutEffect++;
         if (!command.IsOpen) return;
         _ends.Add((NanosecondsOf(command.Until), command.Id));
-        CountAutomatic(command, 1);
+        CountOpen(command, 1);
     }
 
     private void Remove(Kept old)
@@ -321,12 +332,13 @@ public sealed partial class CommandBook
         _byChange.Remove(old.Command.Change);
         if (old.Command.Alarm is not null) RemoveOrdered(old.Command);
         if (IsWithoutEffect(old.Command)) _withoutEffect--;
-        if (_ends.Remove((NanosecondsOf(old.Command.Until), old.Command.Id))) CountAutomatic(old.Command, -1);
+        if (_ends.Remove((NanosecondsOf(old.Command.Until), old.Command.Id))) CountOpen(old.Command, -1);
     }
 
-    private void CountAutomatic(CommandRecord command, int change)
+    private void CountOpen(CommandRecord command, int change)
     {
-        if (command.Alarm is null) return;
+        if (command.Action == CommandDeed.Restrict) _flows += change;
+        if (!command.IsAutomatic) return;
         _automatic += change;
         if (command.Action is CommandDeed.Detail or CommandDeed.Collect) _automaticOnDemand += change;
     }

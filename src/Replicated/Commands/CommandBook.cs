@@ -63,6 +63,7 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     private long _number;
     private int _automatic;
     private int _automaticOnDemand;
+    private int _flows; // Open restrict commands.
     private int _withoutEffect; // Those of rules that were refused or simulated.
     private bool _isInCut;
 
@@ -95,6 +96,9 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     /// Returns whether the commands of an edge change in the present cut. Until it ends, they are no state that can be signed.
     /// </summary>
     public bool IsChanging(NodeIndex edge) => _edges.IsChanging(edge.Value);
+
+    /// <summary>Returns a command; null if it is unknown. Ended and simulated commands are forgotten eventually.</summary>
+    public CommandRecord? Find(string id) => _commands.GetValueOrDefault(id)?.Command;
 
     /// <summary>Returns what changed after a number; 0 returns all.</summary>
     public CommandPage After(long change) =>
@@ -199,11 +203,9 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
 
     private static long NanosecondsOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
 
-    private CommandRecord? Find(string id) => _commands.GetValueOrDefault(id)?.Command;
-
     private sealed record Kept(CommandRecord Command, ReadOnlyMemory<byte> Json, ReadOnlyMemory<byte> Stored);
 
-    private sealed record Trigger(string Alarm, Change? Cause);
+    private sealed record Trigger(string? Alarm, Change? Cause, string? Context = null);
 }
 
 /// <summary>What a rule orders because of an alarm.</summary>

@@ -55,6 +55,10 @@ internal sealed class EdgeCommands
             && _bytes.GetValueOrDefault(edge) < (CommandState.BytesMax / part) - CommandBytesMax;
     }
 
+    /// <summary>Returns whether <see cref="HasRoom"/> holds for each of several automatic commands with this total size.</summary>
+    public bool HasRoomForAll(ushort edge, int count, long bytes) => Of(edge).Commands.Count + count <= CommandState.CommandsMax / 2
+        && _bytes.GetValueOrDefault(edge) + bytes < (CommandState.BytesMax / 2) - CommandBytesMax;
+
     /// <summary>Gives an edge a command; it replaces another one for the same target.</summary>
     public void Set(ushort edge, EdgeCommand command) => Change(edge, command.Target, Of(edge).Commands.SetItem(command.Target, command));
 

@@ -14,7 +14,7 @@ internal sealed class CommandsHandler(CommandBook book)
 
     protected override Permission? Requires(CommandRequest request, SignedText decision) => request.Deed switch
     {
-        CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query => null,
+        CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query or CommandDeed.Restrict or CommandDeed.Suspend => null,
         CommandDeed.Policy => new(PersonRole.Administrator, "only an administrator may change the command policy"),
         _ => new(PersonRole.Operator, "an analyst can only propose to deny or allow addresses, and query edges"),
     };
