@@ -33,6 +33,7 @@ public static class Bench
         ("archive", ArchiveBenchmark.RunAsync),
         (IntelBenchmark.Name, IntelBenchmark.RunAsync),
         (DashboardBenchmark.Name, DashboardBenchmark.RunAsync),
+        (ExposureBenchmark.Name, ExposureBenchmark.RunAsync),
         (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),
         (LedgerBenchmark.Name, LedgerBenchmark.RunAsync),
         ("correlate", CorrelateBenchmark.RunAsync),
