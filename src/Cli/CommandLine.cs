@@ -58,6 +58,7 @@ internal static class CommandLine
         root.Add(PeopleCommand.Create());
         root.Add(RulesCommand.Create());
         root.Add(OutputCommand.Create());
+        root.Add(ResponseCommand.Create());
         root.Add(IntelCommand.Create());
         root.Add(TopicCommand.Create());
         root.Add(PubCommand.Create());

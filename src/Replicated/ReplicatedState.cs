@@ -14,6 +14,7 @@ using Massif.Replicated.Intel;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
 using Massif.Replicated.Outages;
+using Massif.Replicated.Policies;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Topics;
 using Massif.Replicated.Users;
@@ -48,6 +49,7 @@ public sealed class ReplicatedState
         History = new(domain, feed);
         Cases = new(counters, domain);
         Commands = new(domain, authorizer, History, counters);
+        Policy = new(domain, Assets, Cases, Commands, new(History, counters));
         Correlation = new(domain, rules, counters, Cases, Raise);
         Intel = new(Correlation.ReplaceLists);
         feed.Unpacked = Correlation.MatchEarly;
@@ -57,13 +59,15 @@ public sealed class ReplicatedState
         [
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new LedgerHandler(Ledger)],
             new DomainHandler(domain),
-            new RulesHandler(domain, Correlation, EarlierRules, History, Intel),
-            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new IntelHandler(Intel, Correlation)],
+            new RulesHandler(domain, Correlation, EarlierRules, History, Intel, Policy.ActsWithoutApproval),
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new IntelHandler(Intel, Correlation, Policy.ActsWithoutApproval)],
             new OutputsHandler(domain, feed),
             .. Topics is null ? Array.Empty<DecisionHandler>() : [new TopicsHandler(domain, Topics)],
             new UsersHandler(domain, People),
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new WorkspaceHandler(Workspace)],
-            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new AssetsHandler(Assets, _ => null)],
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new AssetsHandler(Assets, Policy.CheckAssets)],
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new PolicyHandler(Policy, Assets)],
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ContextsHandler(Policy, authorizer)],
             new AlarmsHandler(Cases),
             new CommandsHandler(Commands),
         ];
@@ -72,7 +76,8 @@ public sealed class ReplicatedState
         // This order is part of the checkpoint format. The feed is last, because it collects what the others produce in a cut.
         IOrderedApplication?[] applications =
         [
-            Ledger, Correlation, Cases, Commands, History, EarlierRules, People, EdgeTroubles, Decisions, Outages, Audit, Topics,
+            Ledger, Correlation, Cases, Ledger is null ? null : Policy, Commands, History, EarlierRules, People, EdgeTroubles,
+            Decisions, Outages, Audit, Topics,
             .. handlers.Select(handler => handler.State),
             feed,
         ];
@@ -96,6 +101,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the commands to edges.</summary>
     public CommandBook Commands { get; }
+
+    /// <summary>Gets the response policy; there is none at feature level 1.</summary>
+    public AgreedPolicy Policy { get; }
 
     /// <summary>Gets the edges that report failing blocks.</summary>
     public EdgeTroubles EdgeTroubles { get; }
@@ -138,6 +146,7 @@ public sealed class ReplicatedState
     private void Raise(Alarm alarm, RuleSet rules)
     {
         Feed.Add(_domain.FeatureLevel >= FeatureLevels.Level2 ? alarm.WithAttack(rules) : alarm);
+        Policy.OnAlarm(alarm);
         if (_reactions.Rules != rules) _reactions = new(rules, _domain.Demo);
         if (_reactions.OrderOf(alarm) is { } order && Cases.Find(order.Alarm) is not { State: AlarmState.Closed }) Commands.React(order);
     }

@@ -17,6 +17,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     private readonly Dictionary<uint, SignedText> _unordered = [];
     private readonly WorkspaceDecisions? _workspace = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private readonly IntelDecisions? _intel = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
+    private readonly PolicyDecisions? _policy = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private int _left = world.Plan.EpochChanges;
     private int _levelWithDecisions; // In an upgrade, the last feature level at which decisions were required.
     private (SignedText Restart, ReadOnlyMemory<byte> State)? _givenUp;
@@ -63,6 +64,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (People?.Next() is { } people) Submit(people);
         if (_workspace?.Next() is { } search) Submit(search);
         if (_intel?.Next() is { } indicators) Submit(indicators);
+        if (_policy?.Next() is { } response) Submit(response);
         if (world.Brokers?.NextDecision() is { } topics) Submit(topics);
     }
 

@@ -191,6 +191,10 @@ public static class MetricHelp
         [
             new("massif_commands_total", Core, [], "Commands for edges that were issued, proposed or simulated."),
             new("massif_commands_refused_total", Core, [], "Commands that a rule would have issued but a limit prevented."),
+            new("massif_policy_contexts", Core, [], "Active contexts of the response policy."),
+            new("massif_policy_contexts_incomplete", Core, [], "Active contexts with commands that were rejected, failed or were undone."),
+            new("massif_policy_contexts_started_total", Core, [], "Contexts started by alarms, hours or users."),
+            new("massif_policy_contexts_dropped_total", Core, [], "Alarm revisions that started no context because of a limit."),
             new("massif_command_states_sent_total", Core, [], "Signed command states sent to edges."),
             new("massif_edge_addresses_dropped_total", Core, [],
                 "Addresses that edges reported as their own, ignored because an edge reported too many in a day."),

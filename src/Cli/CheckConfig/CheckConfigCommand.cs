@@ -25,7 +25,7 @@ internal static partial class CheckConfigCommand
         {
             Description =
                 "Files to check: node.yaml (including the files it references), domain.yaml, console.yaml, agent.yaml, assets.yaml, " +
-                "pair.yaml, member.yaml, members.yaml, rule, probe, and parser files, or OSSIM plugins (*.cfg).",
+                "pair.yaml, member.yaml, members.yaml, policy, rule, probe, and parser files, or OSSIM plugins (*.cfg).",
             Arity = ArgumentArity.OneOrMore,
         };
         var command = new Command(
@@ -117,6 +117,7 @@ internal static partial class CheckConfigCommand
         "probe" => CheckProbe(path),
         "parser" => CheckParser(path),
         "assets" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
+        "organization" or "organisation" => Check(path, static (file, errors) => PolicyFile.Load(file, null, errors)),
         "listen" => CheckConsole(path),
         AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
         _ => [.. CheckNode(path, examples: true), .. CheckParts(path), .. CheckMembersBeside(path)],
@@ -176,7 +177,9 @@ internal static partial class CheckConfigCommand
     {
         try
         {
-            return File.ReadLines(path).Select(line => KindKey().Match(line)).FirstOrDefault(match => match.Success)?.Groups[1].Value;
+            // A response policy has the key "rules" too.
+            return File.ReadLines(path).Select(line => KindKey().Match(line)).Where(match => match.Success)
+                .Select(match => match.Groups[1].Value).Take(2).MinBy(key => key == "rules");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -184,6 +187,6 @@ internal static partial class CheckConfigCommand
         }
     }
 
-    [GeneratedRegex(@"^(nodes|rules|probe|parser|listen|send_to|assets)\s*:(\s|$)")]
+    [GeneratedRegex(@"^(nodes|rules|probe|parser|listen|send_to|assets|organi[sz]ation)\s*:(\s|$)")]
     private static partial Regex KindKey();
 }

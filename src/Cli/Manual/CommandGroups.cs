@@ -6,7 +6,7 @@ internal static class CommandGroups
     private static readonly (string Title, string[] Names)[] Tasks =
     [
         ("Get started", ["demo", "init", "up", "console"]),
-        ("Investigate and respond", ["search", "tail", "alarm", "incident", "command", "dashboard", "report"]),
+        ("Investigate and respond", ["search", "tail", "alarm", "incident", "command", "response", "dashboard", "report"]),
         ("Configure parsing, detection, and outputs", ["get", "rules", "intel", "output", "check-config"]),
         ("Assess and reduce risk", ["asset", "scan", "exposure", "response", "process"]),
         ("Publish and subscribe", ["topic", "pub", "sub"]),

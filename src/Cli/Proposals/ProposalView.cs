@@ -1,5 +1,6 @@
 using Massif.Admin;
 using Massif.Analysis;
+using Massif.Analysis.Policies;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -21,6 +22,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
         var (domain, text) = (session.Domain, proposal.Text);
         if (proposal.Kind is DecisionKind.Rules or DecisionKind.Assets && RulesDecision.Parse(text).Rules is var rules)
             text = PackedText.Unpack(rules, out _) ?? rules;
+        if (proposal.Kind == DecisionKind.Policy) text = PolicyDecision.Parse(text, new())?.Text ?? text;
         Print("Text:");
         foreach (var line in text.TrimEnd('\n').Split('\n')) Print($"  | {line}");
 
@@ -76,6 +78,14 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 if (PeopleList.Parse("proposal", text, _errors) is not { } people) return null;
                 CheckBase(people.Replaces, users.Hash);
                 return ChangeWording.Lines(users.ChangesTo(people));
+            case DecisionKind.Policy:
+                if (await client.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is not { } response) return Unknown("the response policy");
+                if (PolicyDecision.Parse(proposal.Text, _errors) is not { } replacement) return null;
+                CheckBase($"{replacement.Replaces}", $"{response.Revision}");
+                var known = await AssetClient.ReadAsync(client, cancel) ?? Cep.Assets.None;
+                return PolicyReader.Parse("proposal", text, known, _errors) is { } policy ? PolicyFile.Describe(policy) : null;
+            case DecisionKind.Contexts:
+                return ContextSwitch.Parse(text, _errors) is { } request ? [ChangeWording.Of(request.Describe())] : null;
             case DecisionKind.Alarms:
                 return AlarmAction.Parse(text, _errors)?.Describe().Select(ChangeWording.Of);
             case DecisionKind.Commands:

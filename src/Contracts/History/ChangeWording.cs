@@ -98,6 +98,6 @@ public static class ChangeWording
         "cause.edge_removed" => "the edge was removed from the domain",
         "cause.policy_changed" => "the changed policy exempts it",
         "cause.not_approved" => "it was not approved in time",
-        _ => null,
+        _ => PolicyWording.Of(c),
     };
 }

@@ -46,10 +46,10 @@ public sealed partial record Person(string Name, PersonRole Role)
     /// <remarks>A decision holds for all channels, so a person who is limited to some of them makes none.</remarks>
     public bool MayDecide(string kind) => Channels.Count == 0 && kind switch
     {
-        DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands => Role >= PersonRole.Analyst,
+        DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands or DecisionKind.Contexts => Role >= PersonRole.Analyst,
         DecisionKind.Workspace or DecisionKind.Intel => Role >= PersonRole.Analyst,
         DecisionKind.Outputs => Role >= PersonRole.Operator,
-        DecisionKind.People => Role >= PersonRole.Administrator,
+        DecisionKind.People or DecisionKind.Policy => Role >= PersonRole.Administrator,
         _ => false, // Members and keys are never decided through a console.
     };
 

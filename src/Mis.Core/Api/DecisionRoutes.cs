@@ -24,6 +24,7 @@ internal static class DecisionRoutes
         api.MapQuery(DecisionApi.Users, (state, _) => new(state.People.List.Text, state.People.List.Version));
         api.MapQuery(AssetApi.Get, (state, _) => state.Assets.Source);
         api.MapQuery(WorkspaceApi.Get, (state, _) => state.Workspace.Current);
+        api.MapQuery(PolicyApi.Get, (state, _) => state.Policy.Current);
         api.MapQuery(TopicApi.Get, (state, _) =>
             state.Topics?.Table is { } table ? new(table.Version, table.Clients, table.Topics) : new(0, [], []));
         api.MapJson(DecisionApi.NextDescription, call => Task.FromResult(DescriptionAfter(api.Model, call.Request.Epoch)));

@@ -61,6 +61,9 @@ public sealed class AlarmCases : IOrderedApplication
     /// <summary>Gets the alarms. Their cases decide which are dropped first; they are stored with the state of correlation.</summary>
     public AlarmStore Store { get; }
 
+    /// <summary>Gets the number of the last change.</summary>
+    internal long LastChange => _change;
+
     /// <summary>Gets each signer's last action at feature level 1, in seconds since 1970 UTC.</summary>
     internal SortedDictionary<string, long> Level1Signed { get; } = new(StringComparer.Ordinal);
 

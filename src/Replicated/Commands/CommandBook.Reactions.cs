@@ -50,8 +50,9 @@ public sealed partial class CommandBook
         var length = order.Until - _now < CommandRequest.LengthMax ? order.Until - _now : CommandRequest.LengthMax;
         var requests = order.ToRequests().Select(request => request with { Length = length }).ToList();
         if (requests.Count == 0 || length <= TimeSpan.Zero) return [];
+        var needsSecond = requests.Exists(request => _policy.NeedsSecondPerson(request with { Length = order.TotalLength ?? length }));
         var state = order.Mode == OrderMode.Simulated ? CommandStage.Simulated
-            : order.Mode == OrderMode.NeedsApproval || requests.Exists(_policy.NeedsSecondPerson) ? CommandStage.Proposed
+            : order.Mode == OrderMode.NeedsApproval || needsSecond ? CommandStage.Proposed
             : CommandStage.Sent;
         var mode = state == CommandStage.Sent ? null : YamlMap.Word(state);
         var changes = requests.Take(RecordedMax)

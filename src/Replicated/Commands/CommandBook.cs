@@ -73,6 +73,9 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     /// <summary>Tells local observers that the state was replaced as a whole.</summary>
     public event Action? Replaced;
 
+    /// <summary>Gets the number of the last change.</summary>
+    internal long LastChange => _change;
+
     /// <summary>Gets the digests of recent requests at feature level 1, with their signing times in seconds since 1970 UTC.</summary>
     internal SortedDictionary<string, long> Level1Seen { get; } = new(StringComparer.Ordinal);
 

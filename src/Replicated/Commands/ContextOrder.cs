@@ -37,6 +37,9 @@ public sealed record ContextOrder(string Context, string By, DateTimeOffset Unti
     /// <summary>Gets the cause of the commands; null to name only the context.</summary>
     public Change? Cause { get; init; }
 
+    /// <summary>Gets for how long the commands will be renewed, which decides whether they are of the class "lasting".</summary>
+    public TimeSpan? TotalLength { get; init; }
+
     internal IEnumerable<CommandRequest> ToRequests() =>
         Flows.Select(flow => new CommandRequest(CommandDeed.Restrict) { Flows = [flow], Edges = Edges })
             .Concat(Accounts.Select(account => new CommandRequest(CommandDeed.Suspend) { Accounts = [account], Edges = Edges }));

@@ -36,13 +36,15 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     }
 
     /// <summary>Returns why only somebody who may order blocks can change rules like this; null if an analyst can.</summary>
-    internal static string? WhyNotByAnalyst(RuleSet before, RuleSet after)
+    internal static string? WhyNotByAnalyst(RuleSet before, RuleSet after, Func<RuleDefinition, bool> actsWithoutApproval)
     {
         var changes = Replicated.Rules.RuleChanges.Between(before, after);
         var changed = changes.Added.Concat(changes.Changed.Select(rule => rule.After)).ToList();
         if (changed.Find(Blocks) is { Id: var id })
             return $"{id}: an analyst can only propose blocks, so the reaction needs approval: true, or an operator changes this rule";
-        var leadToBlocks = after.WithCounted([.. after.Rules.Select(rule => rule.Definition).Where(Blocks)]);
+        if (changed.FirstOrDefault(actsWithoutApproval) is { } trigger)
+            return $"{trigger.Id}: the response policy acts on its alarms without approval, so only an operator can change it";
+        var leadToBlocks = after.WithCounted([.. after.Rules.Select(rule => rule.Definition).Where(actsWithoutApproval)]);
         return changed.IntersectBy(leadToBlocks.Select(rule => rule.Id), rule => rule.Id).FirstOrDefault() is { } counted
             ? $"{counted.Id}: a rule that blocks without approval counts its alarms, so only an operator can change it"
             : null;

@@ -26,7 +26,10 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     private const string RulePrefix = "rule "; // No operator has a name with a space.
 
     private static readonly string[] FrequentKinds =
-        [IntelEdit.DecisionKind, WorkspaceEdit.DecisionKind, DecisionKind.Alarms, DecisionKind.Commands, TopicTable.DecisionKind];
+    [
+        IntelEdit.DecisionKind, WorkspaceEdit.DecisionKind, DecisionKind.Alarms, DecisionKind.Commands, TopicTable.DecisionKind,
+        DecisionKind.Contexts,
+    ];
 
     private ImmutableList<PastDecision> _decisions = [];
 
@@ -70,9 +73,9 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
         return Add(entry with { Proof = decision.Proof }, changes, decision);
     }
 
-    /// <summary>Records a command that a rule or an edge caused (docs/internals/protocols/commands.md).</summary>
-    internal void RecordAutomatic(string who, long time, IReadOnlyList<Change> changes) =>
-        Add(new(0, TimeOf(time), TimeOf(time), who, DecisionKind.Commands, domain.Epoch, default), changes);
+    /// <summary>Records what a rule, an edge or the response policy caused.</summary>
+    internal void RecordAutomatic(string who, long time, IReadOnlyList<Change> changes, string kind = DecisionKind.Commands) =>
+        Add(new(0, TimeOf(time), TimeOf(time), who, kind, domain.Epoch, default), changes);
 
     private PastDecision Add(PastDecision entry, IReadOnlyList<Change> changes, SignedText? text = null)
     {
@@ -103,7 +106,7 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
 
     /// <summary>Returns whether a rule or an edge caused an entry. No entry from feature level 1 has details or a proof.</summary>
     public static bool IsAutomatic(PastDecision one) =>
-        IsOfRule(one) || one is { Kind: DecisionKind.Commands, Details: not null, Proof: null };
+        IsOfRule(one) || one is { Kind: DecisionKind.Commands or DecisionKind.Contexts, Details: not null, Proof: null };
 
     private int OldestToDrop()
     {

@@ -4,7 +4,6 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Intel;
@@ -12,7 +11,7 @@ using Massif.Replicated.Intel;
 namespace Massif.Replicated.Handlers;
 
 /// <summary>Edits an indicator list.</summary>
-internal sealed class IntelHandler(AgreedIntel intel, Correlation correlation)
+internal sealed class IntelHandler(AgreedIntel intel, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval)
     : DecisionHandler<IntelHandler.Request>(IntelEdit.DecisionKind, intel.Name, PersonRole.Analyst)
 {
     public override IOrderedApplication State => intel;
@@ -38,7 +37,7 @@ internal sealed class IntelHandler(AgreedIntel intel, Correlation correlation)
     protected override Permission? Requires(Request request, SignedText decision)
     {
         var rules = correlation.Rules;
-        var automatic = rules.WithCounted([.. rules.Rules.Select(rule => rule.Definition).Where(Reactions.Blocks)]);
+        var automatic = rules.WithCounted([.. rules.Rules.Select(rule => rule.Definition).Where(actsWithoutApproval)]);
         return rules.Rules.FirstOrDefault(rule => Reads(rule) && automatic.Contains(rule.Definition)) is { } reader
             ? new(PersonRole.Operator, $"the rule {reader.Definition.Id} reacts to this list without approval, so it requires an operator")
             : null;

@@ -13,7 +13,8 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Replaces the detection rules.</summary>
 internal sealed class RulesHandler(
-    DomainDescription domain, Correlation correlation, EarlierRules earlier, DecisionHistory history, AgreedIntel intel)
+    DomainDescription domain, Correlation correlation, EarlierRules earlier, DecisionHistory history, AgreedIntel intel,
+    Func<RuleDefinition, bool> actsWithoutApproval)
     : DecisionHandler<RulesHandler.Request>(DecisionKind.Rules, correlation.Name, PersonRole.Analyst)
 {
     public override (string Text, long Version)? Current => correlation.DecidedRules;
@@ -28,7 +29,7 @@ internal sealed class RulesHandler(
 
     /// <summary>An analyst may only propose blocks, and must not order them through a rule.</summary>
     protected override Permission? Requires(Request request, SignedText decision) =>
-        Reactions.WhyNotByAnalyst(correlation.Rules, request.Rules) is { } why ? new(PersonRole.Operator, why) : null;
+        Reactions.WhyNotByAnalyst(correlation.Rules, request.Rules, actsWithoutApproval) is { } why ? new(PersonRole.Operator, why) : null;
 
     protected override Rejection? Validate(Request request, DecisionContext context)
     {

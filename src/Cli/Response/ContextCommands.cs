@@ -1,0 +1,117 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif response status</c>, <c>start</c> and <c>end</c>.</summary>
+internal static class ContextCommands
+{
+    /// <summary>Creates <c>status</c>.</summary>
+    public static Command Status()
+    {
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per active context." };
+        return PolicySession.Bind(new("status", "List the active contexts and their commands.") { json }, (parse, domain, _) =>
+        {
+            var (session, current) = (domain.Session, domain.Current);
+            if (current.Contexts.Count == 0) session.Say(current.Revision == 0 ? PolicySession.NoPolicy : "No context is active.");
+            foreach (var context in current.Contexts)
+            {
+                if (parse.GetValue(json)) session.Output.WriteLine(Output.Json(parse, ApiJson.Write(context)));
+                else Print(session, context);
+            }
+
+            foreach (var (context, alarm, time, cause) in current.Skipped)
+                session.Say($"Alarm {alarm} did not start {context} at {time:u}: {ChangeWording.Of(cause)}.");
+            return Task.FromResult(ExitCodes.Ok);
+        }).WithExamples("massif response status");
+    }
+
+    /// <summary>Creates <c>start</c>.</summary>
+    public static Command Start()
+    {
+        var (name, subject, reason) = (NameArgument(), SubjectArgument("the whole role or view"), ReasonOption());
+        var length = new Option<long?>("--for")
+        {
+            Description = "How long it lasts, such as 30m. Default: the duration in the policy.",
+            HelpName = "DURATION",
+            CustomParser = result =>
+            {
+                var duration = TypedTime.ParseDuration(result.Tokens[0].Value);
+                if (duration is null) result.AddError("--for must be a duration such as 30m or 2h.");
+                return (long?)duration?.TotalSeconds;
+            },
+        };
+        var command = new Command("start", "Start a context, approve a proposed one, or reissue its undone commands.")
+        {
+            name, subject, length, reason,
+        };
+        return PolicySession.Bind(command, (parse, domain, cancel) => SwitchAsync(
+                domain, new(parse.GetValue(name)!, true, parse.GetValue(subject), parse.GetValue(length), parse.GetValue(reason)), cancel))
+            .WithExamples("massif response start web-taken Web --for 30m --reason drill");
+    }
+
+    /// <summary>Creates <c>end</c>.</summary>
+    public static Command End()
+    {
+        var (name, subject, reason) = (NameArgument(), SubjectArgument("all subjects"), ReasonOption());
+        var command = new Command("end", "End a context, and lift the commands that no other context requires.") { name, subject, reason };
+        return PolicySession.Bind(command, (parse, domain, cancel) =>
+                SwitchAsync(domain, new(parse.GetValue(name)!, false, parse.GetValue(subject), null, parse.GetValue(reason)), cancel))
+            .WithExamples("massif response end web-taken");
+    }
+
+    private static async Task<int> SwitchAsync(PolicySession domain, ContextSwitch request, CancellationToken cancel)
+    {
+        var session = domain.Session;
+        if (domain.Current.Revision == 0) return domain.Fail(PolicySession.NoPolicy);
+        if (request.Check() is { } error)
+        {
+            session.Say($"Error: {error}.");
+            return ExitCodes.Usage;
+        }
+
+        var code = await Decision.MakeAsync(session, DecisionKind.Contexts, request.ToString(), cancel);
+        if (code != ExitCodes.Ok) return code;
+        if (!request.Start)
+        {
+            session.Say($"Ended {request.Context}. To see whether the edges have lifted its commands, run: massif command ls");
+            return code;
+        }
+
+        if (await domain.Cores.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is { } after && after.Version > domain.Current.Version)
+        {
+            var started = after.Contexts.Where(context => context.Name == request.Context).ToList();
+            foreach (var context in started) Print(session, context);
+            return started.Exists(one => one.Subject == request.Subject && one.State == ContextState.Incomplete) ? ExitCodes.Failed : code;
+        }
+
+        session.Say("The cores accepted the decision. To see its effect, run: massif response status");
+        return code;
+    }
+
+    private static void Print(DomainSession session, ContextStatus context)
+    {
+        void Line(string text) => session.Output.WriteLine(Output.Printable(text));
+        Line($"{context.Name}{(context.Subject is null ? "" : $" ({context.Subject})")}: {YamlMap.Word(context.State)}, by {context.By}"
+            + (context.Until is { } until ? $", until {until:u}" : ""));
+        foreach (var alarm in context.Alarms) Line($"  alarm {alarm}");
+        foreach (var one in context.Commands) Line($"  {one.Id}  {YamlMap.Word(one.State),-9}  {YamlMap.Word(one.Action)} {one.Target}");
+        if (context.Problem is { } problem) Line($"  Problem: {ChangeWording.Of(problem)}");
+        if (context.Commands.Where(one => one.State == CommandStage.Proposed).Select(one => one.Id).ToList() is [_, ..] proposed)
+            Line($"  To approve: massif command approve {string.Join(' ', proposed)}");
+        else if (context.State == ContextState.Proposed) Line("  To approve it, use: massif response start CONTEXT [SUBJECT]");
+    }
+
+    private static Argument<string> NameArgument() => new("CONTEXT") { Description = "A context of the policy." };
+
+    private static Argument<string?> SubjectArgument(string fallback) => new("SUBJECT")
+    {
+        Description = $"The asset, host, address or account that the context is about. Default: {fallback}.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private static Option<string> ReasonOption() => new("--reason") { Description = "A note for the history.", HelpName = "TEXT" };
+}

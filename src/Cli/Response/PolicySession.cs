@@ -1,0 +1,40 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary>An operator's access to the response policy, with the state that f + 1 cores returned.</summary>
+internal sealed record PolicySession(DomainSession Session, VotingClient Cores, PolicyResponse Current)
+{
+    /// <summary>The message for a domain without a policy.</summary>
+    public const string NoPolicy = "The domain has no response policy. To define one, run: massif response apply FILE";
+
+    /// <summary>Adds <c>--domain</c>, and an action that runs with the current policy.</summary>
+    public static Command Bind(Command command, Func<ParseResult, PolicySession, CancellationToken, Task<int>> run) =>
+        SessionCommand.Bind(command, (parse, session, cancel) => RunAsync(session, policy => run(parse, policy, cancel), cancel));
+
+    /// <summary>Reads the policy and runs an action. Returns the exit code.</summary>
+    public static async Task<int> RunAsync(DomainSession session, Func<PolicySession, Task<int>> run, CancellationToken cancel)
+    {
+        var isSupported = session.Domain.FeatureLevel >= FeatureLevels.Level2;
+        using var cores = session.Connect();
+        if (isSupported && await cores.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is { } current)
+            return await run(new(session, cores, current));
+        session.Say(isSupported ? session.Client.WhyUnknown("the response policy") : PolicyApi.NeedsUpgrade);
+        return ExitCodes.Failed;
+    }
+
+    /// <summary>Returns the assets against which the cores resolve a policy.</summary>
+    public async Task<Assets> ReadAssetsAsync(CancellationToken cancel) => await AssetClient.ReadAsync(Cores, cancel) ?? Assets.None;
+
+    /// <summary>Prints an error, and returns the exit code.</summary>
+    public int Fail(string error)
+    {
+        Session.Say(error);
+        return ExitCodes.Failed;
+    }
+}

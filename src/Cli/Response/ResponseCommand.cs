@@ -1,0 +1,18 @@
+using System.CommandLine;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif response</c>: response policies and countermeasures.</summary>
+internal static class ResponseCommand
+{
+    /// <summary>Creates the command.</summary>
+    public static Command Create() => new Command("response", "Define which connections and accounts are blocked in which situation.")
+    {
+        PolicyFileCommands.Check(),
+        PolicyFileCommands.Apply(),
+        PolicyFileCommands.Show(),
+        ContextCommands.Status(),
+        ContextCommands.Start(),
+        ContextCommands.End(),
+    }.WithExamples("massif response apply policy.yaml", "massif response status");
+}

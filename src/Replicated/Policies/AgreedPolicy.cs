@@ -1,0 +1,161 @@
+using System.Buffers;
+using System.Text;
+using Massif.Analysis.Policies;
+using Massif.Cep;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.AssetLists;
+using Massif.Replicated.Commands;
+
+namespace Massif.Replicated.Policies;
+
+/// <summary>The response policy, its active contexts and their commands (docs/internals/protocols/policies.md).</summary>
+/// <remarks>It runs after correlation and before the command book, so that an alarm and all its commands fall into one cut.</remarks>
+public sealed class AgreedPolicy : IOrderedApplication
+{
+    private readonly DomainDescription _domain;
+    private readonly AgreedAssets _assets;
+    private readonly AlarmCases _cases;
+    private readonly CommandBook _book;
+    private readonly ContextLog _log;
+    private PolicyState _state = new();
+    private Compiled? _compiled;
+
+    internal AgreedPolicy(DomainDescription domain, AgreedAssets assets, AlarmCases cases, CommandBook book, ContextLog log) =>
+        (_domain, _assets, _cases, _book, _log) = (domain, assets, cases, book, log);
+
+    /// <summary>Gets the policy and its effect at the end of the last cut. A change replaces this object.</summary>
+    public PolicyResponse Current => _state.Published;
+
+    /// <inheritdoc />
+    public string Name => "policy";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public bool IsStoredWhenEmpty => false;
+
+    /// <inheritdoc />
+    public long? Deadline => _state.Due is { } due ? ContextLog.NanosecondsOf(due) : null;
+
+    /// <summary>Gets the contexts; null without a policy.</summary>
+    internal ContextSwitcher? Contexts => HasPolicy ? Compile().Contexts : null;
+
+    private bool HasPolicy => Current.Revision > 0;
+
+    private PolicyInputs Inputs => new(_assets.Revision, _cases.LastChange, _book.LastChange, _domain.Epoch);
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        if (HasPolicy) _state.Now = DateTimeOffset.UnixEpoch.AddTicks(time / 100);
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+        if (HasPolicy && (_state.Due <= _state.Now || _state.Seen != Inputs)) Update(Compile());
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        if (HasPolicy) destination.Write(Encoding.UTF8.GetBytes(ApiJson.Write(_state)));
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        _state = state.IsEmpty ? new() : ApiJson.TryRead<PolicyState>(state) ?? throw new FormatException("The policy cannot be read.");
+        _compiled = null; // The assets may not be restored yet.
+        _log.Measure(Current.Contexts);
+    }
+
+    /// <summary>Handles a revision of an alarm that no exception covers.</summary>
+    internal void OnAlarm(Alarm alarm) => Contexts?.OnAlarm(alarm, alarm.Replayed && !_domain.Demo);
+
+    /// <summary>Returns whether the alarms of a rule cause commands without approval, through its reaction or the policy.</summary>
+    internal bool ActsWithoutApproval(RuleDefinition rule) =>
+        Reactions.Blocks(rule) || Contexts?.Triggers.ActsWithoutApproval(rule.Id) == true;
+
+    /// <summary>Reads a policy and checks it against the domain. Returns null after adding the first errors.</summary>
+    internal ResponsePolicy? Read(string text, Assets assets, ConfigErrors errors)
+    {
+        var all = new ConfigErrors();
+        if (PolicyReader.Parse(Name, text, assets, all) is { } policy && PolicyLimits.Check(Name, policy, _domain, all)) return policy;
+        errors.AddRange(all.Items.Take(3));
+        return null;
+    }
+
+    /// <summary>Returns why new assets would break the policy; null if they would not.</summary>
+    internal string? CheckAssets(Assets assets)
+    {
+        var errors = new ConfigErrors();
+        return HasPolicy && Read(Current.Text, assets, errors) is null
+            ? $"the response policy would be invalid with these assets: {string.Join("; ", errors.Items)}"
+            : null;
+    }
+
+    /// <summary>Replaces the policy. Active contexts continue if it still defines them.</summary>
+    internal void Replace(string text, ResponsePolicy policy, PastDecision entry)
+    {
+        if (HasPolicy && !Compile().Policy.Edges.SequenceEqual(policy.Edges)) Compile().Commands.Clear();
+        _state.Published = Current with { Version = Current.Version + 1, Revision = entry.Number, Text = text, Author = entry.Operator };
+        _state.Now = entry.Time;
+        _state.Skipped.Clear();
+        _state.Invalidate();
+        foreach (var running in _state.Contexts) running.Reissues = true;
+        Use(policy);
+    }
+
+    private void Update(Compiled compiled)
+    {
+        compiled.Contexts.Update();
+        compiled.Commands.NoteApprovals(compiled.Plan(_state.Contexts));
+        var plans = compiled.Plan(_state.Contexts);
+        _state.Due = new[] { compiled.Commands.Update(plans), compiled.Contexts.NextChange }.Min();
+        _state.Seen = Inputs;
+        List<ContextStatus> contexts = [.. plans.OrderBy(plan => plan.Running.Since).Select(compiled.Commands.StatusOf)];
+        // Clients vote on the response, so unrelated commands must not change its version.
+        if (ApiJson.Write(contexts) == ApiJson.Write(Current.Contexts) && ApiJson.Write(_state.Skipped) == ApiJson.Write(Current.Skipped))
+            return;
+        _state.Published = Current with { Version = Current.Version + 1, Contexts = contexts, Skipped = [.. _state.Skipped] };
+        _log.Measure(contexts);
+    }
+
+    private Compiled Compile() => _compiled?.Assets == _assets.Current
+        ? _compiled
+        : Use(PolicyReader.Parse(Name, Current.Text, _assets.Current, new())
+            ?? throw new FormatException("This version cannot read the response policy of the domain."));
+
+    private Compiled Use(ResponsePolicy policy) =>
+        _compiled = new(_assets.Current, policy, new(_state, policy, _cases, _log), new(_state, policy, _book, _log));
+
+    /// <summary>A policy with the assets against which it was resolved.</summary>
+    private sealed record Compiled(Assets Assets, ResponsePolicy Policy, ContextSwitcher Contexts, PolicyCommands Commands)
+    {
+        private List<(RunningContext, bool)> _planned = [];
+        private List<ContextPlan> _plans = [];
+
+        /// <summary>Returns the plans, which are computed again only if the contexts have changed.</summary>
+        public List<ContextPlan> Plan(List<RunningContext> contexts)
+        {
+            var inputs = contexts.ConvertAll(running => (running, running.AwaitsApproval));
+            if (!inputs.SequenceEqual(_planned)) (_planned, _plans) = (inputs, ContextPlan.Of(Policy, contexts));
+            return _plans;
+        }
+    }
+}
