@@ -179,5 +179,6 @@ internal readonly record struct RuleMatch(
     /// <summary>Returns whether it can be a match of these rules in a batch with so many events.</summary>
     public bool Fits(RuleSet rules, int channels, int events) =>
         (uint)Rule < (uint)rules.Rules.Length && (uint)Index < (uint)events && Channel >= -1 && Channel < channels && Count > 0
-        && KeyLength >= 0 && KeyLength <= rules.Rules[Rule].KeyBytesMax && Time is >= EventTime.Min and <= EventTime.Max;
+        && KeyLength >= 0 && KeyLength <= rules.Rules[Rule].KeyBytesMax && Time is >= EventTime.Min and <= EventTime.Max
+        && (rules.Rules[Rule].Model is not { } model || (byte)Value < model.Activities.Length);
 }

@@ -127,7 +127,7 @@ public sealed class CorrelationEngine
     {
         get
         {
-            long keys = 0, events = 0;
+            long keys = _state.Cases.Evicted, events = 0;
             foreach (var table in _state.Tables)
             {
                 keys += table.ForgottenKeys;
@@ -137,6 +137,13 @@ public sealed class CorrelationEngine
             return new(_batches, _events, _matches, _alarms, _unreadable, keys, events);
         }
     }
+
+    /// <summary>Gets the statistics of each process, in the order of the rules.</summary>
+    public IReadOnlyList<ProcessStatistics> Processes =>
+    [
+        .. _rules.Rules.Where(rule => rule.Model is not null).Select(rule => rule.Definition.Id).Select(id =>
+            _state.Cases.Processes.Find(process => process.Rule.Id == id)?.Statistics ?? new(id, 0, 0, 0, 0, 0, 0, 0)),
+    ];
 
     /// <summary>Returns the seq of the last processed batch of a stream; 0 if there was none, or if the stream was forgotten.</summary>
     public ulong LastSeqOf(in SourceStream stream) => _state.FindEdge(stream.Edge)?.Find(stream)?.LastSeq ?? 0;
@@ -186,10 +193,13 @@ public sealed class CorrelationEngine
             return BatchOutcome.Unreadable;
         }
 
+        AdoptRules(output);
         Count(edge, progress, matches, output);
         var replayed = EventTime.Never;
         foreach (var time in matches.Replayed)
             if (EdgeState.IsPast(time, LatestTime)) replayed = Math.Max(replayed, time);
+        if (replayed != EventTime.Never) _state.Cases.OnReplayedTime(edge.Edge, replayed);
+        FlushFindings(output);
         if (replayed != EventTime.Never) RaiseAbsent(edge.Replayed, replayed, output);
         _batches++;
         _events += matches.Events;
@@ -201,7 +211,7 @@ public sealed class CorrelationEngine
     {
         get
         {
-            var next = _state.Open.FirstDue?.Due ?? KeyTable.Never;
+            var next = Math.Min(_state.Open.FirstDue?.Due ?? KeyTable.Never, _state.Cases.Deadline);
             if (_rules.HaveAbsence)
             {
                 foreach (var table in _state.Live)
@@ -216,8 +226,18 @@ public sealed class CorrelationEngine
     public void OnTime(ICorrelationOutput output)
     {
         ArgumentNullException.ThrowIfNull(output);
+        AdoptRules(output);
+        _state.Cases.OnTime(LatestTime);
+        FlushFindings(output);
         if (_rules.HaveAbsence) RaiseAbsent(_state.Live, LatestTime - AnswerDelayNanoseconds, output);
         while (_state.Open.FirstDue is { } alarm && alarm.Due <= LatestTime) Tell(alarm, output);
+    }
+
+    /// <summary>Adapts restored cases to changed rules, which can withdraw predictions. The next batch or time does it too.</summary>
+    public void AdoptRules(ICorrelationOutput output)
+    {
+        _state.Cases.AdoptRules();
+        FlushFindings(output);
     }
 
     /// <summary>Gets how many keys were removed because there was no room. Attacks may be missed then.</summary>
@@ -229,6 +249,9 @@ public sealed class CorrelationEngine
     /// <summary>Makes the revisions of all changes without waiting, at the end of a run that nothing follows.</summary>
     public void Finish(ICorrelationOutput output)
     {
+        AdoptRules(output);
+        _state.Cases.Finish();
+        FlushFindings(output);
         while (_state.Open.FirstDue is { } alarm) Tell(alarm, output);
     }
 
@@ -261,6 +284,12 @@ public sealed class CorrelationEngine
             index = match.Index;
             _matches++;
             var time = match.IsReplayed ? edge.TimeOfReplayed(match.Time, LatestTime) : Math.Min(match.Time, LatestTime);
+            if (_rules.Rules[match.Rule].Kind == RuleKind.Process)
+            {
+                Follow(stream, match, matches.KeyOf(match), time, output);
+                continue;
+            }
+
             var table = _state.TableOf(match.Rule, match.IsReplayed ? edge : null);
             if (match.Channel != channel)
                 (channel, origin) = (match.Channel, _state.NumberOf(stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
@@ -269,6 +298,33 @@ public sealed class CorrelationEngine
         }
 
         CountAlarms(output);
+    }
+
+    private void Follow(StreamProgress stream, in RuleMatch match, ReadOnlySpan<byte> key, long time, ICorrelationOutput output)
+    {
+        var origin = _state.Cases.OriginOf(new(stream.Stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
+        var item = new CaseEvent(EventLink.To(origin, stream.LastSeq, match.Index), time, LatestTime, match.Value, match.Count);
+        _state.Cases.Take(match.Rule, key, item, match.IsReplayed);
+        PublishFindings(output);
+    }
+
+    private void FlushFindings(ICorrelationOutput output)
+    {
+        PublishFindings(output);
+        CountAlarms(output);
+    }
+
+    /// <summary>Publishes what processes have found. Other rules do not count predictions, because those can be withdrawn.</summary>
+    private void PublishFindings(ICorrelationOutput output)
+    {
+        while (_state.Cases.Raised.TryDequeue(out var found))
+        {
+            output.OnAlarm(found);
+            if (found.Revision == 1) _alarms++;
+            if (found.Process!.IsPrediction || !_rules.Counting.Contains(found.RuleId) || output.IsSuppressed(found)) continue;
+            var last = new Occurrence(found.Last, stream: 0, found.Events[^1].Seq, found.Events[^1].Index, count: 1, value: 0);
+            _uncounted.Enqueue(new(found, last, new(found.Stream, found.Channels[0])));
+        }
     }
 
     /// <summary>Gives the new alarms to the rules that count them, and then the alarms that those raise.</summary>

@@ -38,6 +38,9 @@ public sealed record CorrelationLimits
     /// </summary>
     public int StreamsPerEdge { get; init; } = 16;
 
+    /// <summary>Maximum bytes of the cases of all processes together; above it, a quarter is evicted. Default 48 MiB.</summary>
+    public long CaseBytes { get; init; } = 48 * 1024 * 1024;
+
     /// <summary>Most event ids in an alarm; further events are only counted. Default 1,024: an alarm stays below 20 kB.</summary>
     public int EventsPerAlarm { get; init; } = 1_024;
 }

@@ -21,10 +21,11 @@ namespace Massif.Cep;
 /// six numbers of an event have variable length. Time and seq are differences from the previous event, and value is one from count. A busy
 /// key has thousands of events, and replicas write this state every few hundred batches. Version 9 is written only if
 /// a rule counts alarms; each counted alarm is then listed as a stream, with its <see cref="AlarmEvidence"/>.
+/// Version 10 is written only if a process has had an event: version 8 or 9 with its version byte, then <see cref="ProcessSnapshot"/>.
 /// </remarks>
 internal static class EngineSnapshot
 {
-    private const byte Version = 8, WithEvidence = 9;
+    private const byte Version = 8, WithEvidence = 9, WithProcesses = 10;
     internal const int LiveEvents = -1;
     private const int ItemBytesMax = 6 * BinaryForm.VariableBytesMax;
 
@@ -33,6 +34,7 @@ internal static class EngineSnapshot
     public static void Write(IBufferWriter<byte> destination, RuleSet rules, EngineState state)
     {
         destination.Write(Magic);
+        if (state.Cases.Processes.Count > 0) destination.WriteByte(WithProcesses);
         destination.WriteByte(rules.HaveChains ? WithEvidence : Version);
         var edges = state.Edges.OrderBy(edge => edge.Edge, StringComparer.Ordinal).ToArray();
         destination.WriteInt32(edges.Length);
@@ -43,15 +45,18 @@ internal static class EngineSnapshot
         WriteTables(destination, rules, LiveEvents, state.Live, places);
         for (var edge = 0; edge < edges.Length; edge++) WriteTables(destination, rules, edge, edges[edge].Replayed, places);
         OpenAlarmsForm.Write(destination, state.Open, edges, places);
+        if (state.Cases.Processes.Count > 0) ProcessSnapshot.Write(destination, state.Cases.Processes);
     }
 
     public static EngineState Read(ReadOnlySpan<byte> snapshot, RuleSet rules, CorrelationLimits limits, RuleSet? previous)
     {
         if (snapshot.Length < 5 || !snapshot[..4].SequenceEqual(Magic)) throw new FormatException("This is not a correlation snapshot.");
+        var hasProcesses = snapshot.Length > 5 && snapshot[4] == WithProcesses;
+        if (hasProcesses) snapshot = snapshot[1..];
         if (snapshot[4] is not (Version or WithEvidence))
         {
             throw new FormatException(
-                $"Unsupported correlation snapshot version {snapshot[4]}; this program reads {Version} and {WithEvidence}.");
+                $"Unsupported correlation snapshot version {snapshot[4]}; this program reads {Version} to {WithProcesses}.");
         }
 
         var reader = new BinaryFormReader(snapshot[5..]);
@@ -82,6 +87,7 @@ internal static class EngineSnapshot
         }
 
         OpenAlarmsForm.Read(ref reader, digests, state, edges, streams.Length);
+        if (hasProcesses) ProcessSnapshot.Read(ref reader, [.. rules.Rules, .. previous?.Rules ?? []], state.Cases.Processes);
 
         return reader.AtEnd ? state : throw new FormatException("There are extra bytes after the snapshot.");
     }

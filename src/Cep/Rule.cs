@@ -21,6 +21,9 @@ internal enum RuleKind : byte
 
     /// <summary>It looks for values that are new.</summary>
     FirstSeen,
+
+    /// <summary>It follows cases through a model.</summary>
+    Process,
 }
 
 /// <summary>Events that a rule counts under one key.</summary>
@@ -69,6 +72,9 @@ public sealed class Rule
     public ImmutableArray<string> Lists { get; }
 
     internal RuleKind Kind { get; }
+
+    /// <summary>Gets the model of a process; null for other rules.</summary>
+    internal ProcessModel? Model { get; init; }
 
     internal Condition Where { get; }
 
@@ -145,6 +151,12 @@ public sealed class Rule
         {
             WriteTexts(bytes, definition.AlarmsOf);
             foreach (var step in definition.Steps.Append(definition.Unless)) WriteTexts(bytes, step?.AlarmsOf ?? []);
+        }
+
+        if (definition.Process is { } process)
+        {
+            bytes.WriteBytes(ProcessForm.ToBytes(process));
+            WriteTexts(bytes, [.. process.Activities.Select(activity => activity.Where)]);
         }
 
         return SHA256.HashData(bytes.WrittenSpan);

@@ -33,9 +33,10 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         var keyNames = definition.CountedRules().Any() ? Alarms.KeyNames() : EventKey.Names;
         CheckReaction(keyNames);
         var where = definition.AlarmsOf.Count > 0 ? new AnyOf([]) // No event matches.
-            : definition.Where.Length == 0 && definition.Steps.Count > 0 ? new AllOf([])
+            : definition.Where.Length == 0 && (definition.Steps.Count > 0 || definition.Process is not null) ? new AllOf([])
             : Read("where", definition.Where);
         var rule = where is null ? null
+            : definition.Process is { } process ? OfProcess(where, process)
             : definition.Steps.Count > 0 ? OfSteps(where, keyNames)
             : definition.Unless is { } unless ? OfAbsence(where, keyNames, unless)
             : OfMeasure(where, keyNames);
@@ -115,12 +116,26 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         return new(definition, RuleKind.Absence, new AnyOf([.. conditions]), keyNames, [.. parts], Alarms.OfAbsence(unless));
     }
 
+    private Rule? OfProcess(Condition where, ProcessDefinition process)
+    {
+        var person = Find("process.person", process.Person);
+        if (ProcessCheck.Build(process, (property, message) => Report(property, 0, message)) is not { } model) return null;
+        var conditions = model.Activities.Select(name => Read($"process.activities.{name}", process.ConditionOf(name)))
+            .OfType<Condition>().ToImmutableArray();
+        if (person is null || conditions.Length < model.Activities.Length) return null;
+        var compared = process.Goals.Where(goal => goal.Kind == ProcessGoalKind.DifferentPerson).SelectMany(goal => goal.ActivityNames());
+        var value = new ActivityOfEvent([.. conditions.Zip(model.Activities.Select(compared.ToHashSet().Contains))], new(person.Value));
+        var any = new AllOf([where, new AnyOf(conditions)]);
+        return new(definition, RuleKind.Process, any, EventKey.Names, [new(EventKey, value)], []) { Model = model };
+    }
+
     private string NameOfSteps => definition.InOrder ? "sequence" : "all_of";
 
     private AlarmPartCompiler Alarms => new(index, definition, Chains, errors);
 
     // Parsed on first use, because a key that only alarms fill can have fields that events lack.
-    private RuleKey EventKey => field ??= RuleKey.Parse(definition.Key, message => Report("key", 0, message));
+    private RuleKey EventKey =>
+        field ??= RuleKey.Parse(definition.Key, message => Report(definition.Process is null ? "key" : "process.case", 0, message));
 
     private void CheckStep(RuleStep step, int number)
     {
@@ -161,7 +176,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             definition.Distinct.Length > 0 ? "distinct" : "", definition.Sum.Length > 0 ? "sum" : "",
             definition.Average.Length > 0 ? "average" : "", definition.Percentile.Length > 0 ? "percentile" : "",
             definition.FirstSeen.Length > 0 ? "first_seen" : "", definition.Steps.Count > 0 ? NameOfSteps : "",
-            definition.Unless is null ? "" : "unless",
+            definition.Unless is null ? "" : "unless", definition.Process is null ? "" : "process",
         ];
         var used = measures.Where(measure => measure.Length > 0).ToArray();
         if (used.Length > 1) Report(used[1], 0, $"cannot be combined with '{used[0]}'");

@@ -13,7 +13,7 @@ public sealed class RuleSet
         Rules = rules;
         ReadsTexts = rules.Any(rule => rule.ReadsTexts);
         Lists = [.. rules.SelectMany(rule => rule.Lists).Distinct()];
-        HaveAbsence = rules.Any(rule => rule.Kind == RuleKind.Absence);
+        HaveAbsence = rules.Any(rule => rule.Kind is RuleKind.Absence or RuleKind.Process);
         HaveChains = rules.Any(rule => rule.CountsAlarms);
         var chains = new RuleChains([.. rules.Select(rule => rule.Definition)]);
         (IsComplete, ChainOrder) = (chains.IsComplete, [.. chains.Order]);
@@ -62,10 +62,12 @@ public sealed class RuleSet
     public long StateBytesMax(int edges, CorrelationLimits limits)
     {
         ArgumentNullException.ThrowIfNull(limits);
-        var tables = Rules.Sum(rule => KeyTable.BytesMax(rule, limits)
+        var tables = Rules.Where(rule => rule.Model is null).Sum(rule => KeyTable.BytesMax(rule, limits)
             + ((long)(StreamTable.BytesPerEvent + (rule.CountsAlarms ? AlarmEvidence.Bytes : 0)) * limits.Occurrences));
         return Math.Min((1 + edges) * tables, KeyTable.BytesMaxInAll(Rules.Length * (1 + edges), limits))
             + (edges * (long)limits.StreamsPerEdge * EdgeState.StreamBytes)
+            + (Rules.Any(rule => rule.Model is not null) ? 2 * limits.CaseBytes : 0)
+            + (ProcessState.VersionsMax * Rules.Sum(rule => rule.Model?.MemoryBytes ?? 0))
             + (HaveChains ? OpenAlarms.Most * (1L + OpenAlarm.AlarmsMax) * AlarmEvidence.Bytes : 0)
             + (OpenAlarms.Most * (OpenAlarm.BytesMax + (long)Rules.Select(rule => rule.KeyBytesMax).DefaultIfEmpty().Max()));
     }
@@ -118,8 +120,14 @@ public sealed class RuleSet
         var compiled = ImmutableArray.CreateBuilder<Rule>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var chains = new RuleChains(definitions);
-        for (var i = 0; i < definitions.Count; i++)
+        for (int i = 0, processes = 0; i < definitions.Count; i++)
         {
+            if (definitions[i].Process is not null && ++processes > ProcessDefinition.ProcessesMax)
+            {
+                found.Add(new(i, "process", 0, $"the rules can have at most {ProcessDefinition.ProcessesMax} processes"));
+                continue;
+            }
+
             if (new RuleCompiler(i, definitions[i], found) { Chains = chains }.Compile() is { } rule) compiled.Add(rule);
             if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is a duplicate rule ID"));
         }

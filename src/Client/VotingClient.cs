@@ -58,6 +58,10 @@ public sealed class VotingClient : IDisposable
         where TResponse : class =>
         VoteAsync(endpoint.PathFor(request), responses => Votes.Latest(_options, responses, endpoint.VersionOf), cancel);
 
+    /// <summary>Returns how many cases each process has; null if too few cores respond.</summary>
+    public Task<ProcessesResponse?> GetProcessesAsync(CancellationToken cancel) =>
+        VoteAsync(ProcessApi.List.Path, responses => ProcessVote.Count(_options, [.. responses]), cancel);
+
     /// <summary>Returns the state of the domain and of each replica.</summary>
     public Task<DomainStatus> GetStatusAsync(CancellationToken cancel) => StatusAsync(null, cancel);
 

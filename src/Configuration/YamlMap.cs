@@ -260,7 +260,8 @@ public sealed partial record YamlMap : YamlNode
         };
     }
 
-    private static string DurationText(TimeSpan value) => value switch
+    /// <summary>Returns a duration as it is written in a file.</summary>
+    public static string DurationText(TimeSpan value) => value switch
     {
         { TotalDays: >= 1 } when value.Ticks % TimeSpan.TicksPerDay == 0 => Quantity(value.TotalDays, "d"),
         { TotalHours: >= 1 } when value.Ticks % TimeSpan.TicksPerHour == 0 => Quantity(value.TotalHours, "h"),

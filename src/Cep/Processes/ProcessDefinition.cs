@@ -1,3 +1,5 @@
+using Massif.Events;
+
 namespace Massif.Cep;
 
 /// <summary>The <c>process</c> of a rule (docs/detect/processes.md). The rule's key holds the fields that identify a case.</summary>
@@ -40,6 +42,10 @@ public sealed record ProcessDefinition(PetriNet Net)
     /// <summary>Returns the names of all activities, in the order in which an event is tested against them.</summary>
     public IReadOnlyList<string> ActivityNames() =>
         [.. Activities.Select(one => one.Name).Union(Net.Transitions.Select(one => one.Activity).Where(name => name.Length > 0))];
+
+    /// <summary>Returns the condition of an activity. By default, a name that cannot be an action is looked for in a label.</summary>
+    public string ConditionOf(string activity) => Activities.FirstOrDefault(one => one.Name == activity)?.Where
+        ?? $"{(EventWord.TryCreate(activity, out _) ? "event.action" : "labels.activity")} == {Token.Quote(activity)}";
 }
 
 /// <summary>An activity and the condition for its events.</summary>

@@ -15,13 +15,14 @@ public sealed record IncidentInfo(Incident Incident, AlarmState State, IReadOnly
     /// <summary>Gets whether somebody has to do something.</summary>
     public bool NeedsWork => State is AlarmState.Open or AlarmState.Acknowledged;
 
-    /// <summary>Joins alarms that f + 1 replicas report identically.</summary>
+    /// <summary>Joins alarms that f + 1 replicas report identically, without withdrawn predictions.</summary>
     /// <param name="alarms">The latest revisions.</param>
     /// <param name="rules">What the rules find.</param>
     /// <param name="assets">What the machines are worth.</param>
     /// <param name="mergesFloods">Whether many sources that do the same to one target are one incident.</param>
     public static IReadOnlyList<Incident> Join(IEnumerable<AlarmInfo> alarms, RuleFacts rules, Assets assets, bool mergesFloods = true) =>
-        Incidents.Join(alarms.Select(alarm => AlarmOf(alarm, rules)), assets, mergesFloods);
+        Incidents.Join(
+            alarms.Where(alarm => alarm.Process?.IsWithdrawn != true).Select(alarm => AlarmOf(alarm, rules)), assets, mergesFloods);
 
     /// <summary>Returns how far the work on an incident is.</summary>
     public static IncidentInfo Of(Incident incident, AlarmWork work, DateTimeOffset now)

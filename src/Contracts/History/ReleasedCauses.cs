@@ -31,6 +31,7 @@ internal static class ReleasedCauses
         "note.snoozed" => $"snoozed until {ReleasedWording.Until(c)}",
         "note.excepted" => $"closed, with an exception until {ReleasedWording.Until(c)}",
         "note.exception_ended" => "exception ended",
+        "cause.prediction_withdrawn" => "the prediction was withdrawn",
         "cause.fired_again" => "the attack goes on",
         _ => null,
     };

@@ -24,6 +24,7 @@ internal static class ApiRoutes
         new SearchRoutes(archive, api.Responses, api.Limits, api.CountRejection).Map(api);
         new LedgerRoutes(api, ledger).Map();
         StatusRoutes.Map(api);
+        ProcessRoutes.Map(api);
         AlarmRoutes.Map(api);
         IntelRoutes.Map(api);
         CommandRoutes.Map(api);

@@ -36,9 +36,12 @@ public sealed class AlarmCases : IOrderedApplication
     /// <summary>Most exceptions, with those that have ended.</summary>
     public const int ExceptionsMax = 500;
 
+    private const string WithdrawnCause = "cause.prediction_withdrawn";
+
     private readonly Counters.Counter _dropped, _held;
     private readonly Dictionary<string, KeptCase> _cases = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, KeptCase> _byChange = [];
+    private readonly SortedSet<long> _withdrawn = []; // The changes of cases that hold nothing but a withdrawal.
     private readonly List<KeptException> _exceptions = [];
     private readonly bool _hasCodes;
     private DateTimeOffset _now;
@@ -128,6 +131,15 @@ public sealed class AlarmCases : IOrderedApplication
         var note = new AlarmNote(_now, null, "", null) { Action = Change.Of("note.fired_again"), Cause = Change.Of("cause.fired_again") };
         Keep(closed with { State = AlarmState.Open, Verdict = null }, note);
         return true;
+    }
+
+    /// <summary>Closes the alarm of a withdrawn prediction at an agreed time, in nanoseconds since 1970 UTC.</summary>
+    internal void Withdraw(AlarmId alarm, long time)
+    {
+        _now = TimeOf(time); // The snapshot of an empty state has no time.
+        var before = Find(alarm.ToString()) ?? new(alarm.ToString(), 0);
+        var note = new AlarmNote(_now, null, "", null) { Action = Change.Of("note.closed"), Cause = Change.Of(WithdrawnCause) };
+        Keep(before with { State = AlarmState.Closed, SnoozedUntil = null }, note);
     }
 
     /// <summary>Returns whether an exception covers an alarm.</summary>
@@ -271,9 +283,15 @@ public sealed class AlarmCases : IOrderedApplication
         while (_cases.Count > CasesMax || (_bytes > BytesMax && _cases.Count > 1))
         {
             // Not the new one: an alarm that somebody closes would be open again at once.
-            var old = _byChange.Values.SkipLast(1).FirstOrDefault(one => one.Case.State == AlarmState.Closed) ?? _byChange.Values.First();
+            // Senders can cause any number of withdrawals, so those go before the work of people.
+            var old = _withdrawn.Count > 0
+                ? _byChange[_withdrawn.Min]
+                : _byChange.Values.SkipLast(1).FirstOrDefault(one => one.Case.State == AlarmState.Closed) ?? _byChange.Values.First();
             Remove(old);
             Tell(old);
+            // Without its case, a withdrawn prediction would be open again.
+            if (old.Case.Notes.Any(one => one.Cause?.Code == WithdrawnCause) && AlarmId.TryParse(old.Case.Alarm, out var id))
+                Store.Remove(id);
             _dropped.Add();
         }
     }
@@ -287,6 +305,7 @@ public sealed class AlarmCases : IOrderedApplication
         var kept = new KeptCase(next, json, stored);
         _cases.Add(next.Alarm, kept);
         _byChange.Add(next.Change, kept);
+        if (next.Notes is [{ Cause.Code: WithdrawnCause }]) _withdrawn.Add(next.Change);
         _bytes += kept.Json.Length;
         Tell(kept);
     }
@@ -300,6 +319,7 @@ public sealed class AlarmCases : IOrderedApplication
     {
         _cases.Remove(old.Case.Alarm);
         _byChange.Remove(old.Case.Change);
+        _withdrawn.Remove(old.Case.Change);
         _bytes -= old.Json.Length;
     }
 
@@ -308,6 +328,7 @@ public sealed class AlarmCases : IOrderedApplication
         KeptCase[] before = [.. _cases.Values];
         _cases.Clear();
         _byChange.Clear();
+        _withdrawn.Clear();
         foreach (var one in before) Tell(one);
         Level1Signed.Clear();
         _exceptions.Clear();

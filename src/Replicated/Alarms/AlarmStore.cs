@@ -114,6 +114,12 @@ public sealed class AlarmStore
     /// <summary>Returns the target of a stored alarm; null if it has none.</summary>
     public AlarmKeyField? TargetOf(AlarmId id) => _byId.TryGetValue(id, out var alarm) ? alarm.Latest.Read().Target : null;
 
+    /// <summary>Drops an alarm with all its revisions, if it is stored.</summary>
+    internal void Remove(AlarmId id)
+    {
+        if (_byId.TryGetValue(id, out var alarm)) Drop(alarm);
+    }
+
     /// <summary>Asks again whether people work on an alarm, because they did something with it.</summary>
     public void Rank(AlarmId id)
     {

@@ -69,6 +69,7 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     public ReactionOrder? OrderOf(Alarm alarm)
     {
         ArgumentNullException.ThrowIfNull(alarm);
+        if (alarm.Process is { Kind: not ProcessFindingKind.Violated }) return null;
         if (!_byRule.TryGetValue(alarm.RuleId, out var known) || alarm.Count < known.Reaction.AtLeast) return null;
         var reaction = known.Reaction;
         var target = reaction.Detail ?? reaction.Collect ?? TargetOf(alarm.RuleId, alarm.Key, alarm.Count)?.ToString();

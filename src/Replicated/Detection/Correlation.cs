@@ -74,6 +74,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
     public int ChangedAlarms => _engine.ChangedAlarms;
 
+    /// <summary>Gets the statistics of each process.</summary>
+    public IReadOnlyList<ProcessStatistics> Processes => _engine.Processes;
+
     /// <summary>Gets the alarms that are kept.</summary>
     public AlarmStore Store => _cases.Store;
 
@@ -165,11 +168,18 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         var previous = _domain.FeatureLevel >= FeatureLevels.Level2 ? Rules : null; // At level 1, a new title resets a rule.
         Use(rules);
         _engine.Restore(state.WrittenSpan, previous);
+        _engine.AdoptRules(this);
     }
 
     /// <inheritdoc />
     public void OnAlarm(Alarm alarm)
     {
+        if (alarm is { Process: not null, Revision: > 1 })
+        {
+            Settle(alarm);
+            return;
+        }
+
         if (!_cases.Takes(alarm)) return;
         var isFirst = !Store.Has(alarm.Id); // Also of a later revision: an exception can have held back the earlier ones.
         if (_domain.FeatureLevel > FeatureLevels.Level1) alarm = alarm.WithTarget(Store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
@@ -214,6 +224,18 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         LimitTimes(); // The state may be from the middle of a cut, which does not begin again.
         _engine.Restore(TakePart(ref state));
         Store.Restore(TakePart(ref state));
+    }
+
+    /// <summary>Publishes how a prediction turned out. That never reopens its alarm, and no later exception holds it back.</summary>
+    private void Settle(Alarm alarm)
+    {
+        var (isStored, isWithdrawn) = (Store.Has(alarm.Id), alarm.Process!.IsWithdrawn);
+        alarm = alarm.WithTarget(Store.TargetOf(alarm.Id));
+        // A prediction that the store has dropped may still have effects that its withdrawal must end.
+        if (isStored ? !Store.Add(alarm) : !isWithdrawn || IsSuppressed(alarm)) return;
+        if (isStored && isWithdrawn) _cases.Withdraw(alarm.Id, _inTime.Agreed);
+        _alarmsDropped.Value = Store.Dropped;
+        _raised?.Invoke(alarm, Rules);
     }
 
     /// <summary>An event counts as at most so late, so that an edge with a wrong clock cannot suppress alarms.</summary>

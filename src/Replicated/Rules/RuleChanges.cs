@@ -75,7 +75,7 @@ public sealed record RuleChanges(
         ("alarms_of", string.Join(", ", rule.AlarmsOf)),
         ("where", rule.Where),
         ("key", string.Join(", ", rule.Key)),
-        ("threshold", $"{rule.Threshold}"),
+        ("threshold", rule.Process is null ? $"{rule.Threshold}" : ""),
         ("distinct", rule.Distinct),
         ("sum", rule.Sum),
         ("average", rule.Average),
@@ -84,8 +84,9 @@ public sealed record RuleChanges(
         ("learn_seconds", rule.FirstSeen.Length == 0 ? "" : $"{rule.LearnSeconds}"),
         (rule.InOrder ? "sequence" : "all_of", string.Join("; ", rule.Steps.Select(StepText))),
         ("unless", rule.Unless is null ? "" : StepText(rule.Unless)),
-        ("window_seconds", $"{rule.WindowSeconds}"),
-        ("close_seconds", $"{rule.CloseSeconds}"),
+        ("window_seconds", rule.Process is null ? $"{rule.WindowSeconds}" : ""),
+        ("close_seconds", rule.Process is null ? $"{rule.CloseSeconds}" : ""),
+        .. ProcessText.Properties(rule.Process),
         ("reaction", rule.Reaction is null ? "" : ReactionText(rule.Reaction)),
     ];
 

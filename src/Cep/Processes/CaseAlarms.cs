@@ -1,0 +1,81 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using Massif.Events;
+
+namespace Massif.Cep;
+
+/// <summary>Creates the alarms of cases. Their titles are replicated state.</summary>
+internal static class CaseAlarms
+{
+    /// <summary>The goal of a deviation.</summary>
+    public const int NoGoal = -1;
+
+    public static AlarmId IdOf(ProcessState process, ProcessCase one, int goal, ProcessFindingKind kind)
+    {
+        var (bytes, (origin, place)) = (new ArrayBufferWriter<byte>(), one.Trail[^1]);
+        bytes.WriteText(process.Rule.Id);
+        bytes.WriteText(origin.Stream.Edge);
+        bytes.WriteByte(origin.Stream.Class);
+        bytes.WriteUInt64(origin.Stream.Incarnation);
+        bytes.WriteUInt64(place);
+        bytes.WriteInt64(one.Count);
+        bytes.WriteInt32(goal);
+        bytes.WriteByte((byte)kind);
+        return AlarmId.Read(SHA256.HashData(bytes.WrittenSpan));
+    }
+
+    /// <summary>Returns the first revision of a finding, or the second one of a prediction if <c>cameTrue</c> has a value.</summary>
+    public static Alarm Make(ProcessState process, CaseTable table, ProcessCase one, Prediction found, long time, bool? cameTrue)
+    {
+        var goal = found.Goal == NoGoal ? null : one.Model.Goals[found.Goal].Goal;
+        var finding = new ProcessFinding(
+            found.Kind, goal?.Name ?? "", found.Steps, cameTrue == false, cameTrue == true, one.Model.Activities[one.LastActivity]);
+        var rule = process.Rule with
+        {
+            Version = one.Version.Number,
+            Title = $"{process.Rule.Title}: {Describe(finding)}",
+            Severity = SeverityOf(found.Kind, goal?.Severity ?? process.Rule.Severity),
+        };
+        var (isFirst, last) = (cameTrue is null, Math.Max(time, one.Last));
+        // The second revision lists the event that settled the prediction, unless the first has it already.
+        ImmutableArray<EventId> events = isFirst ? [.. one.Trail.Select(link => link.Id).Distinct()]
+            : found.Id == IdOf(process, one, found.Goal, found.Kind) ? []
+            : [one.Trail[^1].Id];
+        return new(rule, process.KeyNames, one.Key)
+        {
+            Id = found.Id,
+            Revision = isFirst ? 1 : 2,
+            Process = finding,
+            Stream = one.Trail[^1].Origin.Stream,
+            Edges = [.. one.Trail.Select(link => link.Origin.Stream.Edge).Distinct().Order(StringComparer.Ordinal)],
+            Channels = one.Channels,
+            Replayed = table.Edge.Length > 0,
+            First = one.First,
+            Last = last,
+            Closes = isFirst && finding.IsPrediction ? one.Last + one.Model.Expires : last,
+            Count = one.Count,
+            Events = events,
+            EventsOmitted = isFirst ? int.CreateSaturating(one.Count - one.Trail.Count) : 0,
+        };
+    }
+
+    private static AlarmSeverity SeverityOf(ProcessFindingKind kind, AlarmSeverity ofViolation) => kind switch
+    {
+        ProcessFindingKind.Possible or ProcessFindingKind.DueSoon => AlarmSeverity.Low,
+        ProcessFindingKind.Deviated when ofViolation > AlarmSeverity.Medium => AlarmSeverity.Medium,
+        _ => ofViolation,
+    };
+
+    private static string Describe(ProcessFinding finding) => finding switch
+    {
+        { IsWithdrawn: true } => $"warning about \"{finding.Goal}\" withdrawn",
+        { CameTrue: true } => $"warning about \"{finding.Goal}\" came true",
+        { Kind: ProcessFindingKind.Deviated } => $"unexpected step \"{finding.Activity}\"",
+        { Kind: ProcessFindingKind.Violated } => $"\"{finding.Goal}\" violated",
+        { Kind: ProcessFindingKind.Inevitable } => $"cannot finish without violating \"{finding.Goal}\"",
+        { Kind: ProcessFindingKind.DueSoon } => $"\"{finding.Goal}\" is due soon",
+        { Steps: 1 } => $"the next step may violate \"{finding.Goal}\"",
+        _ => FormattableString.Invariant($"\"{finding.Goal}\" may be violated in {finding.Steps} steps"),
+    };
+}

@@ -1,0 +1,157 @@
+using System.Buffers;
+
+namespace Massif.Cep;
+
+/// <summary>Writes or reads the cases of one snapshot. Names and origins are written once, and then referred to by number.</summary>
+internal sealed class CaseForm
+{
+    private readonly OrderedDictionary<string, string> _names = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<EventOrigin, CaseOrigin> _origins = [];
+    private (CaseOrigin? Origin, int Number) _last;
+
+    public void Write(IBufferWriter<byte> destination, ProcessState process, ProcessCase one)
+    {
+        destination.WriteBytes(one.Key);
+        destination.WriteVariable((ulong)one.Number);
+        destination.WriteByte((byte)process.Versions.IndexOf(one.Version));
+        WriteName(destination, one.Owner);
+        destination.WriteByte((byte)one.Marks);
+        destination.WriteByte(one.LastActivity);
+        destination.WriteInt64(one.First);
+        destination.WriteInt64(one.Last);
+        destination.WriteInt64(one.Due);
+        destination.WriteVariable((ulong)one.Count);
+        WriteNumbers(destination, one.Persons);
+        WriteNumbers(destination, one.Deadlines);
+        WritePredictions(destination, one.Predictions);
+        destination.WriteVariable((ulong)(one.Position.Net - CasePosition.New));
+        destination.Write(one.Position.Goals[..one.Model.Goals.Length]);
+        destination.WriteByte((byte)one.Trail.Count);
+        foreach (var link in one.Trail) WriteLink(destination, link);
+        destination.WriteVariable((ulong)one.Channels.Length);
+        foreach (var channel in one.Channels) WriteName(destination, channel);
+        destination.WriteByte((byte)(one.Held?.Count ?? 0));
+        if (one.Held is null) return;
+        foreach (var item in one.Held)
+        {
+            WriteLink(destination, item.Link);
+            destination.WriteInt64(item.Time);
+            destination.WriteInt64(item.Arrived);
+            destination.WriteInt64(item.Value);
+            destination.WriteVariable(item.Count);
+        }
+
+        destination.WriteInt64(one.Release);
+    }
+
+    public ProcessCase Read(ref BinaryFormReader reader, ProcessState process)
+    {
+        var (key, number) = (reader.ReadBytes().ToArray(), (long)reader.ReadVariable());
+        var version = process.Versions[Below(process.Versions.Count, reader.ReadByte())];
+        var model = version.Model;
+        var one = new ProcessCase(key, number, version, ReadName(ref reader))
+        {
+            Marks = (CaseMarks)reader.ReadByte(),
+            LastActivity = (byte)Below(model.Activities.Length, reader.ReadByte()),
+            First = reader.ReadInt64(),
+            Last = reader.ReadInt64(),
+            Due = reader.ReadInt64(),
+            Count = (long)reader.ReadVariable(),
+            Persons = ReadNumbers(ref reader, ProcessCase.PersonsPerActivity * model.Activities.Length),
+            Deadlines = ReadNumbers(ref reader, model.Goals.Length),
+            Predictions = ReadPredictions(ref reader, model.Goals.Length),
+        };
+        one.Position.Net = Below(model.Net.Count + 1, reader.ReadVariable()) + CasePosition.New;
+        for (var goal = 0; goal < model.Goals.Length; goal++) one.Position.Goals[goal] = reader.ReadByte();
+        for (var left = reader.ReadByte(); left > 0; left--) one.Trail.Add(ReadLink(ref reader));
+        for (var left = reader.ReadVariable(); left > 0; left--) one.Channels = one.Channels.Add(ReadName(ref reader));
+        for (var left = reader.ReadByte(); left > 0; left--)
+        {
+            (one.Held ??= []).Add(
+                new(ReadLink(ref reader), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), (uint)reader.ReadVariable()));
+        }
+
+        if (one.Held is not null) one.Release = reader.ReadInt64();
+        return one;
+    }
+
+    private static int Below(int limit, ulong value) =>
+        value < (ulong)limit ? (int)value : throw new FormatException("A case in the snapshot has a number out of range.");
+
+    private static void WriteNumbers(IBufferWriter<byte> destination, long[] numbers)
+    {
+        destination.WriteVariable((ulong)numbers.Length);
+        foreach (var number in numbers) destination.WriteInt64(number);
+    }
+
+    private static long[] ReadNumbers(ref BinaryFormReader reader, int max)
+    {
+        var numbers = Below(max + 1, reader.ReadVariable()) is > 0 and var count ? new long[count] : [];
+        for (var i = 0; i < numbers.Length; i++) numbers[i] = reader.ReadInt64();
+        return numbers;
+    }
+
+    private static void WritePredictions(IBufferWriter<byte> destination, Prediction[] predictions)
+    {
+        destination.WriteByte((byte)predictions.Length);
+        foreach (var (id, goal, kind, steps) in predictions)
+        {
+            destination.WriteUInt64((ulong)(id.Value >> 64));
+            destination.WriteUInt64((ulong)id.Value);
+            destination.WriteByte((byte)goal);
+            destination.WriteByte((byte)kind);
+            destination.WriteInt32(steps);
+        }
+    }
+
+    private static Prediction[] ReadPredictions(ref BinaryFormReader reader, int goals)
+    {
+        var predictions = reader.ReadByte() is > 0 and var count ? new Prediction[count] : [];
+        for (var i = 0; i < predictions.Length; i++)
+        {
+            var id = new AlarmId(new(reader.ReadUInt64(), reader.ReadUInt64()));
+            predictions[i] = new(id, Below(goals, reader.ReadByte()), (ProcessFindingKind)reader.ReadByte(), reader.ReadInt32());
+        }
+
+        return predictions;
+    }
+
+    private void WriteName(IBufferWriter<byte> destination, string name)
+    {
+        var isNew = _names.TryAdd(name, name, out var number);
+        destination.WriteVariable((ulong)number);
+        if (isNew) destination.WriteText(name);
+    }
+
+    private string ReadName(ref BinaryFormReader reader)
+    {
+        var number = reader.ReadVariable();
+        if (number == (ulong)_names.Count && reader.ReadText() is var name) _names.TryAdd(name, name);
+        return _names.GetAt(Below(_names.Count, number)).Value;
+    }
+
+    private void WriteLink(IBufferWriter<byte> destination, EventLink link)
+    {
+        var isNew = link.Origin != _last.Origin && _origins.TryAdd(link.Origin.Value, link.Origin, out _last.Number);
+        _last.Origin = link.Origin;
+        destination.WriteVariable(link.Place);
+        destination.WriteVariable((ulong)_last.Number);
+        if (!isNew) return;
+        WriteName(destination, link.Origin.Stream.Edge);
+        destination.WriteByte(link.Origin.Stream.Class);
+        destination.WriteUInt64(link.Origin.Stream.Incarnation);
+        WriteName(destination, link.Origin.Value.Channel);
+    }
+
+    private EventLink ReadLink(ref BinaryFormReader reader)
+    {
+        var (place, number) = (reader.ReadVariable(), reader.ReadVariable());
+        if (number == (ulong)_origins.Count)
+        {
+            var origin = new EventOrigin(new(ReadName(ref reader), reader.ReadByte(), reader.ReadUInt64()), ReadName(ref reader));
+            _origins.TryAdd(origin, new(origin));
+        }
+
+        return new(_origins.GetAt(Below(_origins.Count, number)).Value, place);
+    }
+}

@@ -1,0 +1,138 @@
+using System.Collections.Immutable;
+using Massif.Events;
+
+namespace Massif.Cep;
+
+/// <summary>The stream and channel of events, shared by the cases that refer to them.</summary>
+internal sealed class CaseOrigin(EventOrigin origin)
+{
+    public EventOrigin Value => origin;
+
+    public SourceStream Stream => origin.Stream;
+
+    /// <summary>Gets the channel as a list, which most cases can share.</summary>
+    public ImmutableArray<string> Channels { get; } = [origin.Channel];
+}
+
+/// <summary>Refers to an event by its origin, and by its batch and index in one number.</summary>
+internal readonly record struct EventLink(CaseOrigin Origin, ulong Place)
+{
+    public EventId Id => new(Origin.Stream.Edge, Origin.Stream.Incarnation, Place >> 16, (ushort)Place);
+
+    public static EventLink To(CaseOrigin origin, ulong seq, int index) => new(origin, (seq << 16) | (ushort)index);
+}
+
+/// <summary>An event of a case.</summary>
+/// <param name="Link">Its identity.</param>
+/// <param name="Time">Its event time.</param>
+/// <param name="Arrived">The agreed time when it was correlated.</param>
+/// <param name="Value">See <see cref="ActivityOfEvent"/>.</param>
+/// <param name="Count">How many events it represents.</param>
+internal readonly record struct CaseEvent(EventLink Link, long Time, long Arrived, long Value, uint Count)
+{
+    /// <summary>Gets the activity as the current version of the process numbers it.</summary>
+    public int Activity => (byte)Value;
+
+    public long Person => Value & ~0xFFL;
+}
+
+/// <summary>A prediction that has neither come true nor been withdrawn.</summary>
+internal readonly record struct Prediction(AlarmId Id, int Goal, ProcessFindingKind Kind, int Steps);
+
+/// <summary>What is known of a case besides its position.</summary>
+[Flags]
+internal enum CaseMarks : byte
+{
+    None = 0,
+    Finished = 1,
+    Deviated = 2,
+    Violated = 4,
+
+    /// <summary>A rule change made its position unreliable, so it reports no deviations.</summary>
+    Uncertain = 8,
+}
+
+/// <summary>The state of one case.</summary>
+internal sealed class ProcessCase(byte[] key, long number, ProcessVersion version, string owner)
+{
+    /// <summary>Limits on the lists of a case.</summary>
+    public const int TrailMax = 8, HeldMax = 4, PersonsPerActivity = 8;
+
+    private CasePosition _position = new() { Net = CasePosition.New };
+
+    public byte[] Key => key;
+
+    /// <summary>Gets a number that is unique in its process, which breaks ties.</summary>
+    public long Number => number;
+
+    public ProcessVersion Version { get; set; } = version;
+
+    public ProcessModel Model => Version.Model;
+
+    /// <summary>Gets or sets the edge that began it, whose share of the memory it uses.</summary>
+    public string Owner { get; set; } = owner;
+
+    public ref CasePosition Position => ref _position;
+
+    public CaseMarks Marks { get; set; }
+
+    public byte LastActivity { get; set; }
+
+    public long First { get; set; }
+
+    public long Last { get; set; }
+
+    /// <summary>Gets or sets the number of activities so far.</summary>
+    public long Count { get; set; }
+
+    /// <summary>Gets the first event and the latest ones.</summary>
+    public List<EventLink> Trail { get; } = [];
+
+    /// <summary>Gets or sets the channels of all its events, ordered by name.</summary>
+    public ImmutableArray<string> Channels { get; set; } = [];
+
+    /// <summary>Gets or sets who did what: the hash of a person, plus the number of the activity in the case's own version.</summary>
+    public long[] Persons { get; set; } = [];
+
+    /// <summary>Gets or sets the deadline of each goal that waits for a response; empty until one does.</summary>
+    public long[] Deadlines { get; set; } = [];
+
+    public Prediction[] Predictions { get; set; } = [];
+
+    /// <summary>Gets or sets the events that wait for the grace period, in the order of their times; null if there are none.</summary>
+    public List<CaseEvent>? Held { get; set; }
+
+    /// <summary>Gets or sets the agreed time at which to look at <see cref="Held"/> again.</summary>
+    public long Release { get; set; }
+
+    /// <summary>Gets or sets an event time that is not after its next timer. Most events postpone the timer and leave this alone.</summary>
+    public long Due { get; set; } = long.MaxValue;
+
+    /// <summary>Gets what it counts toward <see cref="CorrelationLimits.CaseBytes"/>. Eviction depends on this formula.</summary>
+    public int Bytes => 384 + key.Length + (16 * Trail.Count) + (8 * (Persons.Length + Deadlines.Length + Channels.Length))
+        + (32 * Predictions.Length) + (Held is null ? 0 : 256);
+
+    public bool Is(CaseMarks mark) => (Marks & mark) != 0;
+
+    public bool Predicts(int goal, ProcessFindingKind kind)
+    {
+        foreach (var prediction in Predictions)
+            if (prediction.Goal == goal && prediction.Kind == kind) return true;
+        return false;
+    }
+
+    /// <summary>Records an event as evidence.</summary>
+    public void Add(in CaseEvent item, int activity)
+    {
+        var own = item.Link.Origin.Channels;
+        if (Count++ == 0) (First, Last, Channels) = (item.Time, item.Time, own);
+        (First, Last, LastActivity) = (Math.Min(First, item.Time), Math.Max(Last, item.Time), (byte)activity);
+        if (Channels != own && !Channels.Contains(own[0])) Channels = Channels.Add(own[0]).Sort(StringComparer.Ordinal);
+        if (Trail.Count == TrailMax) Trail.RemoveAt(1);
+        Trail.Add(item.Link);
+    }
+
+    /// <summary>Continues at a position of another model, and forgets what only has a meaning in the old one.</summary>
+    public void MoveTo(ProcessVersion next, CasePosition position) =>
+        (Version, _position, Persons, Deadlines, LastActivity) = (next, position, [], [], 0);
+}

@@ -1,0 +1,185 @@
+namespace Massif.Cep;
+
+/// <summary>The part of correlation that follows the cases of all processes (docs/detect/processes.md).</summary>
+internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits)
+{
+    private const int OriginsMax = 1_024;
+    private const long Delay = CorrelationEngine.AnswerDelayNanoseconds;
+    private const long Tick = 250_000_000; // An idle domain needs a round of agreement for each deadline, so deadlines are rounded up.
+
+    private readonly ProcessState?[] _byRule = new ProcessState?[rules.Rules.Length];
+    private readonly Dictionary<EventOrigin, CaseOrigin> _origins = [];
+    private CaseOrigin? _origin;
+    private bool _hasAdoptedRules;
+    private long _bytes;
+
+    /// <summary>Gets the processes that have had an event, in that order.</summary>
+    public List<ProcessState> Processes { get; } = [];
+
+    /// <summary>Gets the alarms that the caller has yet to publish.</summary>
+    public Queue<Alarm> Raised { get; } = new();
+
+    /// <summary>Gets how many active cases this instance has evicted; not part of the state.</summary>
+    public long Evicted { get; private set; }
+
+    /// <summary>Gets the agreed time at which <see cref="OnTime"/> has work; the maximum if it has none.</summary>
+    public long Deadline
+    {
+        get
+        {
+            var next = long.MaxValue;
+            foreach (var process in Processes)
+                next = Math.Min(Math.Min(next, process.Live.FirstRelease ?? next), process.Live.FirstDue?.Due + Delay ?? next);
+            return next == long.MaxValue ? next : ((next / Tick) + 1) * Tick;
+        }
+    }
+
+    /// <summary>Adapts a restored state to the rules, which may differ from those that wrote it. It must precede other changes.</summary>
+    public void AdoptRules()
+    {
+        if (_hasAdoptedRules) return;
+        _hasAdoptedRules = true;
+        foreach (var process in Processes.ToList())
+        {
+            var (index, rule) = rules.Rules.Index().FirstOrDefault(one => one.Item.Definition.Id == process.Rule.Id);
+            if (rule?.Model is not { } model || !rule.KeyNames.SequenceEqual(process.KeyNames))
+            {
+                Remove(process);
+                continue;
+            }
+
+            if (!model.Bytes.SequenceEqual(process.Current.Model.Bytes))
+            {
+                Release(process, long.MaxValue);
+                ProcessMigration.Apply(process, new(model, rule.Definition.Version), Raised);
+            }
+
+            (_byRule[index], process.Rule, process.Current.Number) = (process, rule.Definition, rule.Definition.Version);
+        }
+
+        _bytes = Processes.SelectMany(process => process.Tables).SelectMany(table => table.Cases).Sum(one => (long)one.Bytes);
+    }
+
+    public CaseOrigin OriginOf(in EventOrigin origin)
+    {
+        if (_origin?.Value == origin || _origins.TryGetValue(origin, out _origin)) return _origin;
+        if (_origins.Count == OriginsMax) _origins.Clear();
+        return _origins[origin] = _origin = new(origin);
+    }
+
+    public void Take(int rule, ReadOnlySpan<byte> key, in CaseEvent item, bool isReplayed)
+    {
+        var (process, edge) = (_byRule[rule] ??= Add(rules.Rules[rule]), item.Link.Origin.Stream.Edge);
+        var table = isReplayed ? process.TableOf(edge) : process.Live;
+        var one = table.Find(key);
+        var before = one?.Bytes ?? 0;
+        if (one is null)
+        {
+            var due = item.Time + process.Current.Model.Expires;
+            table.Add(one = new(key.ToArray(), ++process.Started, process.Current, edge) { Last = item.Time, Due = due });
+        }
+
+        if (isReplayed || process.Current.Model.Grace == 0) Monitor(process, table, one).Apply(item);
+        else Hold(process, one, item);
+        _bytes += one.Bytes - before;
+        KeepWithinLimit();
+    }
+
+    /// <summary>Advances live cases to an agreed time.</summary>
+    public void OnTime(long now)
+    {
+        foreach (var process in Processes)
+        {
+            Release(process, now);
+            PassTime(process, process.Live, now - Delay);
+        }
+
+        KeepWithinLimit();
+    }
+
+    /// <summary>Advances the replayed cases of an edge to the time of its latest line.</summary>
+    public void OnReplayedTime(string edge, long time)
+    {
+        foreach (var process in Processes) PassTime(process, process.TableOf(edge), time);
+        KeepWithinLimit();
+    }
+
+    /// <summary>Applies all held events without waiting.</summary>
+    public void Finish()
+    {
+        foreach (var process in Processes) Release(process, long.MaxValue);
+    }
+
+    private CaseMonitor Monitor(ProcessState process, CaseTable table, ProcessCase one) => new(process, table, one, Raised);
+
+    private ProcessState Add(Rule rule)
+    {
+        Processes.Add(new(rule.Definition, rule.KeyNames) { Versions = { new(rule.Model!, rule.Definition.Version) } });
+        return Processes[^1];
+    }
+
+    private void Remove(ProcessState process)
+    {
+        Release(process, long.MaxValue);
+        foreach (var table in process.Tables)
+            foreach (var one in table.Cases) Monitor(process, table, one).WithdrawAll(one.Last);
+        Processes.Remove(process);
+    }
+
+    private void Hold(ProcessState process, ProcessCase one, in CaseEvent item)
+    {
+        if (one.Held is null) process.Live.Hold(one, item.Arrived + one.Model.Grace);
+        var held = one.Held ??= new(1);
+        if (held.Count == ProcessCase.HeldMax) Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
+        GraceOrder.Insert(held, item);
+    }
+
+    private void Release(ProcessState process, long now)
+    {
+        while (process.Live.FirstRelease <= now)
+        {
+            var one = process.Live.TakeFirstHolding();
+            var (before, held) = (one.Bytes, one.Held!);
+            while (held.Count > 0 && held[0].Arrived + one.Model.Grace <= now)
+                Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
+            if (held.Count > 0) process.Live.Hold(one, held[0].Arrived + one.Model.Grace);
+            else one.Held = null;
+            _bytes += one.Bytes - before;
+        }
+    }
+
+    private void PassTime(ProcessState process, CaseTable table, long now)
+    {
+        while (table.FirstDue is { } one && one.Due < now)
+        {
+            var monitor = Monitor(process, table, one);
+            _bytes -= one.Bytes;
+            if (one.Held is null && !monitor.PassTime(now))
+            {
+                table.Remove(one);
+                continue;
+            }
+
+            // A held event may be the response, so the timers wait for it.
+            table.SetDue(one, one.Held is null ? monitor.Due : one.Release);
+            _bytes += one.Bytes;
+        }
+    }
+
+    private void KeepWithinLimit()
+    {
+        if (_bytes <= limits.CaseBytes) return;
+        foreach (var (process, table, one) in CaseEviction.Choose(Processes, limits.CaseBytes / 4 * 3))
+        {
+            _bytes -= one.Bytes;
+            var monitor = Monitor(process, table, one);
+            while (one.Held is [_, ..] held) monitor.Apply(GraceOrder.TakeNext(one, held));
+            monitor.WithdrawAll(one.Last);
+            table.Remove(one);
+            if (CaseEviction.IsActive(one)) Evicted++;
+            if (!one.Is(CaseMarks.Finished)) process.Evicted++;
+        }
+
+        foreach (var table in Processes.SelectMany(process => process.Tables)) table.Compact();
+    }
+}

@@ -1,0 +1,77 @@
+using System.Buffers;
+
+namespace Massif.Cep;
+
+/// <summary>The binary form of what a running case keeps of its process: everything but the conditions of the activities.</summary>
+internal static class ProcessForm
+{
+    public static byte[] ToBytes(ProcessDefinition process)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        OpenAlarmsForm.WriteNames(bytes, [.. process.Net.Start]);
+        OpenAlarmsForm.WriteNames(bytes, [.. process.Net.End]);
+        bytes.WriteInt32(process.Net.Transitions.Count);
+        foreach (var transition in process.Net.Transitions)
+        {
+            bytes.WriteText(transition.Activity);
+            OpenAlarmsForm.WriteNames(bytes, [.. transition.From]);
+            OpenAlarmsForm.WriteNames(bytes, [.. transition.To]);
+        }
+
+        bytes.WriteInt32(process.Goals.Count);
+        foreach (var goal in process.Goals) Write(bytes, goal);
+        OpenAlarmsForm.WriteNames(bytes, [.. process.ActivityNames()]);
+        bytes.WriteText(process.Person);
+        bytes.WriteInt32(process.Horizon);
+        bytes.WriteInt64(process.Grace.Ticks);
+        bytes.WriteInt64(process.Expires.Ticks);
+        bytes.WriteFlag(process.JoinsMidway);
+        bytes.WriteFlag(process.ReportsDeviations);
+        return bytes.WrittenSpan.ToArray();
+    }
+
+    public static ProcessDefinition Read(ReadOnlySpan<byte> bytes)
+    {
+        var reader = new BinaryFormReader(bytes);
+        var (start, end) = (Alarm.ReadTexts(ref reader), Alarm.ReadTexts(ref reader));
+        var transitions = new NetTransition[reader.ReadCount(itemBytes: 12)];
+        for (var i = 0; i < transitions.Length; i++)
+            transitions[i] = new(reader.ReadText(), Alarm.ReadTexts(ref reader), Alarm.ReadTexts(ref reader));
+        var goals = new ProcessGoal[reader.ReadCount(itemBytes: 35)];
+        for (var i = 0; i < goals.Length; i++) goals[i] = ReadGoal(ref reader);
+        return new(new PetriNet(start, end, transitions))
+        {
+            Goals = goals,
+            Activities = [.. Alarm.ReadTexts(ref reader).Select(name => new ProcessActivity(name, ""))],
+            Person = reader.ReadText(),
+            Horizon = reader.ReadInt32(),
+            Grace = new(reader.ReadInt64()),
+            Expires = new(reader.ReadInt64()),
+            JoinsMidway = reader.ReadFlag(),
+            ReportsDeviations = reader.ReadFlag(),
+        };
+    }
+
+    private static void Write(ArrayBufferWriter<byte> bytes, ProcessGoal goal)
+    {
+        bytes.WriteText(goal.Name);
+        bytes.WriteByte((byte)goal.Kind);
+        bytes.WriteText(goal.Activity);
+        bytes.WriteText(goal.Other);
+        bytes.WriteText(goal.Until);
+        bytes.WriteByte((byte)goal.Count);
+        bytes.WriteInt64(goal.Within.Ticks);
+        bytes.WriteInt64(goal.Warn.Ticks);
+        bytes.WriteByte((byte)goal.Severity.GetValueOrDefault());
+    }
+
+    private static ProcessGoal ReadGoal(ref BinaryFormReader reader) =>
+        new(reader.ReadText(), (ProcessGoalKind)reader.ReadByte(), reader.ReadText(), reader.ReadText())
+        {
+            Until = reader.ReadText(),
+            Count = reader.ReadByte(),
+            Within = new(reader.ReadInt64()),
+            Warn = new(reader.ReadInt64()),
+            Severity = reader.ReadByte() is > 0 and var severity ? (AlarmSeverity)severity : null,
+        };
+}

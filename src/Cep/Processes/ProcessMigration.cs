@@ -1,0 +1,48 @@
+namespace Massif.Cep;
+
+/// <summary>Gives a process a new model, while its running cases keep theirs.</summary>
+internal static class ProcessMigration
+{
+    /// <summary>Makes a version the current one. No case may hold events, because the activities get other numbers.</summary>
+    public static void Apply(ProcessState process, ProcessVersion next, Queue<Alarm> raised)
+    {
+        var cases = process.Tables.SelectMany(table => table.Cases, (table, one) => (Table: table, Case: one))
+            .ToLookup(item => item.Case.Version);
+        process.Versions.RemoveAll(version => !cases.Contains(version));
+        if (process.Versions.Count == ProcessState.VersionsMax)
+        {
+            foreach (var (table, one) in cases[process.Versions[0]]) Move(process, table, one, next, raised);
+            process.Versions.RemoveAt(0);
+        }
+
+        foreach (var version in process.Versions)
+        {
+            version.MapFrom(next.Model);
+            // The events of a removed activity are no longer seen, and their absence must not raise alarms.
+            var removed = version.Model.Activities.Except(next.Model.Activities).ToHashSet();
+            var blind = version.Model.Goals.Index().Where(goal => removed.Overlaps(goal.Item.Goal.ActivityNames())).ToList();
+            foreach (var (table, one) in cases[version])
+            {
+                if (removed.Count > 0) process.Mark(one, CaseMarks.Uncertain);
+                foreach (var (goal, _) in blind) new CaseMonitor(process, table, one, raised).EndGoal(goal, isViolated: false, one.Last);
+            }
+        }
+
+        process.Versions.Add(next);
+    }
+
+    private static void Move(ProcessState process, CaseTable table, ProcessCase one, ProcessVersion next, Queue<Alarm> raised)
+    {
+        var monitor = new CaseMonitor(process, table, one, raised);
+        monitor.WithdrawAll(one.Last);
+        if (one.Model.HasEnded(one.Position))
+        {
+            table.Remove(one);
+            return;
+        }
+
+        one.MoveTo(next, next.Model.AfterUnknownPast());
+        process.Mark(one, CaseMarks.Uncertain);
+        table.SetDue(one, monitor.Due);
+    }
+}
