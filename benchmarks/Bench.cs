@@ -37,6 +37,7 @@ public static class Bench
         (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),
         (LedgerBenchmark.Name, LedgerBenchmark.RunAsync),
         ("correlate", CorrelateBenchmark.RunAsync),
+        (ProcessBenchmark.Name, ProcessBenchmark.RunAsync),
         (MembersBenchmark.CoreName, MembersBenchmark.CoreAsync),
         (MembersBenchmark.EdgeName, MembersBenchmark.EdgeAsync),
         ($"{Scale}-edges", ScaleBenchmark.EdgesAsync),

@@ -76,7 +76,8 @@ internal class CoreProcess : SimulatedNode
             5,
             NextNonce,
             new Counters());
-        var (rules, ledger) = (World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules, World.Checker.Forks.Watch(Domain[Node].Id));
+        var usual = World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules;
+        var (rules, ledger) = (World.Plan.HasProcesses ? ProcessRules.All : usual, World.Checker.Forks.Watch(Domain[Node].Id));
         Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload, this is ByzantineReplica ? null : ledger);
         World.Timeliness?.Watch(this);
         Started();

@@ -81,6 +81,9 @@ internal sealed record RunPlan
     /// <summary>Whether the cores have <see cref="DomainKit.ChainedRules"/>.</summary>
     public bool HasChains { get; init; }
 
+    /// <summary>Whether the cores have <see cref="ProcessRules"/> instead.</summary>
+    public bool HasProcesses { get; init; }
+
     /// <summary>Whether cores have archives, which <see cref="OverloadDriver"/> runs.</summary>
     public bool HasOverload => Scenario == Scenario.Overload;
 
@@ -125,6 +128,8 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
+        if (settings.Scenario == Scenario.Processes)
+            return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains() with { HasProcesses = true };
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.
         var isLevel1 = settings.Scenario is null or <= Scenario.CommandsInEpochs && settings.Seed % 4 == 2;
         var plan = DrawAtNewestLevel(settings, prng);

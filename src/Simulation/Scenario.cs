@@ -75,6 +75,9 @@ public enum Scenario
 
     /// <summary>MQTT clients use two gateways, while a core and an edge lie, nodes crash, and the epoch and the rights change.</summary>
     Broker,
+
+    /// <summary>As <see cref="Chains"/>, with a process that raises and withdraws predictions.</summary>
+    Processes,
 }
 
 /// <summary>One run of the simulated domain.</summary>

@@ -58,6 +58,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Upgrade, 7, 10)]
     [InlineData(Scenario.Timely, 4, 30)]
     [InlineData(Scenario.Timely, 7, 6)]
+    [InlineData(Scenario.Processes, 4, 20)]
     [InlineData(Scenario.Chains, 4, 40)]
     [InlineData(Scenario.Paths, 4, 80)]
     [InlineData(Scenario.Paths, 7, 10)]

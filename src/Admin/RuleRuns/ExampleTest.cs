@@ -70,11 +70,11 @@ internal static class ExampleTest
     private static ExampleResult Run(RuleDefinition rule, IReadOnlyList<RuleDefinition> chain, RuleExample example)
     {
         if (!RuleSet.TryCreate(chain, out var rules, out var errors)) return new(rule.Id, example, [], errors[0].Message);
-        var alarms = new List<string>();
+        var alarms = new List<Alarm>();
         var listed = IndicatorSet.Empty.With(example.Indicators.Select(value => new Indicator(IndicatorKey.Parse(value), Indicator.Never)));
         var run = new RuleRun(rules.With([.. rules.Lists.Select(name => new IndicatorList(name, listed))]), alarm =>
         {
-            if (alarm.Revision == 1 && alarm.RuleId == rule.Id) alarms.Add(string.Join(' ', alarm.Key.Select(field => field.Value)));
+            if ((alarm.Revision == 1 || alarm.Process?.IsWithdrawn == true) && alarm.RuleId == rule.Id) alarms.Add(alarm);
         });
         var draft = new EventDraft();
         foreach (var line in example.Lines)
@@ -91,10 +91,21 @@ internal static class ExampleTest
 
         // Alarms for events that do not come need time to pass.
         var waits = Math.Min(chain.Count, 1 + RuleDefinition.ChainDepthMax);
-        run.Advance(run.Now + (waits * (chain.Max(one => one.WindowSeconds) + 2) * Second));
+        run.Advance(run.Now + (waits * (chain.Max(WaitSecondsOf) + 2) * Second));
         run.End();
-        return new(rule.Id, example, alarms, null);
+        var namesFindings = !example.Alarms.Intersect(alarms.Select(KeyOf)).Any();
+        return new(rule.Id, example, [.. alarms.Select(alarm => NameOf(alarm, namesFindings)).OfType<string>()], null);
     }
+
+    private static long WaitSecondsOf(RuleDefinition rule) => rule.Process is { } process
+        ? (long)process.Goals.Select(goal => goal.Within).Append(process.Grace).Max().TotalSeconds
+        : rule.WindowSeconds;
+
+    private static string KeyOf(Alarm alarm) => string.Join(' ', alarm.Key.Select(field => field.Value));
+
+    private static string? NameOf(Alarm alarm, bool withFinding) => withFinding && alarm.Process is { } finding
+        ? $"{KeyOf(alarm)}: {(finding.IsWithdrawn ? "withdrawn" : finding.Word)} {finding.Goal}".TrimEnd()
+        : alarm.Revision == 1 ? KeyOf(alarm) : null;
 
     private static void Translate(ExampleLine line, int repetition, EventDraft draft)
     {

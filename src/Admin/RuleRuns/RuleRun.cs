@@ -22,6 +22,7 @@ internal sealed class RuleRun : ICorrelationOutput
     private readonly BatchBuilder _batch = new();
     private readonly EventDraft _alert = new();
     private readonly bool _waits; // A rule waits for events that do not come.
+    private readonly bool _hasProcesses;
     private string _edge = "edge";
     private long _now, _lastSecond;
     private ulong _seq;
@@ -37,7 +38,8 @@ internal sealed class RuleRun : ICorrelationOutput
         _engine = new(rules, new() { EventsPerAlarm = 1 });
         _missingKeys = new long[rules.Rules.Length];
         _matcher = new(rules, _engine.Channels) { OnMissingKey = rule => _missingKeys[rule]++ };
-        _waits = rules.Rules.Any(rule => rule.Definition.Unless is not null);
+        _hasProcesses = _engine.Processes.Count > 0;
+        _waits = _hasProcesses || rules.Rules.Any(rule => rule.Definition.Unless is not null);
     }
 
     /// <summary>Gets the latest time of an event, nanoseconds since 1970 UTC.</summary>
@@ -45,6 +47,9 @@ internal sealed class RuleRun : ICorrelationOutput
 
     /// <summary>Gets, for each rule in order, how many matching events it skipped because they lack a key field.</summary>
     public IReadOnlyList<long> MissingKeys => _missingKeys;
+
+    /// <summary>Gets the statistics of each process; complete after <see cref="End"/>.</summary>
+    public IReadOnlyList<ProcessStatistics> Processes => _engine.Processes;
 
     /// <summary>Gets whether a rule reached its memory limit and evicted keys.</summary>
     public bool HasEvicted => _engine.ForgottenKeys > 0;
@@ -73,6 +78,7 @@ internal sealed class RuleRun : ICorrelationOutput
     /// <summary>Lets time pass without events, at least until this time.</summary>
     public void Advance(long time)
     {
+        if (_hasProcesses && time / Second > _lastSecond) Send(); // The grace of these events begins before the time moves on.
         _now = Math.Max(_now, time);
         _engine.LatestTime = _now + CorrelationEngine.AnswerDelayNanoseconds; // Nothing is late here.
         _probes.Advance(new Instant(_now));

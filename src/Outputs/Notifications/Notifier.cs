@@ -49,6 +49,12 @@ internal sealed class Notifier
     public bool Add(Alarm alarm, long made, long now)
     {
         if (alarm.Replayed && !_settings.Replayed) return false;
+        if (alarm is { Process: not null, Revision: > 1 })
+        {
+            _alarms.Remove(alarm.Id.ToString()); // The prediction is withdrawn, or its violation follows as a new alarm.
+            return true;
+        }
+
         if (now - made > _settings.AgeMax.Ticks * 100)
         {
             if (alarm.Revision == 1) Miss(_state.Missing.With(alarm.Severity), NextHourEnd(now)); // One line in the next summary.
