@@ -44,7 +44,7 @@ internal static class ProcessBenchmark
         for (var warming = Stopwatch.StartNew(); warming.Elapsed < run.WarmUp;) evaluate();
         var (before, watch) = (Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         var events = evaluate().Counters.Events;
-        while (watch.Elapsed < run.Request.Duration) events += evaluate().Counters.Events;
+        while (watch.Elapsed.TotalSeconds < run.Request.Seconds) events += evaluate().Counters.Events;
         var cpu = (Environment.CpuUsage.TotalTime - before).TotalMicroseconds / events;
         return BenchRow.OfEvents(name, 1e6 / cpu, cpu, run.Machine.MemoryCopy / SyslogLines.LineBytes, "memory copy of the lines");
     }

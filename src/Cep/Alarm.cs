@@ -201,7 +201,7 @@ public sealed class Alarm
         destination.WriteInt32(EventsOmitted);
         WriteEvents(destination, Events, Edges);
         if (version >= WithDescription) destination.WriteText(description);
-        if (version >= WithTechniques) OpenAlarmsForm.WriteNames(destination, techniques);
+        if (version >= WithTechniques) destination.WriteTexts(techniques);
         Process?.Write(destination);
         if (Process is not null) destination.WriteFlag(Target is not null);
         if (Target is not { } target) return;
@@ -231,12 +231,12 @@ public sealed class Alarm
         var (revision, closes) = (reader.ReadInt32(), reader.ReadInt64());
         var (rule, ruleVersion, title, severity) =
             (reader.ReadText(), reader.ReadInt32(), reader.ReadText(), (AlarmSeverity)reader.ReadByte());
-        var edges = ReadTexts(ref reader);
+        var edges = reader.ReadTexts();
         var last = reader.ReadInt32();
         var stream = new SourceStream(edges.IsEmpty && last == -1 ? "" : EdgeAt(edges, (uint)last), reader.ReadByte(), reader.ReadUInt64());
         var replayed = reader.ReadByte() != 0;
-        var channels = ReadTexts(ref reader);
-        var alarm = new Alarm(ReadTexts(ref reader), reader.ReadBytes().ToArray())
+        var channels = reader.ReadTexts();
+        var alarm = new Alarm(reader.ReadTexts(), reader.ReadBytes().ToArray())
         {
             Id = new(id),
             Revision = revision,
@@ -255,7 +255,7 @@ public sealed class Alarm
             EventsOmitted = reader.ReadInt32(),
             Events = ReadEvents(ref reader, edges),
             Description = version >= WithDescription ? reader.ReadText() : "",
-            Techniques = version >= WithTechniques ? ReadTexts(ref reader) : [],
+            Techniques = version >= WithTechniques ? reader.ReadTexts() : [],
             Process = version == OfProcess ? ProcessFinding.Read(ref reader) : null,
             Target = version == Targeted || (version == OfProcess && reader.ReadFlag()) ? new(reader.ReadText(), reader.ReadText()) : null,
         };
@@ -298,13 +298,6 @@ public sealed class Alarm
             Count = 1,
             Events = events,
         };
-    }
-
-    internal static ImmutableArray<string> ReadTexts(ref BinaryFormReader reader)
-    {
-        var texts = ImmutableArray.CreateBuilder<string>();
-        for (var left = reader.ReadCount(sizeof(int)); left > 0; left--) texts.Add(reader.ReadText());
-        return texts.ToImmutable();
     }
 
     internal static void WriteEvents(IBufferWriter<byte> destination, ImmutableArray<EventId> events, ImmutableArray<string> edges)

@@ -44,7 +44,7 @@ internal sealed record AlarmEvidence(
     public static AlarmEvidence Read(ref BinaryFormReader reader)
     {
         var (id, first) = (new UInt128(reader.ReadUInt64(), reader.ReadUInt64()), reader.ReadInt64());
-        var (edges, channels) = (Alarm.ReadTexts(ref reader), Alarm.ReadTexts(ref reader));
+        var (edges, channels) = (reader.ReadTexts(), reader.ReadTexts());
         return new(id, first, edges, channels, Alarm.ReadEvents(ref reader, edges), reader.ReadInt32());
     }
 
@@ -54,8 +54,8 @@ internal sealed record AlarmEvidence(
         destination.WriteUInt64((ulong)(Id >> 64));
         destination.WriteUInt64((ulong)Id);
         destination.WriteInt64(First);
-        OpenAlarmsForm.WriteNames(destination, Edges);
-        OpenAlarmsForm.WriteNames(destination, Channels);
+        destination.WriteTexts(Edges);
+        destination.WriteTexts(Channels);
         Alarm.WriteEvents(destination, Events, Edges);
         destination.WriteInt32(EventsOmitted);
     }

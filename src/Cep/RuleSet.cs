@@ -67,7 +67,7 @@ public sealed class RuleSet
         return Math.Min((1 + edges) * tables, KeyTable.BytesMaxInAll(Rules.Length * (1 + edges), limits))
             + (edges * (long)limits.StreamsPerEdge * EdgeState.StreamBytes)
             + (Rules.Any(rule => rule.Model is not null) ? 2 * limits.CaseBytes : 0)
-            + (ProcessState.VersionsMax * Rules.Sum(rule => rule.Model?.MemoryBytes ?? 0))
+            + (ProcessDefinition.VersionsMax * Rules.Sum(rule => rule.Model?.MemoryBytes ?? 0))
             + (HaveChains ? OpenAlarms.Most * (1L + OpenAlarm.AlarmsMax) * AlarmEvidence.Bytes : 0)
             + (OpenAlarms.Most * (OpenAlarm.BytesMax + (long)Rules.Select(rule => rule.KeyBytesMax).DefaultIfEmpty().Max()));
     }

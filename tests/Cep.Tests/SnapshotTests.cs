@@ -77,9 +77,9 @@ public sealed class SnapshotTests
     public void Another_version_is_refused_by_its_number()
     {
         var other = TestBatches.SnapshotOf(Busy().Engine);
-        other[4] = 10;
+        other[4] = 11;
         var engine = new CorrelationEngine(RuleSet.Of(TestBatches.Rule()));
-        Assert.Contains("version 10", Assert.Throws<FormatException>(() => engine.Restore(other)).Message, StringComparison.Ordinal);
+        Assert.Contains("version 11", Assert.Throws<FormatException>(() => engine.Restore(other)).Message, StringComparison.Ordinal);
     }
 
     private static void AssertRefused(byte[] bytes) =>

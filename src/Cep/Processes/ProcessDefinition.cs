@@ -15,6 +15,9 @@ public sealed record ProcessDefinition(PetriNet Net)
     /// <summary>Maximum number of processes in a rule set.</summary>
     public const int ProcessesMax = 32;
 
+    /// <summary>Maximum number of versions of a process that its cases can follow.</summary>
+    public const int VersionsMax = 4;
+
     /// <summary>Gets the field that names who performs an activity.</summary>
     public string Person { get; init; } = "user.name";
 
@@ -45,7 +48,10 @@ public sealed record ProcessDefinition(PetriNet Net)
 
     /// <summary>Returns the condition of an activity. By default, a name that cannot be an action is looked for in a label.</summary>
     public string ConditionOf(string activity) => Activities.FirstOrDefault(one => one.Name == activity)?.Where
-        ?? $"{(EventWord.TryCreate(activity, out _) ? "event.action" : "labels.activity")} == {Token.Quote(activity)}";
+        ?? $"{(EventWord.TryCreate(activity, out _) ? "event.action" : "labels.activity")} == \"{Escape(activity)}\"";
+
+    private static string Escape(string text) =>
+        text.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
 }
 
 /// <summary>An activity and the condition for its events.</summary>

@@ -8,19 +8,19 @@ internal static class ProcessForm
     public static byte[] ToBytes(ProcessDefinition process)
     {
         var bytes = new ArrayBufferWriter<byte>();
-        OpenAlarmsForm.WriteNames(bytes, [.. process.Net.Start]);
-        OpenAlarmsForm.WriteNames(bytes, [.. process.Net.End]);
+        bytes.WriteTexts([.. process.Net.Start]);
+        bytes.WriteTexts([.. process.Net.End]);
         bytes.WriteInt32(process.Net.Transitions.Count);
         foreach (var transition in process.Net.Transitions)
         {
             bytes.WriteText(transition.Activity);
-            OpenAlarmsForm.WriteNames(bytes, [.. transition.From]);
-            OpenAlarmsForm.WriteNames(bytes, [.. transition.To]);
+            bytes.WriteTexts([.. transition.From]);
+            bytes.WriteTexts([.. transition.To]);
         }
 
         bytes.WriteInt32(process.Goals.Count);
         foreach (var goal in process.Goals) Write(bytes, goal);
-        OpenAlarmsForm.WriteNames(bytes, [.. process.ActivityNames()]);
+        bytes.WriteTexts([.. process.ActivityNames()]);
         bytes.WriteText(process.Person);
         bytes.WriteInt32(process.Horizon);
         bytes.WriteInt64(process.Grace.Ticks);
@@ -33,16 +33,16 @@ internal static class ProcessForm
     public static ProcessDefinition Read(ReadOnlySpan<byte> bytes)
     {
         var reader = new BinaryFormReader(bytes);
-        var (start, end) = (Alarm.ReadTexts(ref reader), Alarm.ReadTexts(ref reader));
+        var (start, end) = (reader.ReadTexts(), reader.ReadTexts());
         var transitions = new NetTransition[reader.ReadCount(itemBytes: 12)];
         for (var i = 0; i < transitions.Length; i++)
-            transitions[i] = new(reader.ReadText(), Alarm.ReadTexts(ref reader), Alarm.ReadTexts(ref reader));
+            transitions[i] = new(reader.ReadText(), reader.ReadTexts(), reader.ReadTexts());
         var goals = new ProcessGoal[reader.ReadCount(itemBytes: 35)];
         for (var i = 0; i < goals.Length; i++) goals[i] = ReadGoal(ref reader);
         return new(new PetriNet(start, end, transitions))
         {
             Goals = goals,
-            Activities = [.. Alarm.ReadTexts(ref reader).Select(name => new ProcessActivity(name, ""))],
+            Activities = [.. reader.ReadTexts().Select(name => new ProcessActivity(name, ""))],
             Person = reader.ReadText(),
             Horizon = reader.ReadInt32(),
             Grace = new(reader.ReadInt64()),

@@ -6,7 +6,8 @@ public sealed class MutantListTests
     private static readonly Mutant[] OfSimulation =
     [
         .. MutantList.Cores, .. HostMutantList.Hosts, .. EpochMutantList.Epoch, .. OutputMutantList.Outputs, .. PairMutantList.Pairs,
-        .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants, ChainMutants.OfSimulation, .. PathMutants.OfSimulation,
+        .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants, ChainMutants.OfSimulation,
+        ProcessMutants.OfSimulation, .. PathMutants.OfSimulation,
     ];
 
     [Fact]
@@ -23,7 +24,7 @@ public sealed class MutantListTests
             .. IntelMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
-            .. AuditMutants.Mutants, .. BrokerMutants.Mutants, .. RegisterMutants.Mutants,
+            .. AuditMutants.Mutants, .. BrokerMutants.Mutants, .. RegisterMutants.Mutants, .. ProcessMutants.Mutants,
         ];
         Assert.All(all, mutant =>
         {

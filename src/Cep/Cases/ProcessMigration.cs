@@ -9,7 +9,7 @@ internal static class ProcessMigration
         var cases = process.Tables.SelectMany(table => table.Cases, (table, one) => (Table: table, Case: one))
             .ToLookup(item => item.Case.Version);
         process.Versions.RemoveAll(version => !cases.Contains(version));
-        if (process.Versions.Count == ProcessState.VersionsMax)
+        if (process.Versions.Count == ProcessDefinition.VersionsMax)
         {
             foreach (var (table, one) in cases[process.Versions[0]]) Move(process, table, one, next, raised);
             process.Versions.RemoveAt(0);

@@ -152,7 +152,7 @@ internal readonly struct CaseMonitor(ProcessState process, CaseTable table, Proc
 
     private Prediction Raise(int goal, ProcessFindingKind kind, int steps, long time)
     {
-        var found = new Prediction(CaseAlarms.IdOf(process, one, goal, kind), goal, kind, steps);
+        var found = new Prediction(CaseAlarms.IdOf(process, one, goal, kind), goal, kind, steps, one.Count);
         raised.Enqueue(CaseAlarms.Make(process, table, one, found, time, cameTrue: null));
         return found;
     }

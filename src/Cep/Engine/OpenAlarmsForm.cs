@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Collections.Immutable;
 
 namespace Massif.Cep;
 
@@ -23,8 +22,8 @@ internal static class OpenAlarmsForm
             destination.WriteInt32(alarm.Revision);
             destination.WriteInt64(alarm.First);
             destination.WriteInt64(alarm.Raised);
-            WriteNames(destination, alarm.Edges);
-            WriteNames(destination, alarm.Channels);
+            destination.WriteTexts(alarm.Edges);
+            destination.WriteTexts(alarm.Channels);
             destination.WriteInt64(alarm.Count);
             destination.WriteInt64(alarm.CountTold);
             destination.WriteInt64(alarm.Due);
@@ -43,7 +42,7 @@ internal static class OpenAlarmsForm
             var replaying = edge == EngineSnapshot.LiveEvents ? null : edges[EngineSnapshot.ReadPlace(edge, edges.Length)];
             var (key, id) = (reader.ReadBytes().ToArray(), ReadId(ref reader));
             var (revision, first, raised) = (reader.ReadInt32(), reader.ReadInt64(), reader.ReadInt64());
-            var (edgesOfAlarm, channels) = (ReadNames(ref reader), ReadNames(ref reader));
+            var (edgesOfAlarm, channels) = (reader.ReadTexts(), reader.ReadTexts());
             var (count, told) = (reader.ReadInt64(), reader.ReadInt64());
             var (due, omitted) = (reader.ReadInt64(), reader.ReadInt32());
             EngineSnapshot.ReadItems(ref reader, items, streams);
@@ -63,19 +62,6 @@ internal static class OpenAlarmsForm
             alarm.Events.AddRange(items.Skip(1));
             state.Open.Add(alarm);
         }
-    }
-
-    internal static void WriteNames(IBufferWriter<byte> destination, ImmutableArray<string> names)
-    {
-        destination.WriteInt32(names.Length);
-        foreach (var name in names) destination.WriteText(name);
-    }
-
-    private static ImmutableArray<string> ReadNames(ref BinaryFormReader reader)
-    {
-        var names = ImmutableArray.CreateBuilder<string>();
-        for (var left = reader.ReadCount(sizeof(int)); left > 0; left--) names.Add(reader.ReadText());
-        return names.ToImmutable();
     }
 
     private static AlarmId ReadId(ref BinaryFormReader reader)

@@ -1,10 +1,12 @@
 namespace Massif.Cep;
 
 /// <summary>The part of correlation that follows the cases of all processes (docs/detect/processes.md).</summary>
-internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits)
+/// <param name="rules">The rules.</param>
+/// <param name="limits">The memory limit.</param>
+/// <param name="delay">How long live timers wait for events in transit, in nanoseconds.</param>
+internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, long delay)
 {
     private const int OriginsMax = 1_024;
-    private const long Delay = CorrelationEngine.AnswerDelayNanoseconds;
     private const long Tick = 250_000_000; // An idle domain needs a round of agreement for each deadline, so deadlines are rounded up.
 
     private readonly ProcessState?[] _byRule = new ProcessState?[rules.Rules.Length];
@@ -29,7 +31,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits)
         {
             var next = long.MaxValue;
             foreach (var process in Processes)
-                next = Math.Min(Math.Min(next, process.Live.FirstRelease ?? next), process.Live.FirstDue?.Due + Delay ?? next);
+                next = Math.Min(Math.Min(next, process.Live.FirstRelease ?? next), process.Live.FirstDue?.Due + delay ?? next);
             return next == long.MaxValue ? next : ((next / Tick) + 1) * Tick;
         }
     }
@@ -91,7 +93,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits)
         foreach (var process in Processes)
         {
             Release(process, now);
-            PassTime(process, process.Live, now - Delay);
+            PassTime(process, process.Live, now - delay);
         }
 
         KeepWithinLimit();

@@ -94,13 +94,14 @@ internal sealed class CaseForm
     private static void WritePredictions(IBufferWriter<byte> destination, Prediction[] predictions)
     {
         destination.WriteByte((byte)predictions.Length);
-        foreach (var (id, goal, kind, steps) in predictions)
+        foreach (var (id, goal, kind, steps, count) in predictions)
         {
             destination.WriteUInt64((ulong)(id.Value >> 64));
             destination.WriteUInt64((ulong)id.Value);
             destination.WriteByte((byte)goal);
             destination.WriteByte((byte)kind);
             destination.WriteInt32(steps);
+            destination.WriteInt64(count);
         }
     }
 
@@ -110,7 +111,8 @@ internal sealed class CaseForm
         for (var i = 0; i < predictions.Length; i++)
         {
             var id = new AlarmId(new(reader.ReadUInt64(), reader.ReadUInt64()));
-            predictions[i] = new(id, Below(goals, reader.ReadByte()), (ProcessFindingKind)reader.ReadByte(), reader.ReadInt32());
+            var (goal, kind) = (Below(goals, reader.ReadByte()), (ProcessFindingKind)reader.ReadByte());
+            predictions[i] = new(id, goal, kind, reader.ReadInt32(), reader.ReadInt64());
         }
 
         return predictions;

@@ -64,7 +64,7 @@ internal static class ProcessSnapshot
         destination.WriteText(process.Rule.Title);
         destination.WriteText(process.Rule.Description);
         destination.WriteByte((byte)process.Rule.Severity);
-        OpenAlarmsForm.WriteNames(destination, process.KeyNames);
+        destination.WriteTexts(process.KeyNames);
         long[] counts =
             [process.Started, process.Finished, process.Fitting, process.Deviated, process.Violated, process.Expired, process.Evicted];
         foreach (var count in counts) destination.WriteInt64(count);
@@ -82,7 +82,7 @@ internal static class ProcessSnapshot
             Where = "",
             Key = [],
         };
-        return new(rule, Alarm.ReadTexts(ref reader))
+        return new(rule, reader.ReadTexts())
         {
             Started = reader.ReadInt64(),
             Finished = reader.ReadInt64(),

@@ -19,6 +19,7 @@ internal static class CaseAlarms
         bytes.WriteByte(origin.Stream.Class);
         bytes.WriteUInt64(origin.Stream.Incarnation);
         bytes.WriteUInt64(place);
+        bytes.WriteInt64(process.Started); // One aggregated event can span several cases.
         bytes.WriteInt64(one.Count);
         bytes.WriteInt32(goal);
         bytes.WriteByte((byte)kind);
@@ -40,7 +41,7 @@ internal static class CaseAlarms
         var (isFirst, last) = (cameTrue is null, Math.Max(time, one.Last));
         // The second revision lists the event that settled the prediction, unless the first has it already.
         ImmutableArray<EventId> events = isFirst ? [.. one.Trail.Select(link => link.Id).Distinct()]
-            : found.Id == IdOf(process, one, found.Goal, found.Kind) ? []
+            : found.Count == one.Count ? []
             : [one.Trail[^1].Id];
         return new(rule, process.KeyNames, one.Key)
         {

@@ -36,8 +36,8 @@ internal readonly record struct CaseEvent(EventLink Link, long Time, long Arrive
     public long Person => Value & ~0xFFL;
 }
 
-/// <summary>A prediction that has neither come true nor been withdrawn.</summary>
-internal readonly record struct Prediction(AlarmId Id, int Goal, ProcessFindingKind Kind, int Steps);
+/// <summary>A prediction that has neither come true nor been withdrawn, with the count of its case at the time.</summary>
+internal readonly record struct Prediction(AlarmId Id, int Goal, ProcessFindingKind Kind, int Steps, long Count);
 
 /// <summary>What is known of a case besides its position.</summary>
 [Flags]
@@ -110,7 +110,7 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
 
     /// <summary>Gets what it counts toward <see cref="CorrelationLimits.CaseBytes"/>. Eviction depends on this formula.</summary>
     public int Bytes => 384 + key.Length + (16 * Trail.Count) + (8 * (Persons.Length + Deadlines.Length + Channels.Length))
-        + (32 * Predictions.Length) + (Held is null ? 0 : 256);
+        + (48 * Predictions.Length) + (Held is null ? 0 : 256);
 
     public bool Is(CaseMarks mark) => (Marks & mark) != 0;
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text;
 
@@ -44,6 +45,12 @@ internal static class BinaryForm
 
     public static void WriteText(this IBufferWriter<byte> destination, string text) =>
         destination.WriteBytes(Utf8.GetBytes(text));
+
+    public static void WriteTexts(this IBufferWriter<byte> destination, ImmutableArray<string> texts)
+    {
+        destination.WriteInt32(texts.Length);
+        foreach (var text in texts) destination.WriteText(text);
+    }
 
     /// <summary>
     /// Writes a number with seven bits per byte, lowest bits first, so that small numbers are short. Returns the length.
@@ -105,6 +112,13 @@ internal ref struct BinaryFormReader(ReadOnlySpan<byte> bytes)
     public ReadOnlySpan<byte> ReadBytes() => Take(ReadInt32());
 
     public string ReadText() => BinaryForm.ToText(ReadBytes());
+
+    public ImmutableArray<string> ReadTexts()
+    {
+        var texts = ImmutableArray.CreateBuilder<string>();
+        for (var left = ReadCount(sizeof(int)); left > 0; left--) texts.Add(ReadText());
+        return texts.ToImmutable();
+    }
 
     /// <summary>Reads a number written by <see cref="BinaryForm.WriteVariable(Span{byte}, ulong)"/>.</summary>
     public ulong ReadVariable()

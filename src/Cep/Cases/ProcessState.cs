@@ -7,9 +7,6 @@ namespace Massif.Cep;
 /// <param name="keyNames">The fields that identify a case.</param>
 internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> keyNames)
 {
-    /// <summary>Maximum number of <see cref="Versions"/>.</summary>
-    public const int VersionsMax = 4;
-
     public RuleDefinition Rule { get; set; } = rule;
 
     public ImmutableArray<string> KeyNames => keyNames;

@@ -17,7 +17,7 @@ internal sealed class EngineState
     {
         (_rules, _limits, Streams, _total) = (rules, limits, streams, new(streams));
         _pool = new(limits.Occurrences / 4);
-        Cases = new(rules, limits);
+        Cases = new(rules, limits, CorrelationEngine.AnswerDelayNanoseconds);
         Live = new KeyTable?[rules.Rules.Length];
         foreach (var edge in edges)
         {
