@@ -113,12 +113,16 @@ public sealed class AgreedPolicy : IOrderedApplication
     internal void Replace(string text, ResponsePolicy policy, PastDecision entry)
     {
         if (HasPolicy && !Compile().Policy.Edges.SequenceEqual(policy.Edges)) Compile().Commands.Clear();
+        var (before, after) = (Contexts, Use(policy).Contexts);
         _state.Published = Current with { Version = Current.Version + 1, Revision = entry.Number, Text = text, Author = entry.Operator };
         _state.Now = entry.Time;
         _state.Skipped.Clear();
         _state.Invalidate();
-        foreach (var running in _state.Contexts) running.Reissues = true;
-        Use(policy);
+        foreach (var running in _state.Contexts)
+        {
+            running.Reissues = true;
+            running.AwaitsApproval |= after.NeedsApproval(running) && before?.NeedsApproval(running) == false;
+        }
     }
 
     private void Update(Compiled compiled)

@@ -3,7 +3,7 @@ using Massif.Contracts;
 
 namespace Massif.Replicated.Policies;
 
-/// <summary>The commands that an active context requires (rule P6).</summary>
+/// <summary>The commands that an active context requires (rule X6).</summary>
 /// <param name="Running">The context.</param>
 /// <param name="Mode"><c>Enforced</c>, <c>Proposed</c> or <c>Simulated</c>.</param>
 /// <param name="Keys">Its commands; empty if it is too large.</param>

@@ -5,7 +5,7 @@ using Massif.Replicated.Alarms;
 
 namespace Massif.Replicated.Policies;
 
-/// <summary>Starts and ends the contexts of one policy (rules P1 to P5 in docs/internals/protocols/policies.md).</summary>
+/// <summary>Starts and ends the contexts of one policy (rules X1 to X5 in docs/internals/protocols/policies.md).</summary>
 internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, AlarmCases cases, ContextLog log)
 {
     /// <summary>The maximum number of contexts started by live alarms, by replayed alarms, by analysts and by operators each.</summary>
@@ -39,6 +39,10 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
             else if (!state.Dismissed.Contains(new(context.Name, id))) Trigger(context, new(context.Name, subject), id, isReplayed);
         }
     }
+
+    /// <summary>Returns whether the rule that started a context can only propose it under this policy.</summary>
+    public bool NeedsApproval(RunningContext running) =>
+        running.Rule is { } rule && Triggers.Of(rule).All(context => context.Name != running.Key.Name || context.NeedsApproval);
 
     /// <summary>Returns the context that a user's request means, with its subject in canonical form.</summary>
     public ActiveContext KeyOf(ContextSwitch request) =>

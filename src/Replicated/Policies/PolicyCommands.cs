@@ -5,7 +5,7 @@ using Massif.Replicated.Commands;
 
 namespace Massif.Replicated.Policies;
 
-/// <summary>Makes the command book match what the active contexts require (rules P7 to P10).</summary>
+/// <summary>Makes the command book match what the active contexts require (rules X7 to X10).</summary>
 internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, CommandBook book, ContextLog log)
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(1);

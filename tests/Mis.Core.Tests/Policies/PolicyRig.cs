@@ -23,7 +23,7 @@ internal sealed class PolicyRig
           - id: deploy
             version: 1
             title: T
-            where: event.action in [build, review, ship]
+            where: event.action in (build, review, ship)
             process:
               case: [source.ip]
               horizon: 1
@@ -86,7 +86,7 @@ internal sealed class PolicyRig
         Assert.True(IpAddress.TryParse(source, out var address));
         draft.SetAddress(EventField.SourceAddress, address);
         draft.SetText(action == "alert" ? EventField.RuleName : EventField.UserName, Encoding.UTF8.GetBytes(name));
-        (draft.Action, draft.Flags) = (new(action), isReplayed ? EventFlags.Replayed : default);
+        (draft.Action, draft.Flags) = (EventWord.Of(action), isReplayed ? EventFlags.Replayed : default);
         Deliver(draft);
     }
 

@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Core.Tests.Policies;
 
@@ -60,6 +61,8 @@ public sealed class PolicyTests
         Assert.Equal([Sql], _rig.Blocked());
         Apply(Taken, settings: "");
         Assert.Empty(_rig.Blocked());
+        Apply(Taken + ", approval: true");
+        Assert.Equal((ContextState.Proposed, 0), (_rig.Contexts[0].State, _rig.Blocked().Count));
     }
 
     [Fact]
