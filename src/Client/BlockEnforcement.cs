@@ -43,7 +43,8 @@ public sealed record BlockEnforcement(IReadOnlyList<EdgeEnforcement> Edges)
 
     /// <summary>Returns whether a command is a block that edges should be enforcing.</summary>
     public static bool AppliesTo(CommandRecord command) =>
-        command is { Action: CommandDeed.Deny, State: CommandStage.Sent or CommandStage.Active or CommandStage.Failed };
+        command is { Action: CommandDeed.Deny or CommandDeed.Restrict or CommandDeed.Suspend }
+            and { State: CommandStage.Sent or CommandStage.Active or CommandStage.Failed };
 
     /// <summary>Returns the enforcement of a command; null unless it is a block that edges should be enforcing.</summary>
     /// <param name="command">The command.</param>

@@ -59,10 +59,16 @@ public sealed partial class EdgeNode : INode
         }
 
         var parts = _pair is null ? null : new PairParts(machine, Nonces.Next(), pair!.IsAwaited, _pair);
-        _commands = new(options.Commands, config.Options.DataDirectory, _runtime.Counters, () => _runtime.Config.Domain, PostAsync, logger);
         var accessPoints = AccessPointActors.Start(actors, Environment.ProcessorCount);
         var membersFile = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config.Options.File))!, MemberList.FileName);
         _members = new(membersFile, config.Options.Id, () => config.Identity.Certificate, EdgeMember.Build, logger);
+        var reader = new SurroundingsReader
+        {
+            Listeners = [.. options.Listens, new("http.listen", IsUdp: false, config.Options.HttpListen)],
+            Endpoints = () => [pair?.Listen, pair?.Partner.Address, .. _members.Endpoints],
+        };
+        _commands = new(
+            options.Commands, config.Options.DataDirectory, _runtime.Counters, () => _runtime.Config.Domain, PostAsync, logger, reader);
         _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints, _members);
         _host.MemberReports = () => _members.Reports;
         _sources = new(_runtime, config.Options.DataDirectory, logger);

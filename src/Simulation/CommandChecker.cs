@@ -89,7 +89,18 @@ internal sealed class CommandChecker(DomainWorld world)
             seen.Since.TryAdd(block.Command, edge.Clock.Now);
         }
 
-        var commands = edge.Enforcer.Blocks.Select(block => block.Command).ToHashSet();
+        var list = edge.Enforcer.Restrictions;
+        foreach (var (id, target, isInLimits) in RestrictionCheck.EntriesOf(list))
+        {
+            if (world.Trace.IsRead) world.Trace.Write($"{edge.Name} restricts {target} for {id}");
+            var isAgreed = _sent.Contains(id) && _known[id].Target == target && _known[id].Edges.Any(place => place.Id == edge.Name);
+            Demand.That(isAgreed, "OnlyAgreed", $"{edge.Name} restricts {target} for {id}, which nobody ordered");
+            Demand.That(!seen.Over.Contains(id), "NoReturn", $"{edge.Name} restricts {target} again for {id}, which had ended");
+            Demand.That(isInLimits, "OwnLimits", $"{edge.Name} restricts {target}");
+            seen.Since.TryAdd(id, edge.Clock.Now);
+        }
+
+        var commands = edge.Enforcer.Blocks.Select(block => block.Command).Concat(list.Commands).ToHashSet();
         Demand.That(commands.Count <= CommandOrders.Limits.Most, "OwnLimits", $"{edge.Name} has {commands.Count} blocks");
         foreach (var gone in seen.Since.Keys.Except(commands).ToList()) seen.Since.Remove(gone);
     }
@@ -155,8 +166,10 @@ internal sealed class CommandChecker(DomainWorld world)
                 return $"the last command is not in force at {edge.Name}: {last?.State}";
             if (edge.Commands is not { } state) return $"{edge.Name} is down";
             if (state.Digest != agreed.Digest) return $"{edge.Name} has commands {state.Index}, and the cores have {agreed.Index}";
-            if (agreed.Commands.Values.Any(one => one is { Kind: CommandKind.Deny, IsConfirmed: false }))
+            if (agreed.Commands.Values.Any(one => one is { IsBlock: true, IsConfirmed: false }))
                 return $"the cores have not confirmed all blocks of {edge.Name}";
+            if (!RestrictionCheck.Due(agreed).Select(IdOf).ToHashSet().SetEquals(edge.Enforcer!.Restrictions.Commands))
+                return $"the flows and accounts at {edge.Name} differ from state {agreed.Index}";
             for (var number = 0; number < Addresses; number++)
             {
                 var address = AddressRange.Of(IPAddress.Parse(string.Create(CultureInfo.InvariantCulture, $"192.0.2.{number}")));
@@ -182,7 +195,7 @@ internal sealed class CommandChecker(DomainWorld world)
 
     private static bool MustBlock(CommandState state, AddressRange address)
     {
-        var commands = state.Commands.Values.Where(one => CommandOrders.Range(one.Target).Contains(address));
+        var commands = state.Commands.Values.Where(one => !Restrictions.Includes(one) && CommandOrders.Range(one.Target).Contains(address));
         var kinds = commands.Select(one => one.Kind).ToHashSet();
         return kinds.Contains(CommandKind.Deny) && !kinds.Contains(CommandKind.Allow)
             && !CommandOrders.Limits.Never.Any(never => never.Contains(address));

@@ -2,6 +2,8 @@ using System.Globalization;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcers.Nftables;
+using Massif.Mis.Edge.Enforcers.Programs;
 using Massif.Replicated.Commands;
 
 namespace Massif.Simulation;
@@ -10,6 +12,8 @@ namespace Massif.Simulation;
 internal sealed class CommandOrders(DomainWorld world, Prng prng)
 {
     private const long MeanPause = 3 * VirtualTime.Second;
+
+    private static readonly string[] Accounts = ["alice", "bob", "backup", AccountName.Root];
 
     private readonly List<SignedText> _earlier = [];
     private SignedText? _last;
@@ -23,6 +27,8 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
         Never = [Range("192.0.2.5"), Range("192.0.2.48/29")],
         PrefixMinIPv4 = 29,
         Most = 12,
+        NeverAccounts = ["backup"],
+        Enforcers = [new NftablesOptions(), new ProgramOptions("accounts", "", "") { Suspend = ["lock"] }], // Never opened.
     };
 
     /// <summary>Returns an address or a network that operators name.</summary>
@@ -68,6 +74,7 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
 
     private CommandRequest Any(CommandBook book)
     {
+        var restricts = world.Domain.FeatureLevel >= FeatureLevels.Level2;
         var open = CommandChecker.Read(book, after: 0).Where(one => one.IsOpen).ToList();
         if (open.Count > 0 && prng.OneIn(4)) return new(CommandDeed.Undo) { Commands = [prng.Pick(open).Id] };
         if (open.FirstOrDefault(one => one.State == CommandStage.Proposed) is { } proposed && prng.Chance(70))
@@ -75,15 +82,20 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
         if (prng.OneIn(20))
         {
             var strict = new CommandPolicy([CommandClass.Network], [Range("192.0.2.6")]);
+            if (restricts) strict = strict with { NeverAccounts = ["bob"] };
             return new(CommandDeed.Policy) { Policy = prng.OneIn(2) ? CommandPolicy.Default : strict };
         }
 
-        return new(prng.OneIn(5) ? CommandDeed.Allow : CommandDeed.Deny)
+        var request = new CommandRequest(prng.OneIn(5) ? CommandDeed.Allow : CommandDeed.Deny)
         {
             Addresses = [.. Enumerable.Range(0, 1 + prng.Below(3)).Select(_ => AnyRange())],
             Edges = prng.OneIn(3) ? [prng.Pick([.. world.Edges]).Name] : [],
             Length = TimeSpan.FromSeconds(prng.Between(10, 120)),
         };
+        if (!restricts || !prng.OneIn(4)) return request;
+        if (prng.OneIn(3)) return request with { Deed = CommandDeed.Suspend, Addresses = [], Accounts = [prng.Pick(Accounts)] };
+        var flows = request.Addresses.Select(from => new Flow(from, AnyRange(), new(PortRange.Tcp, 5432, 5432)));
+        return request with { Deed = CommandDeed.Restrict, Addresses = [], Flows = [.. flows] };
     }
 
     private AddressRange AnyRange()

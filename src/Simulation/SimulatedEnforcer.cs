@@ -12,17 +12,20 @@ namespace Massif.Simulation;
 internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge) : IEnforcement
 {
     private readonly Prng _prng = world.Prng.Fork();
-    private (long Number, IReadOnlyList<Block> Blocks) _next;
+    private (long Number, IReadOnlyList<Block> Blocks, RestrictionList Restrictions) _next;
 
     /// <summary>Gets what is blocked.</summary>
     public IReadOnlyList<Block> Blocks { get; private set; } = [];
 
+    /// <summary>Gets the restricted flows and suspended accounts.</summary>
+    public RestrictionList Restrictions { get; private set; } = RestrictionList.None;
+
     /// <summary>Gets whether it has carried out what it was told last.</summary>
     public bool IsDone => Blocks == _next.Blocks;
 
-    public void Enforce(long number, IReadOnlyList<Block> blocks)
+    public void Enforce(long number, IReadOnlyList<Block> blocks, RestrictionList restrictions)
     {
-        _next = (number, blocks);
+        _next = (number, blocks, restrictions);
         Plan(_prng.Between(1, 20 * VirtualTime.Millisecond));
     }
 
@@ -31,15 +34,16 @@ internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge) : IEnf
     {
         if (number != _next.Number || IsDone) return;
         var fails = !world.HasHealed && _prng.OneIn(8);
-        var failures = fails ? _next.Blocks.Select(block => block.Command).Distinct().ToDictionary(id => id, _ => "it is busy") : [];
+        var commands = _next.Blocks.Select(block => block.Command).Concat(_next.Restrictions.Commands);
+        var failures = fails ? commands.Distinct().ToDictionary(id => id, _ => "it is busy") : [];
         if (fails) Plan(200 * VirtualTime.Millisecond);
-        else Blocks = _next.Blocks;
+        else (_, Blocks, Restrictions) = _next;
         edge.Tell(new(number, failures) { Trouble = fails ? "it is busy" : null, AppliedBy = "firewall" });
         if (!fails) world.Commands!.Enforced(edge);
     }
 
     /// <summary>The machine is off.</summary>
-    public void Clear() => (Blocks, _next) = ([], default);
+    public void Clear() => (Blocks, Restrictions, _next) = ([], RestrictionList.None, default);
 
     private void Plan(long delay) =>
         world.Schedule(delay, new(WorldEventKind.Enforce, edge.Index, edge.Incarnation, _next.Number, default));

@@ -73,12 +73,12 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
     {
         IReadOnlyList<CommandRecord> found = [];
         var list = before;
-        HashSet<string?> names = [request.Setting, .. request.Commands, .. request.Addresses.Select(range => range.ToString())];
+        HashSet<string?> names = [request.Setting, .. request.Commands, .. request.Targets];
         for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience; await Task.Delay(Pause, cancel))
         {
             list = await client.GetCommandsAsync(list, cancel);
             found = [.. list.Commands.Values.Where(one => IsAbout(request, names, one, before)).OrderBy(one => one.Change)];
-            var expected = Math.Max(1, Math.Max(request.Commands.Count, request.Addresses.Distinct().Count()));
+            var expected = Math.Max(1, Math.Max(request.Commands.Count, request.Targets.Distinct().Count()));
             if (found.Count >= expected && found.All(IsSettled)) break;
         }
 

@@ -15,6 +15,8 @@ internal static class EdgeCommandGroup
         {
             BlockCommands.CreateDeny(),
             BlockCommands.CreateAllow(),
+            RestrictCommands.CreateRestrict(),
+            RestrictCommands.CreateSuspend(),
             ListCommands.CreateList(),
             ListCommands.CreateShow(),
             EndCommands.CreateUndo(),

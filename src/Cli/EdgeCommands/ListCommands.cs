@@ -59,7 +59,7 @@ internal static class ListCommands
                         CommandView.WordOf(place) == CommandView.WordOf(one) ? place.Id : $"{place.Id}:{CommandView.WordOf(place)}")),
                     one.By,
                     one.Alarm ?? "",
-                    one.Reason ?? "");
+                    ChangeWording.Of(one.Cause, one.Reason) ?? "");
             }
 
             table.Print(parse);
@@ -105,7 +105,7 @@ internal static class ListCommands
         Line($"{one.Id}  {YamlMap.Word(one.Action)} {target}{(one.Value is null ? "" : $" = {one.Value}")}");
         Line($"state   {view.StateOf(one)}");
         Line($"by      {one.By}");
-        if (one.Reason is not null) Line($"reason  {one.Reason}");
+        if (one.Reason is not null) Line($"reason  {ChangeWording.Of(one.Cause, one.Reason)}");
         if (one.Alarm is not null) Line($"alarm   {one.Alarm}   (massif alarm show {one.Alarm[..8]})");
         Line($"from    {CommandView.Time(one.From)} until {CommandView.Time(one.Until)}");
         foreach (var place in one.Edges) Line($"{place.Id}   {view.StateOf(one, place)}, since {CommandView.Time(place.Since)}");

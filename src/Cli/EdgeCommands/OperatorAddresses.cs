@@ -25,6 +25,13 @@ internal static class OperatorAddresses
                 select $"{block} could lock you out: {one.Range} is {one.What}").FirstOrDefault();
     }
 
+    /// <summary>Returns why these flows would cut the session that <c>SSH_CONNECTION</c> describes; null if they would not.</summary>
+    public static string? RefusalOf(IEnumerable<Flow> flows, string? ssh) =>
+        ssh?.Split(' ') is [var client, _, var server, var port] && Flow.TryParse($"{client} to {server} tcp/{port}", out var session)
+        && flows.FirstOrDefault(session.Overlaps) is { } flow
+            ? $"{flow} could lock you out: it includes your SSH session"
+            : null;
+
     private static List<IPAddress> OfThisMachine()
     {
         try

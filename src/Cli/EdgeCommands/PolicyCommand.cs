@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -28,11 +29,17 @@ internal static class PolicyCommand
             HelpName = "ADDRESS",
             AllowMultipleArgumentsPerToken = true,
         };
+        var accounts = new Option<string[]>("--never-account")
+        {
+            Description = $"Add accounts that must never be suspended. The value {Nothing} clears the earlier entries, including root.",
+            HelpName = "ACCOUNT",
+            AllowMultipleArgumentsPerToken = true,
+        };
         var domain = OperatorAccess.DomainOption();
         var command = new Command(
             "policy", "Show or change the approval and never-block policy. Without options, the command prints the current policy.")
         {
-            second, never, domain,
+            second, never, accounts, domain,
         };
         command.SetAction(async (parse, cancel) =>
         {
@@ -52,10 +59,26 @@ internal static class PolicyCommand
                 return ExitCodes.Usage;
             }
 
+            var names = parse.GetValue(accounts) ?? [];
+            if (names.FirstOrDefault(name => !AccountName.IsValid(name)) is { } invalid)
+            {
+                session.Say(Output.Printable($"\"{invalid}\" is not {AccountName.Form}"));
+                return ExitCodes.Usage;
+            }
+
             var next = new CommandPolicy(
                 classes.Length == 0 ? policy.SecondPerson
                     : [.. classes.Where(one => one != Nothing).Select(one => Enum.Parse<CommandClass>(one, ignoreCase: true)).Distinct()],
-                parse.GetValue(never)?.Contains(Nothing) == true ? ranges : [.. policy.Never.Union(ranges)]);
+                parse.GetValue(never)?.Contains(Nothing) == true ? ranges : [.. policy.Never.Union(ranges)])
+            {
+                NeverAccounts = [.. names.Contains(Nothing) ? names.Except([Nothing]) : policy.NeverAccounts.Union(names)],
+            };
+            if (next.NamesAccounts && session.Domain.FeatureLevel < FeatureLevels.Level2)
+            {
+                session.Say(Restrictions.NeedsUpgrade);
+                return ExitCodes.Failed;
+            }
+
             if (!next.Equals(policy))
             {
                 var code = await new CommandOrder(parse, session, false).RunAsync(new(CommandDeed.Policy) { Policy = next }, cancel);

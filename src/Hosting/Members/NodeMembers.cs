@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Actor;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting.Clustering;
@@ -57,6 +58,9 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
 
     /// <inheritdoc />
     public bool CanPlace => _cluster?.CanPlace == true;
+
+    /// <summary>Gets the addresses on which the node and its members listen for each other.</summary>
+    public IEnumerable<HostPort> Endpoints => _file.List is { } list ? [list.Listen, .. list.Members.Select(one => one.Address)] : [];
 
     /// <summary>Gets the status of the listed members, followed by the machines that were rejected recently.</summary>
     public ImmutableArray<MemberReport> Reports =>

@@ -21,7 +21,8 @@ public sealed record AgentCommandOptions(DomainDescription Domain, NodeIndex Edg
     public bool IsOwn(EdgeCommand command)
     {
         ArgumentNullException.ThrowIfNull(command);
-        if (command.Kind is CommandKind.Deny or CommandKind.Allow) return Limits.Enforcers.Count > 0;
+        if (command.IsBlock) return Limits.Enforcers.Any(enforcer => enforcer.Applies(command.Kind));
+        if (command.Kind == CommandKind.Allow) return Limits.Enforcers.Count > 0;
         return OnDemand.IsForAgents(command) && (command.Value == OnDemand.AllAgents || Names.Contains(command.Value));
     }
 

@@ -97,7 +97,7 @@ internal sealed class AgentCommands
                 $"command {id} ({OnDemand.Describe(news.Command)}) {outcome}{(news.Detail.Length == 0 ? "" : $": {Reword(news.Detail)}")}",
                 news.Outcome is CommandOutcome.Failed or CommandOutcome.Refused or CommandOutcome.Reverted,
                 [MessageLabel.Of("command_id", id), MessageLabel.Of("command_state", outcome)]));
-            if (news is { Command.Kind: CommandKind.Deny, Outcome: CommandOutcome.Active }) applied.Add(id);
+            if (news is { Command.IsBlock: true, Outcome: CommandOutcome.Active }) applied.Add(id);
         }
 
         if (_host.TakeTrouble() is { } trouble)

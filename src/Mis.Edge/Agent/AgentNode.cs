@@ -42,8 +42,14 @@ public sealed partial class AgentNode : INode
             if (options.Commands is { } commands)
             {
                 var domain = new AgentDomain(commands.Domain, commands.DomainFile, options.DataDirectory);
-                _commands = new(
-                    commands.Limits, options.DataDirectory, _counters, () => domain.Current, PostAsync, logger, options.SendTo.Host);
+                var listeners = options.Inputs.Select(one => one.Listens).Concat(commands.Limits.Enforcers.Select(one => one.Listens));
+                var reader = new SurroundingsReader
+                {
+                    SendTo = options.SendTo.Host,
+                    Listeners = [.. listeners.OfType<Domain.ListenAddress>()],
+                    Endpoints = () => [options.SendTo],
+                };
+                _commands = new(commands.Limits, options.DataDirectory, _counters, () => domain.Current, PostAsync, logger, reader);
                 _polls = new(options, domain, AskAsync, logger);
                 start = new(domain.Current, commands.Limits.Enforcers.Count > 0 ? _commands.Enforcement : null, _clock.Read());
             }

@@ -13,13 +13,23 @@ internal static class CommandAnswers
 
     /// <summary>Returns what is blocked, and until when.</summary>
     /// <param name="blocks">The blocks.</param>
+    /// <param name="restrictions">The flows and accounts.</param>
     /// <param name="failed">The ids of commands that are not in force everywhere.</param>
     /// <param name="isEnforced">Returns whether an enforcer applies a block, or a firewall has fetched it.</param>
     /// <param name="isStopped">Whether the operator of the edge has stopped all commands.</param>
     public static string OfBlocks(
-        IReadOnlyCollection<Block> blocks, IReadOnlySet<string> failed, Func<Block, bool> isEnforced, bool isStopped) => blocks.Count == 0
-        ? $"nothing is blocked{(isStopped ? ": all commands are stopped at this edge" : "")}"
-        : Join("block list: ", blocks.Select(one => OfBlock(one, failed.Contains(one.Command), isEnforced(one))), blocks.Count);
+        IEnumerable<Block> blocks, RestrictionList restrictions, IReadOnlySet<string> failed, Func<Block, bool> isEnforced, bool isStopped)
+    {
+        List<string> items =
+        [
+            .. restrictions.Flows.Select(one => OfBlock($"{one.Flow}", one.Until, failed.Contains(one.Command), true)),
+            .. restrictions.Accounts.Select(one => OfBlock($"account {one.Account}", one.Until, failed.Contains(one.Command), true)),
+            .. blocks.Select(one => OfBlock($"{one.Range}", one.Until, failed.Contains(one.Command), isEnforced(one))),
+        ];
+        return items.Count == 0
+            ? $"nothing is blocked{(isStopped ? ": all commands are stopped at this edge" : "")}"
+            : Join("block list: ", items, items.Count);
+    }
 
     /// <summary>Returns the limits of an edge.</summary>
     public static string OfLimits(CommandOptions options, EdgeSurroundings surroundings)
@@ -29,9 +39,11 @@ internal static class CommandAnswers
             $"at most {options.Most} ranges, each at most a /{options.PrefixMinIPv4} of IPv4 or a /{options.PrefixMinIPv6} of IPv6, for at most ")
             + CommandRequest.Shown(options.Longest);
         var never = options.Never.Select(one => $"{one} (node.yaml)")
+            .Concat(options.NeverFlows.Select(one => $"{one} (node.yaml)"))
+            .Concat(options.NeverAccounts.Select(one => $"account {one} (node.yaml)"))
             .Concat(surroundings.Never.OrderBy(one => one.Key, Comparer<AddressRange>.Create(AddressRange.Compare))
                 .Select(one => $"{one.Key} ({one.Value})"));
-        var count = options.Never.Count + surroundings.Never.Count;
+        var count = options.Never.Count + options.NeverFlows.Count + options.NeverAccounts.Count + surroundings.Never.Count;
         return count == 0 ? limits : Join($"{limits}; never blocked: ", never, count);
     }
 
@@ -41,8 +53,8 @@ internal static class CommandAnswers
     public static string OfSources(IEnumerable<string> names, int count) =>
         count == 0 ? "no source has sent anything yet" : Join("busiest sources: ", names, count);
 
-    private static string OfBlock(Block block, bool hasFailed, bool isEnforced) =>
-        $"{block.Range} until {block.Until.UtcDateTime:yyyy-MM-dd HH:mm:ss'Z'}"
+    private static string OfBlock(string target, DateTimeOffset until, bool hasFailed, bool isEnforced) =>
+        $"{target} until {until.UtcDateTime:yyyy-MM-dd HH:mm:ss'Z'}"
         + (hasFailed ? " (an enforcer has not applied it)" : isEnforced ? "" : " (not enforced)");
 
     /// <summary>Lists as many items as a report has room for, and says how many are left out.</summary>

@@ -34,7 +34,7 @@ internal sealed class CommandHost : ICommandEffects
     private readonly Queue<(long Ticket, uint Epoch, long Index)> _syncs = [];
     private readonly Queue<CommandNews> _news = [];
     private readonly Queue<object> _inbox = []; // Results and surroundings, which come between the turns.
-    private readonly EnforcementTracker _tracker = new();
+    private readonly EnforcementTracker _tracker;
     private readonly Counters.Counter _inForce, _refused;
     private readonly VerdictCounters _onOffer;
     private CommandParts _parts;
@@ -47,8 +47,9 @@ internal sealed class CommandHost : ICommandEffects
     private long _number;
     private long? _time; // That of the cores, nanoseconds since 1970 UTC.
     private long _clockOffset; // How far the clock of this machine is ahead of it, in nanoseconds.
-    private IReadOnlyDictionary<ulong, string> _withoutEffect = new Dictionary<ulong, string>();
+    private Dictionary<ulong, string> _withoutEffect = [];
     private IReadOnlyList<Block> _blocks = []; // The last list.
+    private RestrictionList _restrictions = RestrictionList.None;
     private EnforcementResult? _result; // The last one.
     private string _told = ""; // The trouble that was reported last.
 
@@ -61,6 +62,7 @@ internal sealed class CommandHost : ICommandEffects
         Relay = parts.OnDemand.Relays ? new() : null;
         Clock = new(parts.Counters);
         _log = new(parts.Disk);
+        _tracker = new(options);
         _inForce = parts.Counters.Of("massif_commands_in_force");
         _refused = parts.Counters.Of("massif_command_messages_refused_total{reason=\"malformed\"}");
         _onOffer = new("commands", parts.Counters);
@@ -145,7 +147,7 @@ internal sealed class CommandHost : ICommandEffects
     public string DescribeBlocks()
     {
         var failed = (_result?.Failures.Keys ?? []).Concat(_result?.Unfinished.Keys ?? []).ToHashSet();
-        return CommandAnswers.OfBlocks(_blocks, failed, _tracker.IsEnforced, _surroundings.IsStopped);
+        return CommandAnswers.OfBlocks(_blocks, _restrictions, failed, _tracker.IsEnforced, _surroundings.IsStopped);
     }
 
     /// <summary>Returns the limits of this edge, as the answer to a question.</summary>
@@ -219,14 +221,17 @@ internal sealed class CommandHost : ICommandEffects
         var (inForce, never) = (_follower.InForce.ToList(), _surroundings.Never.Keys.Concat(_options.Never).ToList());
         Demands.Apply(inForce);
         _blocks = BlockPlan.Of(inForce, never, _clockOffset);
-        _withoutEffect = BlockPlan.WithoutEffect(inForce, never);
+        var (restrictions, omitted) = new RestrictionPlan(_options, _surroundings).ListOf(inForce, _clockOffset);
+        _follower.OnGrown(RestrictionPlan.Grown(_restrictions, restrictions).Select(NumberOf));
+        _restrictions = restrictions;
+        _withoutEffect = BlockPlan.WithoutEffect(inForce, never).Concat(omitted).ToDictionary();
         _tracker.OnList(_blocks, inForce);
         _follower.OnGrown(BlockPlan.Grown(before, _blocks));
-        _inForce.Value = _blocks.Count;
+        _inForce.Value = _blocks.Count + restrictions.Commands.Count();
         _follower.OnGiven(++_number);
         _follower.OnSettings(Settings.Failures, this);
         if (_enforcement is null) Take(new EnforcementResult(_number, new Dictionary<string, string>()), now);
-        else _enforcement.Enforce(_number, _blocks);
+        else _enforcement.Enforce(_number, _blocks, restrictions);
     }
 
     void ICommandEffects.Store(CommandState state, CommandChange change)
@@ -266,13 +271,13 @@ internal sealed class CommandHost : ICommandEffects
 
         if (command.Kind == CommandKind.Query)
             return EdgeQuestion.Names.Contains(command.Target) ? null : $"this edge does not support the query \"{command.Target}\"";
+        if (Restrictions.Includes(command))
+            return new RestrictionPlan(_options, _surroundings).RefusalOf(command, _parts.Domain) ?? TooLong(command) ?? TooMany();
         if (AddressRange.Parse(command.Target, out var mistake) is not { } range) return mistake;
         if (command.Kind == CommandKind.Allow) return null;
-        if (range.Prefix < (range.IsIPv6 ? _options.PrefixMinIPv6 : _options.PrefixMinIPv4))
-            return $"{range} is larger than this edge allows";
+        if (_options.IsLarge(range)) return $"{range} is larger than this edge allows";
         if (CommandLimits.RefusalOf(range, _parts.Domain) is { } refusal) return refusal;
-        if (_time is { } time && command.Until - time > (_options.Longest + ClocksApart).Ticks * 100)
-            return $"this edge blocks for at most {CommandRequest.Shown(_options.Longest)} (see 'longest' in its node.yaml)";
+        if (TooLong(command) is { } tooLong) return tooLong;
         foreach (var never in _options.Never)
             if (range.Hits(never)) return $"this edge never blocks {never} (see 'never' in its node.yaml)";
         foreach (var (never, what) in _surroundings.Never)
@@ -282,10 +287,18 @@ internal sealed class CommandHost : ICommandEffects
             return $"{range} {(range == never ? "is" : $"contains {never},")} {what}, which this edge never blocks";
         }
 
-        return _follower.Blocks > _options.Most // This one is among them.
+        return TooMany();
+    }
+
+    private string? TooLong(EdgeCommand command) =>
+        _time is { } time && command.Until - time > (_options.Longest + ClocksApart).Ticks * 100
+            ? $"this edge blocks for at most {CommandRequest.Shown(_options.Longest)} (see 'longest' in its node.yaml)"
+            : null;
+
+    private string? TooMany() =>
+        _follower.Blocks > _options.Most // This one is among them.
             ? string.Create(CultureInfo.InvariantCulture, $"this edge blocks at most {_options.Most} ranges at once")
             : null;
-    }
 
     private static ulong NumberOf(string id) => ulong.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
 
@@ -343,7 +356,8 @@ internal sealed class CommandHost : ICommandEffects
             case FetchedBlocks fetched: _follower.OnFetched(fetched.Commands.Select(NumberOf), now.Now); break;
             case DeliveredBlocks delivered: _tracker.OnDelivered(delivered.Firewalls); break;
             case EdgeSurroundings surroundings:
-                var isOther = !surroundings.Never.Keys.ToHashSet().SetEquals(_surroundings.Never.Keys);
+                var isOther = !surroundings.Never.Keys.ToHashSet().SetEquals(_surroundings.Never.Keys)
+                    || !surroundings.Needed.SequenceEqual(_surroundings.Needed);
                 _mustName |= !surroundings.Own.SequenceEqual(_surroundings.Own);
                 _surroundings = surroundings;
                 _follower.Stop(surroundings.IsStopped, now.Now, this);

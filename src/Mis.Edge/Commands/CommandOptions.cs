@@ -17,13 +17,22 @@ public sealed record CommandOptions
     /// <summary>Gets addresses that are never blocked, besides those of the edge, its network and its domain.</summary>
     public IReadOnlyList<AddressRange> Never { get; init; } = [];
 
+    /// <summary>Gets the flows that no restrict command blocks.</summary>
+    public IReadOnlyList<Flow> NeverFlows { get; init; } = [];
+
+    /// <summary>Gets the accounts that are never suspended, besides root.</summary>
+    public IReadOnlyList<string> NeverAccounts { get; init; } = [];
+
+    /// <summary>Gets whether root may be suspended.</summary>
+    public bool SuspendsRoot { get; init; }
+
     /// <summary>Gets the largest network of IPv4, as the length of its prefix.</summary>
     public int PrefixMinIPv4 { get; init; } = CommandLimits.PrefixMinIPv4;
 
     /// <summary>Gets the largest network of IPv6, as the length of its prefix.</summary>
     public int PrefixMinIPv6 { get; init; } = CommandLimits.PrefixMinIPv6;
 
-    /// <summary>Gets the most ranges that are blocked at once.</summary>
+    /// <summary>Gets the most ranges, flows and accounts that are blocked at once.</summary>
     public int Most { get; init; } = CommandState.CommandsMax;
 
     /// <summary>Gets the longest time for which something is blocked.</summary>
@@ -38,6 +47,13 @@ public sealed record CommandOptions
     /// <summary>Gets where commands take effect.</summary>
     public IReadOnlyList<EnforcerOptions> Enforcers { get; init; } = [];
 
+    /// <summary>Returns whether a network is larger than this edge blocks.</summary>
+    public bool IsLarge(AddressRange range) => range.Prefix < (range.IsIPv6 ? PrefixMinIPv6 : PrefixMinIPv4);
+
+    /// <summary>Returns the names of the enforcers for a kind of command; null if there are none.</summary>
+    public string? EnforcersOf(CommandKind kind) =>
+        string.Join(", ", Enforcers.Where(one => one.Applies(kind)).Select(one => one.Name)) is { Length: > 0 } names ? names : null;
+
     /// <summary>Reads the section.</summary>
     /// <param name="section">The section; null if there is none.</param>
     /// <param name="kinds">The kinds of enforcers.</param>
@@ -48,6 +64,9 @@ public sealed record CommandOptions
         var options = new CommandOptions
         {
             Never = CommandRequest.ReadRanges(section, "never", 0),
+            NeverFlows = CommandRequest.ReadFlows(section, "never_flows", 0),
+            NeverAccounts = AccountName.ReadList(section, "never_accounts", 0),
+            SuspendsRoot = section.Flag("suspend_root", false),
             PrefixMinIPv4 = (int)section.Integer("largest_ipv4", CommandLimits.PrefixMinIPv4, 32, CommandLimits.PrefixMinIPv4),
             PrefixMinIPv6 = (int)section.Integer("largest_ipv6", CommandLimits.PrefixMinIPv6, 128, CommandLimits.PrefixMinIPv6),
             Most = (int)section.Integer("most", 0, CommandState.CommandsMax, CommandState.CommandsMax),

@@ -26,12 +26,12 @@ internal sealed partial class CommandServices : IAsyncDisposable
     /// <param name="domain">Returns the domain in its present epoch.</param>
     /// <param name="post">Passes a message to <see cref="CommandHost.Post"/>, in a turn of the host.</param>
     /// <param name="logger">The log of the node.</param>
-    /// <param name="edgeHost">The host to which an agent sends, which it never blocks; null on an edge.</param>
+    /// <param name="reader">Finds what the node must never block.</param>
     public CommandServices(
         CommandOptions options, string directory, Counters counters, Func<DomainDescription> domain,
-        Func<object, CancellationToken, Task> post, ILogger logger, string? edgeHost = null)
+        Func<object, CancellationToken, Task> post, ILogger logger, SurroundingsReader reader)
     {
-        (_domain, _post, _logger, _reader) = (domain, post, logger, new() { SendTo = edgeHost });
+        (_domain, _post, _logger, _reader) = (domain, post, logger, reader);
         _stopFile = options.StopFile ?? Path.Combine(directory, "commands.stop");
         _stopped = counters.Of("massif_commands_stopped");
         _runner = new(
@@ -74,7 +74,8 @@ internal sealed partial class CommandServices : IAsyncDisposable
         {
             var next = Read();
             if (before is not null && before.IsStopped == next.IsStopped && before.Never.Count == next.Never.Count
-                && next.Never.Keys.All(before.Never.ContainsKey) && next.Own.SequenceEqual(before.Own))
+                && next.Never.Keys.All(before.Never.ContainsKey) && next.Own.SequenceEqual(before.Own)
+                && next.Needed.SequenceEqual(before.Needed))
                 continue; // The host is not woken for nothing.
             before = next;
             await _post(next, cancel);

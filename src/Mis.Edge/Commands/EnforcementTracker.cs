@@ -7,7 +7,7 @@ using Massif.Reb.Protocol;
 namespace Massif.Mis.Edge.Commands;
 
 /// <summary>Adds the <see cref="EnforcementDetail"/> to the reports of active blocks, and reports again when it changes.</summary>
-internal sealed class EnforcementTracker
+internal sealed class EnforcementTracker(CommandOptions options)
 {
     private readonly Dictionary<ulong, string> _reported = []; // For each block whose last report was "active".
     private ILookup<string, Block> _byCommand = Array.Empty<Block>().ToLookup(block => block.Command);
@@ -36,7 +36,7 @@ internal sealed class EnforcementTracker
     /// <summary>Returns a report as it is to be sent.</summary>
     public CommandNews Annotate(CommandNews news)
     {
-        if (news is { Command.Kind: CommandKind.Deny, Outcome: CommandOutcome.Active })
+        if (news is { Command.IsBlock: true, Outcome: CommandOutcome.Active })
             return news with { Detail = _reported[news.Command.Id] = DetailOf(news.Command) };
         _reported.Remove(news.Command.Id);
         return news;
@@ -58,6 +58,7 @@ internal sealed class EnforcementTracker
 
     private string DetailOf(EdgeCommand command)
     {
+        if (Restrictions.Includes(command)) return EnforcementDetail.Of(options.EnforcersOf(command.Kind), null);
         // Exemptions can split a network into several entries. A block inside a larger one has no entry, and relies on the larger one.
         var entries = _byCommand[IdOf(command)].ToList();
         if (entries.Count == 0 && AddressRange.Parse(command.Target, out _) is { } range)

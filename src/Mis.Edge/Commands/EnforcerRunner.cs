@@ -1,5 +1,6 @@
 using Massif.Hosting;
 using Massif.Mis.Edge.Enforcers;
+using Massif.Reb.Protocol;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -21,6 +22,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly string? _appliedBy;
     private readonly Lock _lock = new();
+    private Dictionary<string, string> _unenforced = []; // Blocks of the newest list that no enforcer receives.
     private long _late; // The number of the newest list whose time is over.
 
     /// <summary>Makes it without opening anything. The host can give it lists already.</summary>
@@ -44,7 +46,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
             Fetched = commands => Fetched?.Invoke(new(commands)),
             Delivered = firewalls => Delivered?.Invoke(new(firewalls)),
         }))];
-        var direct = _runners.Where(runner => !runner.IsPolled).Select(runner => runner.Name).ToList();
+        var direct = _runners.Where(runner => runner.AppliesBlocks && !runner.IsPolled).Select(runner => runner.Name).ToList();
         _appliedBy = direct.Count == 0 ? null : string.Join(", ", direct);
     }
 
@@ -77,10 +79,16 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
     }
 
     /// <inheritdoc />
-    public void Enforce(long number, IReadOnlyList<Block> blocks)
+    public void Enforce(long number, IReadOnlyList<Block> blocks, RestrictionList restrictions)
     {
-        foreach (var runner in _runners) runner.Give(new(number, blocks));
-        if (_runners.Count == 0) _answer(new(number, FailuresOf(blocks, NoEnforcer)));
+        lock (_lock)
+        {
+            var orphans = _runners.Exists(runner => runner.AppliesBlocks) ? [] : blocks.Select(block => block.Command);
+            _unenforced = FailuresOf(orphans, _runners.Count == 0 ? NoEnforcer : "no enforcer of this edge blocks addresses");
+        }
+
+        foreach (var runner in _runners) runner.Give(new(number, blocks, restrictions));
+        if (_runners.Count == 0) _answer(new(number, _unenforced));
         else _ = LookLaterAsync(number);
     }
 
@@ -92,8 +100,8 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
 
     private static bool IsExpected(Exception failure) => failure is IOException or UnauthorizedAccessException;
 
-    private static Dictionary<string, string> FailuresOf(IEnumerable<Block> blocks, string reason) =>
-        blocks.Select(block => block.Command).Distinct().ToDictionary(id => id, _ => reason);
+    private static Dictionary<string, string> FailuresOf(IEnumerable<string> commands, string reason) =>
+        commands.Distinct().ToDictionary(id => id, _ => reason);
 
     private async Task RunAsync(Runner runner, CancellationToken cancel)
     {
@@ -113,7 +121,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         try
         {
             var enforcer = await runner.OpenAsync();
-            var failures = (await enforcer.ApplyAsync(list.Blocks, cancel))
+            var failures = (await enforcer.ApplyAsync(list.Blocks, list.Restrictions, cancel))
                 .DistinctBy(one => one.Command).ToDictionary(one => one.Command, one => $"{runner.Name}: {one.Reason}");
             var unfinished = enforcer.Unfinished;
             if (runner.Trouble is not null) LogWorks(_logger, runner.Name);
@@ -133,7 +141,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         var reason = failure.Message.TrimEnd('.'); // More text follows.
         var trouble = $"{runner.Name}: {reason}";
         if (runner.Trouble != trouble) LogFailed(_logger, runner.Name, reason);
-        Tell(runner, new(list?.Number ?? 0, FailuresOf(list?.Blocks ?? [], trouble), [], trouble));
+        Tell(runner, new(list?.Number ?? 0, FailuresOf(list?.Commands ?? [], trouble), [], trouble));
     }
 
     private void Tell(Runner runner, Progress progress)
@@ -164,7 +172,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         var late = all.Where(one => one.Progress.Number < _late).Select(one => one.Name);
         var unfinished = all.SelectMany(one => one.Progress.Unfinished.Select(id => KeyValuePair.Create(id, one.Name)));
         var troubles = all.Select(one => one.Progress.Trouble).OfType<string>().ToList();
-        _answer(new(all.Min(one => one.Progress.Number), Join(all.SelectMany(one => one.Progress.Failures), "; "))
+        _answer(new(all.Min(one => one.Progress.Number), Join(all.SelectMany(one => one.Progress.Failures).Concat(_unenforced), "; "))
         {
             Unfinished = Join(unfinished, ", ", NotFinished),
             AppliedBy = _appliedBy,
@@ -195,7 +203,10 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         Whole,
     }
 
-    private sealed record BlockList(long Number, IReadOnlyList<Block> Blocks);
+    private sealed record BlockList(long Number, IReadOnlyList<Block> Blocks, RestrictionList Restrictions)
+    {
+        public IEnumerable<string> Commands => Blocks.Select(block => block.Command).Concat(Restrictions.Commands);
+    }
 
     /// <summary>How far an enforcer is.</summary>
     /// <param name="Number">The number of the last list that it has tried.</param>
@@ -219,6 +230,8 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
 
         public string Name => options.Name;
 
+        public bool AppliesBlocks => options.Applies(CommandKind.Deny);
+
         public bool IsPolled => options.IsPolled;
 
         /// <summary>Gets the newest list, the only one that counts; null before the first.</summary>
@@ -241,7 +254,11 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
 
         public void Give(BlockList list)
         {
-            _newest = list;
+            _newest = new(list.Number, AppliesBlocks ? list.Blocks : [], list.Restrictions with
+            {
+                Flows = options.Applies(CommandKind.Restrict) ? list.Restrictions.Flows : [],
+                Accounts = options.Applies(CommandKind.Suspend) ? list.Restrictions.Accounts : [],
+            });
             _given.Release();
         }
 

@@ -11,7 +11,7 @@ public interface IEnforcement
     /// Makes exactly these blocks take effect, in place of all earlier ones. What became of them comes back as an
     /// <see cref="EnforcementResult"/>, and again when it changes.
     /// </summary>
-    void Enforce(long number, IReadOnlyList<Block> blocks);
+    void Enforce(long number, IReadOnlyList<Block> blocks, RestrictionList restrictions);
 }
 
 /// <summary>What became of the lists of blocks.</summary>
@@ -53,6 +53,9 @@ public sealed record EdgeSurroundings(IReadOnlyDictionary<AddressRange, string> 
     /// blocks them.
     /// </summary>
     public IReadOnlyList<AddressRange> Own { get; init; } = [];
+
+    /// <summary>Gets the connections that Massif itself needs, which no restriction may cut (K16).</summary>
+    public IReadOnlyList<Flow> Needed { get; init; } = [];
 
     /// <summary>Gets the path of the file that stops them.</summary>
     public string StopFile { get; init; } = "commands.stop";

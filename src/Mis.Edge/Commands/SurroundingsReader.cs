@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 
@@ -11,11 +12,19 @@ namespace Massif.Mis.Edge.Commands;
 internal sealed class SurroundingsReader
 {
     private const string ResolvedFile = "/run/systemd/resolve/resolv.conf"; // The name servers behind the stub of systemd-resolved.
+    private const string NameServer = "its name server";
+    private const int DnsPort = 53, DnsOverTlsPort = 853;
 
     private readonly ConcurrentDictionary<string, IPAddress[]> _byName = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Gets the host to which an agent sends; null on an edge.</summary>
     public string? SendTo { get; init; }
+
+    /// <summary>Gets the listeners of this node.</summary>
+    public IReadOnlyList<ListenAddress> Listeners { get; init; } = [];
+
+    /// <summary>Gets the callback for further TCP endpoints of this node and its peers. A wildcard stands for this machine.</summary>
+    public Func<IEnumerable<HostPort?>> Endpoints { get; init; } = () => [];
 
     /// <summary>Reads the addresses of the machine, and those of the domain that are known without a question.</summary>
     /// <param name="domain">The domain.</param>
@@ -23,6 +32,7 @@ internal sealed class SurroundingsReader
     public EdgeSurroundings Read(DomainDescription domain, bool isStopped)
     {
         var (never, own) = (new Dictionary<AddressRange, string>(), new List<(bool HasGateway, AddressRange Address)>());
+        var nameServers = new List<AddressRange>();
         ReadMachine(Add, own);
         foreach (var (node, host) in HostsOf(domain))
             foreach (var address in AddressesOf(host)) Add(address, $"{node} of its domain");
@@ -31,10 +41,12 @@ internal sealed class SurroundingsReader
         {
             // A machine can have many networks of its own, for containers for example. Others see it in the one with the gateway.
             Own = [.. own.OrderBy(one => !one.HasGateway).ThenBy(one => one.Address.IsIPv6).Select(one => one.Address).Distinct()],
+            Needed = [.. NeededFlows(domain, own.ConvertAll(one => one.Address), nameServers).Distinct()],
         };
 
         void Add(IPAddress address, string what)
         {
+            if (what == NameServer) nameServers.Add(AddressRange.Of(address));
             if (!address.Equals(IPAddress.Any) && !address.Equals(IPAddress.IPv6Any)) never.TryAdd(AddressRange.Of(address), what);
         }
     }
@@ -42,7 +54,7 @@ internal sealed class SurroundingsReader
     /// <summary>Asks for the addresses of nodes with names. What cannot be found out stays as it was.</summary>
     public async Task AskAsync(DomainDescription domain, CancellationToken cancel)
     {
-        var names = HostsOf(domain).Select(one => one.Host).Append(SendTo).OfType<string>()
+        var names = HostsOf(domain).Select(one => one.Host).Append(SendTo).Concat(Endpoints().Select(one => one?.Host)).OfType<string>()
             .Where(host => !IPAddress.TryParse(host, out _)).Distinct().ToList();
         var answers = await Task.WhenAll(names.Select(name => AskAsync(name, cancel)));
         foreach (var (name, addresses) in names.Zip(answers))
@@ -67,14 +79,14 @@ internal sealed class SurroundingsReader
                 }
 
                 foreach (var one in properties.GatewayAddresses) add(one.Address, "its gateway");
-                foreach (var one in properties.DnsAddresses) add(one, "its name server");
+                foreach (var one in properties.DnsAddresses) add(one, NameServer);
             }
 
             if (!File.Exists(ResolvedFile)) return;
             foreach (var line in File.ReadLines(ResolvedFile))
             {
                 if (line.Split(' ') is ["nameserver", var text, ..] && IPAddress.TryParse(text, out var server))
-                    add(server, "its name server");
+                    add(server, NameServer);
             }
         }
         catch (Exception failure) when (failure is NetworkInformationException or IOException or UnauthorizedAccessException)
@@ -93,6 +105,28 @@ internal sealed class SurroundingsReader
         {
             return [];
         }
+    }
+
+    private IEnumerable<Flow> NeededFlows(DomainDescription domain, List<AddressRange> own, List<AddressRange> nameServers)
+    {
+        IEnumerable<Flow> To(HostPort endpoint, string protocol)
+        {
+            // Until a name is resolved, its port is exempt at every address.
+            var servers = endpoint.IsAny ? own
+                : AddressesOf(endpoint.Host) is { Length: > 0 } known ? known.Select(AddressRange.Of)
+                : [AddressRange.All(isIPv6: false), AddressRange.All(isIPv6: true)];
+            return servers.Select(server => Flow.ToService(server, protocol, endpoint.Port));
+        }
+
+        var nodes = domain.Members.SelectMany(node => node.Addresses.Select(one => (HostPort?)one).Append(node.ApiAddress));
+        return
+        [
+            .. nodes.Concat(Endpoints()).OfType<HostPort>().SelectMany(endpoint => To(endpoint, PortRange.Tcp)),
+            .. Listeners.SelectMany(one => To(new($"{one.Address.Address}", one.Address.Port), one.IsUdp ? PortRange.Udp : PortRange.Tcp)),
+            .. nameServers.Select(server => Flow.ToService(server, PortRange.Udp, DnsPort)),
+            .. nameServers.Select(server => Flow.ToService(server, PortRange.Tcp, DnsPort)),
+            .. nameServers.Select(server => Flow.ToService(server, PortRange.Tcp, DnsOverTlsPort)),
+        ];
     }
 
     private IPAddress[] AddressesOf(string host) =>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Reb.Protocol;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -33,6 +34,9 @@ public abstract record EnforcerOptions(string Name)
 
     /// <summary>Gets whether the enforcer only serves a list, so that a block has no effect until a firewall fetches it.</summary>
     public virtual bool IsPolled => false;
+
+    /// <summary>Returns whether the enforcer applies commands of a kind: deny, restrict or suspend.</summary>
+    public virtual bool Applies(CommandKind kind) => kind == CommandKind.Deny;
 
     /// <summary>Opens the enforcer.</summary>
     /// <exception cref="IOException">An address or a file is not available.</exception>

@@ -39,4 +39,8 @@ public interface IEnforcer : IAsyncDisposable
     /// <returns>What did not work, for some commands only. The others are in force.</returns>
     /// <exception cref="IOException">Nothing could be done. The message says why; the call is repeated with a growing pause.</exception>
     Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel);
+
+    /// <summary>Applies flows and accounts too. It receives only the kinds that <see cref="EnforcerOptions.Applies"/> accepts.</summary>
+    Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, RestrictionList restrictions, CancellationToken cancel) =>
+        ApplyAsync(blocks, cancel);
 }

@@ -15,6 +15,8 @@ internal static class CommandWords
     {
         CommandDeed.Deny => $"Deny {one.Target}",
         CommandDeed.Allow => $"Allow {one.Target}",
+        CommandDeed.Restrict => $"Restrict {one.Target}",
+        CommandDeed.Suspend => $"Suspend {one.Target}",
         CommandDeed.Set => $"Set {one.Target} to {one.Value}",
         CommandDeed.Detail => $"Detail {OnDemand.Describe(one.Target, one.Agent)}",
         CommandDeed.Collect => $"Collect {OnDemand.Describe(one.Target, one.Agent)}",
@@ -73,6 +75,9 @@ internal static class CommandWords
     public static (string Where, string What)? EventsOf(CommandDeed action, string target, string? value) => action switch
     {
         CommandDeed.Deny or CommandDeed.Allow => ($"source.ip == {target}", $"from {target}"),
+        CommandDeed.Restrict when Flow.TryParse(target, out var flow) =>
+            ($"source.ip == {flow.From} and destination.ip == {flow.To}", $"from {flow.From} to {flow.To} on any port"),
+        CommandDeed.Suspend => (SearchLink.Equal("user.name", target), $"of {target}"),
         CommandDeed.Set when value is not null => target switch
         {
             EdgeSetting.Verbosity => (

@@ -81,7 +81,7 @@ public sealed class CommandHostTests : IDisposable, IEnforcement
         Assert.Equal("", _blocked);
     }
 
-    void IEnforcement.Enforce(long number, IReadOnlyList<Block> blocks) =>
+    void IEnforcement.Enforce(long number, IReadOnlyList<Block> blocks, RestrictionList restrictions) =>
         (_number, _blocked) = (number, string.Join(' ', blocks.Select(block => block.Range)));
 
     public void Dispose()

@@ -70,7 +70,8 @@ public sealed class EnforcementReportTests : IEnforcement, IDisposable
         Assert.Equal([Listed, ("failed", "disk full")], _edge.ReportsOn(id));
     }
 
-    void IEnforcement.Enforce(long number, IReadOnlyList<Block> blocks) => (_number, _blocks) = (number, blocks);
+    void IEnforcement.Enforce(long number, IReadOnlyList<Block> blocks, RestrictionList restrictions) =>
+        (_number, _blocks) = (number, blocks);
 
     public void Dispose() => _edge.Dispose();
 

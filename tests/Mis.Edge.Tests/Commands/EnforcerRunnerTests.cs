@@ -36,13 +36,13 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     public async Task A_list_is_late_only_when_its_time_is_over()
     {
         await StartAsync(_fast, _slow);
-        _runner!.Enforce(1, [Bad]);
+        _runner!.Enforce(1, [Bad], RestrictionList.None);
         await Wait.UntilAsync(() => _fast.Calls == 1 && !_results.IsEmpty);
         Assert.Equal((0, 0), (Last.Number, Last.LateNumber));
         _time.Advance(TimeSpan.FromSeconds(6));
         await Wait.UntilAsync(() => Last.LateNumber == 1);
         Assert.Equal((0, "slow: not finished yet"), (Last.Number, Last.Late));
-        _runner.Enforce(2, [Bad]); // It is not late, although the one before is.
+        _runner.Enforce(2, [Bad], RestrictionList.None); // It is not late, although the one before is.
         await Wait.UntilAsync(() => _fast.Calls == 2);
         Assert.Equal(1, Last.LateNumber);
         _slow.Open();
@@ -58,7 +58,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         taken.Start();
         var address = (IPEndPoint)taken.LocalEndpoint;
         await StartAsync(new DecisionsOptions(address, Path.Combine(_directory, "keys")), _fast);
-        _runner!.Enforce(1, [Bad]);
+        _runner!.Enforce(1, [Bad], RestrictionList.None);
         await Wait.UntilAsync(() => _fast.Calls == 1 && Last.Number == 1);
         Assert.Contains($"decisions: ", Last.Trouble, StringComparison.Ordinal);
         Assert.Contains("in use", Last.Trouble, StringComparison.Ordinal);
@@ -77,10 +77,10 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     {
         _fast.Unfinished = [Bad.Command];
         await StartAsync(_fast);
-        _runner!.Enforce(1, [Bad]);
+        _runner!.Enforce(1, [Bad], RestrictionList.None);
         await Wait.UntilAsync(() => !_results.IsEmpty && Last.Number == 1);
         Assert.Equal($"{Bad.Command} fast: not finished yet", string.Join(' ', Last.Unfinished.Select(one => $"{one.Key} {one.Value}")));
-        _runner.Enforce(2, []);
+        _runner.Enforce(2, [], RestrictionList.None);
         await Wait.UntilAsync(() => Last.Number == 2);
         _fast.Unfinished = [];
         await Wait.UntilAsync(() => Last.Unfinished.Count == 0);
@@ -92,7 +92,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     {
         var repeating = new TestEnforcer("router") { CallAgainAfter = TimeSpan.FromMilliseconds(10) };
         await StartAsync(repeating);
-        _runner!.Enforce(1, []);
+        _runner!.Enforce(1, [], RestrictionList.None);
         await Wait.UntilAsync(() => repeating.Calls >= 2);
     }
 
@@ -100,7 +100,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     public async Task An_edge_without_an_enforcer_does_not_say_that_it_blocks()
     {
         await StartAsync();
-        _runner!.Enforce(1, [Bad]);
+        _runner!.Enforce(1, [Bad], RestrictionList.None);
         Assert.Contains("no enforcer is configured", Last.Failures[Bad.Command], StringComparison.Ordinal);
     }
 
@@ -111,7 +111,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         RunningDecisions.WriteKeys(options.KeyFile, $"fw {RunningDecisions.Key}\n");
         var watched = new WatchedOptions(options);
         await StartAsync(watched);
-        _runner!.Enforce(1, [Bad]);
+        _runner!.Enforce(1, [Bad], RestrictionList.None);
         await Wait.UntilAsync(() => !_results.IsEmpty && Last.Number == 1);
         Assert.Empty(_fetched);
         using var client = new HttpClient { DefaultRequestHeaders = { { "X-Api-Key", RunningDecisions.Key } } };
@@ -130,7 +130,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         RunningDecisions.WriteKeys(options.KeyFile, $"other {RunningDecisions.Key}0\nfw {RunningDecisions.Key}\n");
         var watched = new WatchedOptions(options);
         await StartAsync(watched);
-        _runner!.Enforce(1, [Bad]);
+        _runner!.Enforce(1, [Bad], RestrictionList.None);
         await Wait.UntilAsync(() => !_results.IsEmpty && Last.Number == 1);
         Assert.Null(Last.AppliedBy);
 
@@ -142,7 +142,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         await Wait.UntilAsync(() => !_delivered.IsEmpty);
         Assert.StartsWith("bouncer 'fw' at 127.", Assert.Single(_delivered).Firewalls[Bad], StringComparison.Ordinal);
 
-        _runner.Enforce(2, []);
+        _runner.Enforce(2, [], RestrictionList.None);
         await Wait.UntilAsync(() => Last.Number == 2);
         Assert.Empty(_delivered.Last().Firewalls);
     }

@@ -127,7 +127,7 @@ internal sealed class CommandedAgent : IEnforcement, IDisposable
         Pass(0);
     }
 
-    public void Enforce(long number, IReadOnlyList<Block> blocks)
+    public void Enforce(long number, IReadOnlyList<Block> blocks, RestrictionList restrictions)
     {
         Blocked = [.. blocks.Select(block => block.Range.ToString())];
         _commands.Post(new EnforcementResult(number, new Dictionary<string, string>()) { AppliedBy = "firewall" });

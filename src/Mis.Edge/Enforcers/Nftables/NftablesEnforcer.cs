@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Enforcers.Nftables;
 
-/// <summary>Blocks addresses with nftables, in a table of its own. The kernel ends each block by itself.</summary>
+/// <summary>Blocks addresses and flows with nftables, in a table of its own. The kernel ends each block by itself.</summary>
 /// <param name="options">The settings.</param>
 /// <param name="context">Its surroundings.</param>
 /// <param name="command">The program nft, after another one that starts it, if there is one.</param>
@@ -25,25 +25,40 @@ internal sealed partial class NftablesEnforcer(
     private readonly StateFile _tables = new(context.Directory, "tables");
     private readonly Counters.Counter _blocks = context.Counters.Of($"massif_enforcer_blocks{{enforcer=\"{options.Name}\"}}");
     private readonly Counters.Counter _failures = context.Counters.Of($"massif_enforcer_failures_total{{enforcer=\"{options.Name}\"}}");
+    private int _flows; // In the last list, applied or not.
     private string[]? _earlier; // Tables of earlier settings that may still be there; null before the first call.
 
     /// <remarks>
     /// Nobody tells the edge when the firewall is reloaded, which deletes the table. So the table is written again and again, which leaves
     /// no gap. nft needs longer for long lists.
     /// </remarks>
-    public TimeSpan? CallAgainAfter => _blocks.Value == 0 ? null : TimeSpan.FromMilliseconds(5_000 + (2.5 * _blocks.Value));
+    public TimeSpan? CallAgainAfter =>
+        _blocks.Value + _flows == 0 ? null : TimeSpan.FromMilliseconds(5_000 + (2.5 * _blocks.Value) + (10 * _flows));
 
-    public async Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel)
+    public Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel) =>
+        ApplyAsync(blocks, RestrictionList.None, cancel);
+
+    public async Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(
+        IReadOnlyList<Block> blocks, RestrictionList restrictions, CancellationToken cancel)
     {
         try
         {
             _earlier ??= NoteTable();
             var now = time.GetUtcNow();
-            await ChangeAsync(string.Concat(_earlier.Select(NftablesScript.Delete)) + NftablesScript.Write(options, blocks, now), cancel);
+            var cleanup = string.Concat(_earlier.Select(NftablesScript.Delete));
+            var current = restrictions with { Flows = [.. restrictions.Flows.Where(flow => flow.Until > now)] };
+            _flows = current.Flows.Count;
+            var error = await ChangeAsync(cleanup + NftablesScript.Write(options, blocks, current, now), cancel);
+            // A kernel without connection tracking must still block addresses.
+            if (error is not null && (_flows == 0
+                || await ChangeAsync(cleanup + NftablesScript.Write(options, blocks, RestrictionList.None, now), cancel) is not null))
+                throw new IOException(error);
             if (_earlier.Length > 0) _tables.Write(Encoding.ASCII.GetBytes(options.Table));
             _earlier = [];
-            _blocks.Value = blocks.Count(block => block.Until > now);
-            return [];
+            _blocks.Value = blocks.Count(block => block.Until > now) + (error is null ? _flows : 0);
+            if (error is null) return [];
+            _failures.Add();
+            return [.. current.Flows.Select(flow => new EnforcerFailure(flow.Command, error))];
         }
         catch (IOException)
         {
@@ -64,13 +79,14 @@ internal sealed partial class NftablesEnforcer(
         return [.. known.Where(name => name != options.Table)];
     }
 
-    private async Task ChangeAsync(string script, CancellationToken cancel)
+    /// <summary>Returns the error; null if the script took effect.</summary>
+    private async Task<string?> ChangeAsync(string script, CancellationToken cancel)
     {
-        if (await RunAsync(script, cancel) is not { } refusal) return;
+        if (await RunAsync(script, cancel) is not { } refusal) return null;
         // Somebody has put something else into the table that is in the way, for example a chain of the same name at another hook.
-        if (await RunAsync(NftablesScript.Delete(options.Table) + script, cancel) is { } other)
-            throw new IOException($"nft failed: {other}");
+        if (await RunAsync(NftablesScript.Delete(options.Table) + script, cancel) is { } other) return $"nft failed: {other}";
         LogReplaced(context.Logger, options.Name, options.Table, refusal);
+        return null;
     }
 
     /// <summary>Returns why nft refuses the commands; null if they took effect.</summary>

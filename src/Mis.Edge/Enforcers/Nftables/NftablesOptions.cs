@@ -1,12 +1,13 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
+using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Enforcers.Nftables;
 
 /// <summary>Where the firewall sees packets.</summary>
 public enum NftablesHook
 {
-    /// <summary>Packets to this machine.</summary>
+    /// <summary>Packets to this machine and, for flows, from it.</summary>
     Input,
 
     /// <summary>Packets that this machine passes on to others.</summary>
@@ -33,6 +34,9 @@ public sealed partial record NftablesOptions() : EnforcerOptions("nftables")
         var options = new NftablesOptions { Table = map.Text("table", "massif", IsTable(), TableForm) };
         return hooks.Count == 0 ? options : options with { Hooks = [.. hooks.Distinct()] };
     }
+
+    /// <inheritdoc />
+    public override bool Applies(CommandKind kind) => kind is CommandKind.Deny or CommandKind.Restrict;
 
     /// <inheritdoc />
     public override Task<IEnforcer> OpenAsync(EnforcerContext context) =>

@@ -15,8 +15,9 @@ internal static class NftablesScript
     /// </remarks>
     /// <param name="options">The settings.</param>
     /// <param name="blocks">The blocks.</param>
+    /// <param name="restrictions">The flows that have not ended, and their exemptions.</param>
     /// <param name="now">The time. Blocks that have ended are left out.</param>
-    public static string Write(NftablesOptions options, IEnumerable<Block> blocks, DateTimeOffset now)
+    public static string Write(NftablesOptions options, IEnumerable<Block> blocks, RestrictionList restrictions, DateTimeOffset now)
     {
         var (script, table) = (new StringBuilder(), options.Table);
         Add(script, $"add table inet {table}");
@@ -27,6 +28,7 @@ internal static class NftablesScript
         var current = blocks.Where(block => block.Until > now).ToLookup(block => block.Range.IsIPv6);
         AddElements(script, $"inet {table} ipv4", current[false], now);
         AddElements(script, $"inet {table} ipv6", current[true], now);
+        AddFlows(script, options, restrictions, now);
         return script.ToString();
     }
 
@@ -52,6 +54,31 @@ internal static class NftablesScript
             Add(script, $"add rule inet {table} {name} ip {side} @ipv4 counter name \"dropped\" drop");
             Add(script, $"add rule inet {table} {name} ip6 {side} @ipv6 counter name \"dropped\" drop");
         }
+    }
+
+    /// <summary>Without flows their chains are deleted, so that blocking only addresses does not enable connection tracking.</summary>
+    private static void AddFlows(StringBuilder script, NftablesOptions options, RestrictionList list, DateTimeOffset now)
+    {
+        var (table, hasFlows) = ($"inet {options.Table}", list.Flows.Count > 0);
+        var isLocal = hasFlows && options.Hooks.Contains(NftablesHook.Input);
+        Add(script, $"add set {table} {FlowRules.Ends} {{ type mark; flags timeout; }}");
+        Add(script, $"add chain {table} output{(isLocal ? " { type filter hook output priority -10; policy accept; }" : "")}");
+        Add(script, $"{(isLocal ? "flush" : "delete")} chain {table} output");
+        foreach (var chain in FlowRules.Chains)
+        {
+            Add(script, $"add chain {table} {chain}");
+            Add(script, $"{(hasFlows ? "flush" : "delete")} chain {table} {chain}");
+        }
+
+        Add(script, $"{(hasFlows ? "flush" : "delete")} set {table} {FlowRules.Ends}");
+        if (!hasFlows) return;
+        var ends = list.Flows.GroupBy(FlowRules.KeyOf).Select(same => $"{same.Key} timeout {Duration(same.Max(one => one.Until) - now)}");
+        Add(script, $"add element {table} {FlowRules.Ends} {{ {string.Join(", ", ends)} }}");
+        foreach (var rule in FlowRules.Of(list)) Add(script, $"add rule {table} {rule}");
+        if (options.Hooks.Contains(NftablesHook.Forward)) Add(script, $"add rule {table} forward jump {FlowRules.Entry}");
+        if (!isLocal) return;
+        Add(script, $"add rule {table} input meta iiftype != loopback jump {FlowRules.Entry}");
+        Add(script, $"add rule {table} output meta oiftype != loopback jump {FlowRules.Entry}");
     }
 
     private static void AddElements(StringBuilder script, string set, IEnumerable<Block> blocks, DateTimeOffset now)

@@ -1,13 +1,12 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using Massif.Contracts;
 using Massif.Events;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Enforcers.Programs;
 
-/// <summary>Runs a program of the operator when a block begins, and again when it ends.</summary>
+/// <summary>Runs a program of the operator when a block or a suspension begins, and again when it ends.</summary>
 /// <remarks>
 /// Nobody can read back what a program did. So each run is written down before it starts, with an unknown outcome, and this is replaced
 /// when the program has ended. The beginning of a block is never repeated. An end that did not work is, because the block would stay for
@@ -29,24 +28,36 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     private readonly RunFiles _files = new(context.Directory);
     private readonly Counters.Counter _blocks = context.Counters.Of($"massif_enforcer_blocks{{enforcer=\"{options.Name}\"}}");
     private readonly Counters.Counter _failures = context.Counters.Of($"massif_enforcer_failures_total{{enforcer=\"{options.Name}\"}}");
-    private readonly Dictionary<AddressRange, (int Attempts, DateTimeOffset Next)> _repeats = []; // Of ends that did not work.
-    private readonly Dictionary<AddressRange, (ProgramRun Run, Task<string> Problem)> _going = [];
+    private readonly Dictionary<RunTarget, (int Attempts, DateTimeOffset Next)> _repeats = []; // Of ends that did not work.
+    private readonly Dictionary<RunTarget, (ProgramRun Run, Task<string> Problem)> _going = [];
     private readonly CancellationTokenSource _stop = new();
-    private Dictionary<AddressRange, ProgramRun>? _runs; // Null before the first call.
+    private Dictionary<RunTarget, ProgramRun>? _runs; // Null before the first call.
 
     public IReadOnlyCollection<string> Unfinished { get; private set; } = [];
 
     public TimeSpan? CallAgainAfter => _repeats.Count > 0 ? RepeatMin / 4 : null;
 
-    public async Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel)
+    public Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel) =>
+        ApplyAsync(blocks, RestrictionList.None, cancel);
+
+    public async Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(
+        IReadOnlyList<Block> blocks, RestrictionList restrictions, CancellationToken cancel)
     {
+        // Of several commands for one account, the one that ends last is run, and the others share its outcome.
+        var accounts = restrictions.Accounts.GroupBy(one => one.Account)
+            .Select(same => same.OrderByDescending(one => one.Until).ThenBy(one => one.Command, StringComparer.Ordinal).ToList())
+            .ToDictionary(same => same[0].Command);
+        IEnumerable<string> Sharing(string command) => accounts.GetValueOrDefault(command)?.Select(one => one.Command) ?? [command];
+        var wanted = blocks.Select(block => (ProgramRun.Of(new(block.Range), block.Command, block.Reason), block.Until)).ToList();
+        foreach (var one in accounts.Values.Select(same => same[0]))
+            wanted.Add((ProgramRun.Of(new(default, one.Account), one.Command, one.Reason), one.Until));
         try
         {
             _runs ??= Read();
             for (var patience = Task.Delay(Patience, cancel); ;)
             {
                 Settle(_runs);
-                Unfinished = Begin(_runs, blocks);
+                Unfinished = [.. Begin(_runs, wanted).SelectMany(Sharing)];
                 if (_going.Count == 0 || patience.IsCompleted) break;
                 await Task.WhenAny([patience, .. _going.Values.Select(one => one.Problem)]);
             }
@@ -59,10 +70,10 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
             throw;
         }
 
-        var ended = _runs.Values.Where(run => !_going.ContainsKey(run.Range)).ToList();
+        var ended = _runs.Values.Where(run => !_going.ContainsKey(run.Target)).ToList();
         var wrong = ended.Where(run => run.Problem.Length > 0).ToList();
         _blocks.Value = ended.Count - wrong.Count;
-        return [.. wrong.Select(run => new EnforcerFailure(run.Command, ReasonOf(run)))];
+        return [.. wrong.SelectMany(run => Sharing(run.Command).Select(command => new EnforcerFailure(command, ReasonOf(run))))];
     }
 
     /// <summary>Stops what still runs.</summary>
@@ -75,20 +86,19 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     }
 
     /// <summary>Begins the runs that are needed now. Returns the commands that still wait for a run or its end.</summary>
-    private HashSet<string> Begin(Dictionary<AddressRange, ProgramRun> runs, IReadOnlyList<Block> blocks)
+    private HashSet<string> Begin(Dictionary<RunTarget, ProgramRun> runs, List<(ProgramRun Run, DateTimeOffset Until)> wanted)
     {
         var now = time.GetUtcNow();
-        var current = blocks.Where(block => block.Until > now).ToDictionary(block => block.Range);
+        var current = wanted.Where(one => one.Until > now).ToDictionary(one => one.Run.Target);
         // Ends come first, because lifting a block must not wait for others.
         // Also if the beginning did not work or its outcome is unknown: the program may have blocked something.
         var ends = runs.Values
-            .Where(run => !current.ContainsKey(run.Range))
-            .Where(run => !run.IsEnd || (_repeats.TryGetValue(run.Range, out var repeat) && repeat.Next <= now))
+            .Where(run => !current.ContainsKey(run.Target))
+            .Where(run => !run.IsEnd || (_repeats.TryGetValue(run.Target, out var repeat) && repeat.Next <= now))
             .Select(run => (run with { IsEnd = true }, now));
         // If a new command prolongs a block, the program runs for the new one, and the block does not end in between.
         var begins = current.Values
-            .Where(block => runs.GetValueOrDefault(block.Range) is not { IsEnd: false } last || last.Command != block.Command)
-            .Select(block => (ProgramRun.Of(block), block.Until));
+            .Where(one => runs.GetValueOrDefault(one.Run.Target) is not { IsEnd: false } last || last.Command != one.Run.Command);
 
         var unfinished = _going.Values.Select(one => one.Run.Command).ToHashSet();
         var earlier = _going.Keys.ToList(); // Runs for the same addresses keep their order, also if one is for a network around them.
@@ -96,40 +106,41 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         {
             unfinished.Add(run.Command);
             if (_going.Count == RunsMax) continue;
-            if (!earlier.Exists(run.Range.Overlaps)) Begin(runs, run, until);
-            earlier.Add(run.Range);
+            if (!earlier.Exists(run.Target.Overlaps)) Begin(runs, run, until);
+            earlier.Add(run.Target);
         }
 
         return unfinished;
     }
 
-    private Dictionary<AddressRange, ProgramRun> Read()
+    private Dictionary<RunTarget, ProgramRun> Read()
     {
-        var runs = _files.Read();
-        foreach (var run in runs.Values.Where(run => run.IsEnd)) PlanRepeat(run.Range);
+        // The arguments for a kind of target may have been removed from the configuration.
+        var runs = _files.Read().Where(one => options.ArgumentsOf(one.Value).Count > 0).ToDictionary();
+        foreach (var run in runs.Values.Where(run => run.IsEnd)) PlanRepeat(run.Target);
         return runs;
     }
 
-    private void PlanRepeat(AddressRange range)
+    private void PlanRepeat(RunTarget target)
     {
-        var attempts = _repeats.GetValueOrDefault(range).Attempts + 1;
+        var attempts = _repeats.GetValueOrDefault(target).Attempts + 1;
         var minutes = Math.Min(RepeatMin.TotalMinutes * Math.Pow(2, attempts - 1), RepeatMax.TotalMinutes);
-        _repeats[range] = (attempts, time.GetUtcNow().AddMinutes(minutes));
+        _repeats[target] = (attempts, time.GetUtcNow().AddMinutes(minutes));
     }
 
     // With the number each attempt is news, so the cores hear that the block is still there.
     private string ReasonOf(ProgramRun run) =>
-        _repeats.TryGetValue(run.Range, out var repeat) ? $"attempt {repeat.Attempts}: {run.Problem}" : run.Problem;
+        _repeats.TryGetValue(run.Target, out var repeat) ? $"attempt {repeat.Attempts}: {run.Problem}" : run.Problem;
 
-    private void Begin(Dictionary<AddressRange, ProgramRun> runs, ProgramRun run, DateTimeOffset until)
+    private void Begin(Dictionary<RunTarget, ProgramRun> runs, ProgramRun run, DateTimeOffset until)
     {
         var program = SealedProgram.Of(options.Run, options.Sha256);
         var seconds = Math.Max(0, (long)Math.Ceiling((until - time.GetUtcNow()).TotalSeconds));
-        var start = new ProcessStartInfo(program.Path, ProgramOptions.Fill(run.IsEnd ? options.Unblock : options.Block, run, seconds));
+        var start = new ProcessStartInfo(program.Path, ProgramOptions.Fill(options.ArgumentsOf(run), run, seconds));
         start.Environment.Clear();
         start.Environment["PATH"] = SearchPath;
 
-        var before = runs.GetValueOrDefault(run.Range);
+        var before = runs.GetValueOrDefault(run.Target);
         try
         {
             Note(runs, run with { Problem = $"the edge stopped while {options.Run} was running, so it is unknown whether it took effect" });
@@ -144,31 +155,31 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         if (problem.Exception?.InnerException is Win32Exception failure)
         {
             // It did not run, so this is no attempt.
-            if (before is null) Remove(runs, run.Range);
+            if (before is null) Remove(runs, run.Target);
             else Note(runs, before);
             throw new IOException($"{options.Run} cannot be started: {failure.Message}", failure);
         }
 
-        _going.Add(run.Range, (run, problem));
+        _going.Add(run.Target, (run, problem));
     }
 
     /// <summary>Notes what became of the runs that have ended.</summary>
-    private void Settle(Dictionary<AddressRange, ProgramRun> runs)
+    private void Settle(Dictionary<RunTarget, ProgramRun> runs)
     {
-        foreach (var (range, (run, end)) in _going.Where(one => one.Value.Problem.IsCompleted).ToList())
+        foreach (var (target, (run, end)) in _going.Where(one => one.Value.Problem.IsCompleted).ToList())
         {
-            _going.Remove(range);
+            _going.Remove(target);
             if (!end.IsCompletedSuccessfully) continue; // The edge stops.
             var problem = end.Result;
             if (problem.Length > 0)
             {
                 _failures.Add();
-                LogFailure(context.Logger, options.Name, run.IsEnd ? "unblock" : "block", range, run.Command, problem);
+                LogFailure(context.Logger, options.Name, run.IsEnd ? "unblock" : "block", target, run.Command, problem);
             }
 
-            if (run.IsEnd && problem.Length > 0) PlanRepeat(range);
-            else _repeats.Remove(range);
-            if (run.IsEnd && problem.Length == 0) Remove(runs, range);
+            if (run.IsEnd && problem.Length > 0) PlanRepeat(target);
+            else _repeats.Remove(target);
+            if (run.IsEnd && problem.Length == 0) Remove(runs, target);
             else Note(runs, run with { Problem = problem });
         }
     }
@@ -190,19 +201,19 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         }
     }
 
-    private void Note(Dictionary<AddressRange, ProgramRun> runs, ProgramRun run)
+    private void Note(Dictionary<RunTarget, ProgramRun> runs, ProgramRun run)
     {
         _files.Write(run);
-        runs[run.Range] = run;
+        runs[run.Target] = run;
     }
 
-    private void Remove(Dictionary<AddressRange, ProgramRun> runs, AddressRange range)
+    private void Remove(Dictionary<RunTarget, ProgramRun> runs, RunTarget target)
     {
-        runs.Remove(range);
-        _files.Delete(range);
+        runs.Remove(target);
+        _files.Delete(target);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Enforcer}: {Kind} {Range} of command {Command}: {Problem}")]
     private static partial void LogFailure(
-        ILogger logger, string enforcer, string kind, AddressRange range, string command, string problem);
+        ILogger logger, string enforcer, string kind, RunTarget range, string command, string problem);
 }

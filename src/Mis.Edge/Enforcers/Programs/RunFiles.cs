@@ -1,11 +1,10 @@
 using System.Text;
-using Massif.Contracts;
 using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Storage;
 
 namespace Massif.Mis.Edge.Enforcers.Programs;
 
-/// <summary>The last run for each range of addresses, durable, with a file for each.</summary>
+/// <summary>The last run for each target, durable, with a file for each.</summary>
 /// <param name="directory">The directory of the files.</param>
 internal sealed class RunFiles(string directory)
 {
@@ -13,14 +12,14 @@ internal sealed class RunFiles(string directory)
 
     /// <summary>Reads all.</summary>
     /// <exception cref="IOException">A file cannot be read or is damaged.</exception>
-    public Dictionary<AddressRange, ProgramRun> Read()
+    public Dictionary<RunTarget, ProgramRun> Read()
     {
-        var runs = new Dictionary<AddressRange, ProgramRun>();
+        var runs = new Dictionary<RunTarget, ProgramRun>();
         foreach (var path in Directory.EnumerateFiles(directory, "*" + Ending))
         {
             var run = ProgramRun.Read(File.ReadAllText(path))
                 ?? throw new IOException($"{path} is corrupt. Delete it; the program then runs again if its block is still active");
-            runs.Add(run.Range, run);
+            runs.Add(run.Target, run);
         }
 
         return runs;
@@ -28,15 +27,15 @@ internal sealed class RunFiles(string directory)
 
     /// <summary>Writes a run. It is durable when the method returns.</summary>
     /// <exception cref="IOException">The disk is full or faulty.</exception>
-    public void Write(ProgramRun run) => new StateFile(directory, NameOf(run.Range)).Write(Encoding.UTF8.GetBytes(run.Write()));
+    public void Write(ProgramRun run) => new StateFile(directory, NameOf(run.Target)).Write(Encoding.UTF8.GetBytes(run.Write()));
 
-    /// <summary>Deletes the run for a range.</summary>
+    /// <summary>Deletes the run for a target.</summary>
     /// <exception cref="IOException">The disk is faulty.</exception>
-    public void Delete(AddressRange range)
+    public void Delete(RunTarget target)
     {
-        File.Delete(Path.Combine(directory, NameOf(range)));
+        File.Delete(Path.Combine(directory, NameOf(target)));
         DirectoryEntries.Sync(directory);
     }
 
-    private static string NameOf(AddressRange range) => range.ToString().Replace('/', '_') + Ending;
+    private static string NameOf(RunTarget target) => target.ToString().Replace('/', '_') + Ending;
 }

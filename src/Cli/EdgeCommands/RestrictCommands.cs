@@ -1,0 +1,90 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif command restrict</c> and <c>suspend</c>.</summary>
+internal static class RestrictCommands
+{
+    private const string More = " See docs/respond/restricting.md.\n\nExit status:\n0: Success.\n1: An edge did not apply the command.";
+
+    /// <summary>Creates <c>restrict</c>.</summary>
+    public static Command CreateRestrict()
+    {
+        var from = new Argument<string>("FROM") { Description = "Address or network of the clients, or any." };
+        var to = new Argument<string>("TO") { Description = "Address or network of the servers, or any." };
+        var ports = new Argument<string[]>("PORTS") { Description = $"Server {PortRange.Form}.", Arity = ArgumentArity.OneOrMore };
+        var command = new Command(
+            "restrict", "Block connections from clients to ports of servers. Edges with nftables also cut established ones." + More)
+        {
+            from, to, ports,
+        };
+        return Complete(command, parse =>
+        {
+            var flows = new List<Flow>();
+            foreach (var range in parse.GetValue(ports)!)
+            {
+                if (Flow.Parse($"{parse.GetValue(from)} to {parse.GetValue(to)} {range}", out var error) is { } flow) flows.Add(flow);
+                else return Invalid(parse, error);
+            }
+
+            return new(CommandDeed.Restrict) { Flows = [.. flows.Distinct()] };
+        }).WithExamples(
+            "massif command restrict 10.0.1.5 10.0.2.7 tcp/5432 --for 2h",
+            "massif command restrict 10.0.1.5 any tcp/25 tcp/587 --edge edge1 --yes");
+    }
+
+    /// <summary>Creates <c>suspend</c>.</summary>
+    public static Command CreateSuspend()
+    {
+        var accounts = new Argument<string[]>("ACCOUNT") { Description = "Account names.", Arity = ArgumentArity.OneOrMore };
+        var command = new Command("suspend", "Suspend accounts. Edges run the program that their configuration names for this." + More)
+        {
+            accounts,
+        };
+        return Complete(command, parse => parse.GetValue(accounts)!.FirstOrDefault(name => !AccountName.IsValid(name)) is { } invalid
+                ? Invalid(parse, $"\"{invalid}\" is not {AccountName.Form}")
+                : new(CommandDeed.Suspend) { Accounts = [.. parse.GetValue(accounts)!.Distinct()] })
+            .WithExamples("massif command suspend deploy --for 4h --reason \"leaked key\"");
+    }
+
+    private static CommandRequest? Invalid(ParseResult parse, string error)
+    {
+        parse.InvocationConfiguration.Error.WriteLine(Output.Printable(error));
+        return null;
+    }
+
+    private static Command Complete(Command command, Func<ParseResult, CommandRequest?> read)
+    {
+        var (edges, length, domain) = (BlockCommands.EdgeOption(), BlockCommands.LengthOption(), OperatorAccess.DomainOption());
+        var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
+        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per command." };
+        foreach (var option in (Option[])[edges, length, reason, yes, json, domain]) command.Add(option);
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (read(parse) is not { } request) return ExitCodes.Usage;
+            request = request with { Edges = parse.GetValue(edges) ?? [], Length = parse.GetValue(length), Reason = parse.GetValue(reason) };
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            var refusal = session.Domain.FeatureLevel < FeatureLevels.Level2
+                ? Restrictions.NeedsUpgrade
+                : OperatorAddresses.RefusalOf(request.Flows, Environment.GetEnvironmentVariable("SSH_CONNECTION"));
+            if (refusal is not null)
+            {
+                session.Say($"Rejected; nothing was changed: {refusal}");
+                return ExitCodes.Failed;
+            }
+
+            if (!parse.GetValue(yes))
+            {
+                foreach (var line in request.Changes()) session.Say(Output.Printable($"Planned: {line}"));
+                if (!session.Confirm()) return ExitCodes.Failed;
+            }
+
+            return await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);
+        });
+        return command;
+    }
+}
