@@ -65,8 +65,13 @@ internal static class RestrictCommands
         foreach (var option in (Option[])[edges, length, reason, yes, json, domain]) command.Add(option);
         command.SetAction(async (parse, cancel) =>
         {
-            if (read(parse) is not { } request) return ExitCodes.Usage;
-            request = request with { Edges = parse.GetValue(edges) ?? [], Length = parse.GetValue(length), Reason = parse.GetValue(reason) };
+            if (read(parse) is not { } what) return ExitCodes.Usage;
+            var request = what with
+            {
+                Edges = parse.GetValue(edges) ?? [],
+                Length = parse.GetValue(length),
+                Reason = parse.GetValue(reason),
+            };
             if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var refusal = session.Domain.FeatureLevel < FeatureLevels.Level2
                 ? Restrictions.NeedsUpgrade

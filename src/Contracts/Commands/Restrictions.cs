@@ -4,7 +4,7 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Contracts;
 
-/// <summary>Commands that restrict a flow or suspend an account: their form at an edge, and the limits that hold everywhere (K15).</summary>
+/// <summary>Commands that restrict a flow or suspend an account: their form at an edge, and their domain-wide limits (K15).</summary>
 public static class Restrictions
 {
     /// <summary>The maximum number of open restrict commands, each of which is a firewall rule. Response policies may use half.</summary>

@@ -30,7 +30,8 @@ public sealed class RestrictionTests : IEnforcement
     public void Local_limits_reject_flows_and_accounts()
     {
         using var edge = new OrderedEdge(limits: Limits);
-        edge.Pass(0);
+        edge.ConnectRelays();
+        edge.Pass(CommandFollower.AskMs);
         edge.AnswerWithTime(0, 0, 0);
         (CommandKind, string, string)[] cases =
         [

@@ -121,7 +121,7 @@ internal sealed class CommandedAgent : IEnforcement, IDisposable
         _disk = _disk.Reopened();
         Domain = new(_installed, "", _data.FullName);
         Demands = new([new FilesOptions("log") { OnDemand = "debug" }, new CollectionOptions("ports", "/bin/ss", "")], []);
-        var limits = new CommandOptions { Enforcers = [new ProgramOptions("firewall", "/bin/true", "")] };
+        var limits = new CommandOptions { Enforcers = [new ProgramOptions("firewall", "/bin/true", "") { Block = ["add"] }] };
         var options = new AgentCommandOptions(_installed, TestDomain.Index("edge1"), ["web1"], limits);
         _commands = new(options, Demands, new(Domain.Current, this, _now), _disk, Sync, new());
         Pass(0);

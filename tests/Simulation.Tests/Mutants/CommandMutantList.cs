@@ -17,7 +17,7 @@ public static class CommandMutantList
             Replace: "new CommandProtocol(Kernel, state.Commands) { LacksState = () => false }",
             Replicas: 4, KilledBy: "NoEmptyBook", Seeds: 10, Scenario: nameof(Scenario.CommandsInEpochs)),
         new("An edge blocks larger networks than its operator allows (K7)", Host,
-            Find: "if (range.Prefix < (range.IsIPv6 ? _options.PrefixMinIPv6 : _options.PrefixMinIPv4))",
+            Find: "if (_options.IsLarge(range))",
             Replace: "if (range.Prefix == 0)",
             Replicas: 4, KilledBy: "OwnLimits", Seeds: 10, Scenario: Adversary),
         new("The cores order blocks of addresses that edges have named (K9)", "src/Replicated/Commands/CommandBook.Rights.cs",

@@ -50,8 +50,8 @@ internal static class FlowRules
             foreach (var one in list.Flows)
             {
                 // The left side is a constant. It does not depend on the mark, or change it.
-                var unexpired = $"meta mark & 0 | {KeyOf(one)} @{Ends}";
-                yield return $"{chain} {view.Match(one.Flow.From, [one.Flow.To], one.Flow.Ports)} {unexpired} counter name \"dropped\" drop";
+                var live = $"meta mark & 0 | {KeyOf(one)} @{Ends}";
+                yield return $"{chain} {view.Match(one.Flow.From, [one.Flow.To], one.Flow.Ports)} {live} counter name \"dropped\" drop";
             }
         }
     }

@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
 using System.Net.Sockets;
-using System.Runtime.InteropServices;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Nftables;
 
@@ -16,7 +14,6 @@ internal sealed class TestNetwork : IDisposable
     public const string Edge = "edge";
     public const string Server = "server";
 
-    private const int NetworkNamespace = 0x40000000;
     private static int _count;
 
     private readonly string _name = string.Create(
@@ -45,29 +42,8 @@ internal sealed class TestNetwork : IDisposable
     }
 
     /// <summary>Returns a socket of a machine, bound to an address. It stays there, whichever thread uses it.</summary>
-    public Socket Socket(string machine, string address, int port = 0, ProtocolType protocol = ProtocolType.Tcp)
-    {
-        var (socket, failure) = (default(Socket), default(Exception));
-        var thread = new Thread(() =>
-        {
-            try
-            {
-                using var place = File.OpenHandle($"/run/netns/{_name}{machine}", share: FileShare.ReadWrite);
-                Assert.Equal(0, SetNamespace((int)place.DangerousGetHandle(), NetworkNamespace));
-                var end = new IPEndPoint(IPAddress.Parse(address), port);
-                socket = new(end.AddressFamily, protocol == ProtocolType.Tcp ? SocketType.Stream : SocketType.Dgram, protocol);
-                socket.Bind(end);
-                if (protocol == ProtocolType.Tcp && port != 0) socket.Listen();
-            }
-            catch (Exception caught)
-            {
-                failure = caught;
-            }
-        });
-        thread.Start();
-        thread.Join();
-        return failure is null ? socket! : throw new InvalidOperationException($"no socket at {machine}", failure);
-    }
+    public Socket Socket(string machine, string address, int port = 0, ProtocolType protocol = ProtocolType.Tcp) =>
+        NamespaceSocket.Bind(_name + machine, address, port, protocol);
 
     public void Dispose()
     {
@@ -99,8 +75,4 @@ internal sealed class TestNetwork : IDisposable
         Assert.True(process.ExitCode == 0, $"{program} {string.Join(' ', arguments)}: {error.Result}");
         return output;
     }
-
-    [DllImport("libc", EntryPoint = "setns")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
-    private static extern int SetNamespace(int descriptor, int kind);
 }
