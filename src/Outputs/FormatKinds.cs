@@ -1,4 +1,5 @@
 using Massif.Outputs.Formats;
+using Massif.Outputs.Formats.Idmef;
 using Massif.Outputs.Formats.Templates;
 
 namespace Massif.Outputs;
@@ -14,7 +15,12 @@ public static class FormatKinds
         new("cef", static _ => new CefFormat()),
         new("leef", static _ => new LeefFormat()),
         new("otel", static _ => new OtelFormat()),
+        new(IdmefXmlFormat.Name, IdmefXmlFormat.Read),
+        new(IdmefJsonFormat.Name, static _ => new IdmefJsonFormat()),
         new("raw", static _ => new RawFormat()),
         new(TemplateFormat.Name, TemplateFormat.Read),
     ];
+
+    /// <summary>Returns whether a format is a version of IDMEF, which is meant for alarms and requires feature level 2.</summary>
+    public static bool IsIdmef(string? name) => name is IdmefXmlFormat.Name or IdmefJsonFormat.Name;
 }

@@ -37,7 +37,8 @@ internal static class OutputCommand
         var send = new Option<string?>("--send")
         {
             Description = "What to send: events, alarms, changes (operator decisions), gaps (events lost at edges), evidence (node " +
-                "faults), or incidents (one message each). Default: incidents for mail, slack, matrix, and program; otherwise events.",
+                "faults), or incidents (one message each). Default: incidents for mail, slack, matrix, and program; alarms for " +
+                "IDMEF; otherwise events.",
             HelpName = "WHAT",
         };
         send.AcceptOnlyFromAmong(contents);
@@ -77,7 +78,7 @@ internal static class OutputCommand
             {
                 ("name", id),
                 ("gateway", parse.GetValue(gateway) ?? gateways[0].Id),
-                ("send", parse.GetValue(send) ?? ContentFor(destination)),
+                ("send", parse.GetValue(send) ?? (FormatKinds.IsIdmef(parse.GetValue(format)) ? "alarms" : ContentFor(destination))),
             };
             if (parse.GetValue(where) is { } condition) settings.Add(("where", condition));
             if (parse.GetValue(format) is { } form) settings.Add(("format", form));
@@ -258,7 +259,7 @@ internal static class OutputCommand
         if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
         if (change(session, present) is not { } text) return ExitCodes.Usage;
         var errors = new ConfigErrors();
-        if (OutputEdit.Check(file ?? "outputs", text, errors) is null)
+        if (OutputEdit.Check(file ?? "outputs", text, errors, session.Domain.FeatureLevel) is null)
         {
             if (file is not null) return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
             foreach (var error in errors.Items) session.Say(OutputEdit.InOptions(error));

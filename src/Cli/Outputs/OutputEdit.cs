@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs;
 using Massif.Replicated.Feeds;
 
@@ -34,13 +35,19 @@ internal static class OutputEdit
         present.With(name, key, value);
 
     /// <summary>Reads a text and checks all of it, also conditions and destinations. Null if it has mistakes.</summary>
-    public static OutputList? Check(string file, string text, ConfigErrors errors)
+    public static OutputList? Check(string file, string text, ConfigErrors errors, int featureLevel = FeatureLevels.Newest)
     {
         var outputs = OutputList.Parse(file, text, errors);
         if (outputs is null) return null;
         OutputSettings.Check(outputs);
         foreach (var output in outputs.Outputs)
+        {
             if (OutputCondition.MistakeIn(output) is { } mistake) output.Map.Error("where", mistake);
+            // Only the client can check this: at level 1, the cores must accept what release 0.1.0 accepts.
+            if (featureLevel < FeatureLevels.Level2 && FormatKinds.IsIdmef(output.Format))
+                output.Map.Error("format", $"is {output.Format}, which requires feature level 2; run: massif domain upgrade");
+        }
+
         return errors.None ? outputs : null;
     }
 

@@ -13,6 +13,15 @@ internal static class Descriptions
     /// <summary>Longest text form of an event's id in bytes: a name of 40, three numbers of at most 20, three slashes.</summary>
     public const int EventIdBytesMax = 103;
 
+    /// <summary>The action of an alarm revision that withdraws a prediction.</summary>
+    public const string Withdrawal = "prediction-withdrawn";
+
+    /// <summary>Returns whether this revision withdraws a prediction.</summary>
+    public static bool IsWithdrawn(Alarm alarm) => alarm.Process is { IsWithdrawn: true };
+
+    /// <summary>Returns the title, marked if the alarm is withdrawn.</summary>
+    public static string TitleOf(Alarm alarm) => IsWithdrawn(alarm) ? $"Withdrawn: {alarm.Title}" : alarm.Title;
+
     /// <summary>Writes the text form of an event's id into <paramref name="buffer"/> and returns it, without allocating.</summary>
     public static ReadOnlySpan<byte> IdOf(EventId id, Span<byte> buffer)
     {
@@ -37,8 +46,8 @@ internal static class Descriptions
     {
         var key = string.Concat(alarm.Key.Select(field => $", {field.Field} {field.Value}"));
         var (first, last) = (Rfc3339.ToString(alarm.First), Rfc3339.ToString(alarm.Last));
-        if (alarm.Edges.IsEmpty) return $"{alarm.Title}{key}, at {last}"; // No event caused it.
-        return string.Create(CultureInfo.InvariantCulture, $"{alarm.Title}{key}, {alarm.Count} events from {first} to {last}");
+        if (alarm.Edges.IsEmpty) return $"{TitleOf(alarm)}{key}, at {last}"; // No event caused it.
+        return string.Create(CultureInfo.InvariantCulture, $"{TitleOf(alarm)}{key}, {alarm.Count} events from {first} to {last}");
     }
 
     /// <summary>Returns what an operator changed.</summary>

@@ -33,7 +33,8 @@ internal sealed class EcsFormat : JsonFormat
         Begin(json, "alert", Descriptions.IdOf(alarm), alarm.Last);
         json.WriteString("rule.id", alarm.RuleId);
         json.WriteString("rule.name", alarm.Title);
-        json.WriteString("message", alarm.Title);
+        json.WriteString("message", Descriptions.TitleOf(alarm));
+        if (Descriptions.IsWithdrawn(alarm)) json.WriteString("event.action", Descriptions.Withdrawal);
         json.WriteNumber("event.severity", EcsAlarm.SeverityOf(alarm));
         foreach (var (field, value) in EcsAlarm.EntitiesOf(alarm)) json.WriteString(field, value);
         if (EcsAlarm.TechniquesOf(alarm) is [_, ..] techniques)

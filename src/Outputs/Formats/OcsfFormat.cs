@@ -23,6 +23,7 @@ internal sealed class OcsfFormat : JsonFormat
     private const int Logoff = 2;
     private const int Create = 1; // Of the class Detection Finding.
     private const int Update = 2;
+    private const int Close = 3;
     private const int Other = 99; // Of most lists of numbers in the schema.
 
     private static readonly ImmutableArray<EventField> UnmappedAlways =
@@ -69,9 +70,16 @@ internal sealed class OcsfFormat : JsonFormat
     /// <inheritdoc />
     protected override void Write(Utf8JsonWriter json, Alarm alarm)
     {
-        Begin(json, DetectionFinding, alarm.Revision == 1 ? Create : Update, alarm.Last, Scales.SyslogOf(alarm.Severity));
-        if (alarm.Revision == 1) json.WriteNumber("status_id"u8, 1); // New. An update must not reset the receiver's triage status.
-        json.WriteBoolean("is_alert"u8, true);
+        var activity = Descriptions.IsWithdrawn(alarm) ? Close : alarm.Revision == 1 ? Create : Update;
+        Begin(json, DetectionFinding, activity, alarm.Last, Scales.SyslogOf(alarm.Severity));
+        if (activity == Create) json.WriteNumber("status_id"u8, 1); // New. An update must not reset the receiver's triage status.
+        if (activity == Close)
+        {
+            json.WriteNumber("status_id"u8, 4); // Resolved.
+            json.WriteString("status_detail"u8, Descriptions.Withdrawal);
+        }
+
+        json.WriteBoolean("is_alert"u8, activity != Close);
         json.WriteString("message"u8, Descriptions.TextOf(alarm));
         BeginMetadata(json, Encoding.UTF8.GetBytes(Descriptions.IdOf(alarm)));
         json.WriteEndObject();

@@ -96,6 +96,25 @@ internal sealed class MessageMaker(string output, Uri? console)
             MarkOf(closedAt) + (missing == MissingAlarms.None ? "" : $"{missingDue}"));
     }
 
+    /// <summary>Returns the message that withdraws predictions.</summary>
+    public Notification Withdrawal(IReadOnlyList<IncidentAlarm> alarms)
+    {
+        var subject = $"WITHDRAWN: {Count(alarms.Count, "prediction")}";
+        var text = new StringBuilder($"{subject}\n\nThese violations are no longer predicted:\n");
+        foreach (var alarm in alarms.Take(ListedMax))
+        {
+            var key = Listed([.. alarm.Key.Select(one => $"{SafeText.Of(one.Value)} ({one.Field})")]);
+            text.Append(CultureInfo.InvariantCulture, $"  {SafeText.Of(alarm.Title, TitleMax)}: {key}\n");
+            text.Append(CultureInfo.InvariantCulture, $"    massif alarm show {alarm.Id}\n");
+        }
+
+        if (alarms.Count > ListedMax) text.Append(CultureInfo.InvariantCulture, $"  and {Number(alarms.Count - ListedMax)} more\n");
+        var mark = string.Join(' ', alarms.Select(alarm => $"{alarm.Id}/{alarm.Last}"));
+        return Make(
+            NotificationKind.Withdrawal, AlarmSeverity.Low, subject, text, [.. Incidents.Join(alarms, Assets.None)], MissingAlarms.None,
+            mark);
+    }
+
     /// <summary>Returns a message that only shows that messages arrive.</summary>
     /// <param name="now">The time, nanoseconds since 1970 UTC.</param>
     public Notification Test(long now)
@@ -111,8 +130,8 @@ internal sealed class MessageMaker(string output, Uri? console)
     public Notification WithoutTexts(Notification message)
     {
         var text = new StringBuilder();
-        // The subject of a summary has only numbers.
-        var subject = message.Kind == NotificationKind.Summary ? message.Subject : $"{WordOf(message.Severity)}: 1 incident";
+        // The subject of a summary or withdrawal has only numbers.
+        var subject = message.Kind != NotificationKind.Incident ? message.Subject : $"{WordOf(message.Severity)}: 1 incident";
         text.Append(CultureInfo.InvariantCulture, $"{subject}\n\n");
         text.Append("The receiver rejected the full notification, possibly because it contained text chosen by an attacker.\n\n");
         foreach (var incident in message.Incidents.Take(ListedMax))

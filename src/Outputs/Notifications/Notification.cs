@@ -13,6 +13,9 @@ internal enum NotificationKind : byte
 
     /// <summary>Nothing: somebody wants to see whether messages arrive.</summary>
     Test,
+
+    /// <summary>Predictions that were announced and no longer hold.</summary>
+    Withdrawal,
 }
 
 /// <summary>Why people are told of an incident.</summary>

@@ -49,9 +49,10 @@ internal sealed class Notifier
     public bool Add(Alarm alarm, long made, long now)
     {
         if (alarm.Replayed && !_settings.Replayed) return false;
-        if (alarm is { Process: not null, Revision: > 1 })
+        if (alarm.Process is { IsWithdrawn: true } or { CameTrue: true })
         {
-            _alarms.Remove(alarm.Id.ToString()); // The prediction is withdrawn, or its violation follows as a new alarm.
+            if (alarm.Process.IsWithdrawn) Withdraw(alarm.Id.ToString(), now);
+            else _alarms.Remove(alarm.Id.ToString()); // The violation follows as a new alarm.
             return true;
         }
 
@@ -121,7 +122,26 @@ internal sealed class Notifier
     }
 
     /// <summary>Returns the message that is due; null if none is. It is due until <see cref="OnSent"/>.</summary>
-    public Notification? Next(long now)
+    public Notification? Next(long now) => NextIncident(now) ?? NextWithdrawal(now);
+
+    /// <summary>The message was sent.</summary>
+    public void OnSent(Notification message, long now)
+    {
+        foreach (var incident in message.Incidents) Settle(incident, incident.Severity);
+        if (message.Kind == NotificationKind.Withdrawal)
+            foreach (var alarm in message.Incidents.SelectMany(incident => incident.Alarms)) _alarms.Remove(alarm.Id);
+        if (message.Missing != MissingAlarms.None) _state = _state with { Missing = MissingAlarms.None };
+        _state = now >= HourEnd
+            ? _state with { HourBegan = now, Severities = [message.Severity] }
+            : _state with { Severities = [.. _state.Severities, message.Severity] };
+    }
+
+    private static long TimeOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
+
+    // After the clock was set back, a time can be hours ahead.
+    private static bool IsDue(long due, long now) => due <= now || due > now + Hour;
+
+    private Notification? NextIncident(long now)
     {
         if (now < _state.HourBegan) _state = _state with { HourBegan = now }; // The clock was set back.
         var hasMissing = _state.Missing != MissingAlarms.None && IsDue(_state.MissingDue, now);
@@ -152,20 +172,22 @@ internal sealed class Notifier
         return null;
     }
 
-    /// <summary>The message was sent.</summary>
-    public void OnSent(Notification message, long now)
+    private void Withdraw(string id, long now)
     {
-        foreach (var incident in message.Incidents) Settle(incident, incident.Severity);
-        if (message.Missing != MissingAlarms.None) _state = _state with { Missing = MissingAlarms.None };
-        _state = now >= HourEnd
-            ? _state with { HourBegan = now, Severities = [message.Severity] }
-            : _state with { Severities = [.. _state.Severities, message.Severity] };
+        if (_alarms.TryGetValue(id, out var known))
+            _alarms[id] = known with { IsWithdrawn = true, Due = now + (_settings.Wait.Ticks * 100) };
     }
 
-    private static long TimeOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
-
-    // After the clock was set back, a time can be hours ahead.
-    private static bool IsDue(long due, long now) => due <= now || due > now + Hour;
+    /// <summary>Returns one message for all withdrawn predictions. One that was never announced is just forgotten.</summary>
+    private Notification? NextWithdrawal(long now)
+    {
+        var withdrawn = _alarms.Values.Where(known => known.IsWithdrawn).ToLookup(known => known.Told is not null);
+        foreach (var known in withdrawn[false]) _alarms.Remove(known.Alarm.Id);
+        if (!withdrawn[true].Any(known => IsDue(known.Due ?? now, now))) return null;
+        if (now >= HourEnd || Left(AlarmSeverity.Low) > 0) return _maker.Withdrawal([.. withdrawn[true].Select(known => known.Alarm)]);
+        foreach (var known in withdrawn[true]) _alarms[known.Alarm.Id] = known with { Due = HourEnd };
+        return null;
+    }
 
     /// <summary>Returns how many messages of a severity may still be sent in this hour.</summary>
     private int Left(AlarmSeverity severity) => _settings.PerHour - _state.Severities.Count(sent => sent >= severity);
@@ -177,7 +199,7 @@ internal sealed class Notifier
     {
         var due = new List<Incident>();
         if (!_alarms.Values.Any(known => known.Due is { } time && IsDue(time, now))) return due;
-        foreach (var whole in Incidents.Join(_alarms.Values.Select(known => known.Alarm), Assets.None))
+        foreach (var whole in Incidents.Join(_alarms.Values.Where(known => !known.IsWithdrawn).Select(known => known.Alarm), Assets.None))
         {
             var incident = WithoutClosed(whole);
             if (!incident.Alarms.Any(alarm => _alarms[alarm.Id].Due is { } time && IsDue(time, now))) continue;

@@ -53,7 +53,7 @@ public sealed class RulesCommandTests : IDisposable
         Assert.StartsWith($"{rules.Count} rules, ", result.Output, StringComparison.Ordinal);
         Assert.All(rules, rule =>
         {
-            Assert.NotEmpty(rule.Attack);
+            if (rule.Id != "idmef-alert") Assert.NotEmpty(rule.Attack); // That rule relays attacks of any kind.
             Assert.NotEmpty(rule.Description);
             Assert.Contains(rule.Examples, example => example.Alarms.Count > 0);
             Assert.Contains(rule.Examples, example => example.Alarms.Count == 0);

@@ -28,7 +28,7 @@ internal interface IHttpProtocol
 internal static class Protocols
 {
     private static readonly Dictionary<string, IHttpProtocol> ByPath =
-        new IHttpProtocol[] { new LineProtocol(), new HecProtocol(), new OtlpProtocol() }
+        new IHttpProtocol[] { new LineProtocol(), new HecProtocol(), new OtlpProtocol(), new IdmefProtocol() }
             .SelectMany(protocol => protocol.Paths.Select(path => (path, protocol)))
             .ToDictionary(one => one.path, one => one.protocol, StringComparer.OrdinalIgnoreCase);
 

@@ -10,7 +10,7 @@ internal sealed class WebhookDestination(WebhookDestinationOptions options, Time
 {
     private readonly HttpSender _http = new(options.Http, "Bearer", time);
     private readonly ArrayBufferWriter<byte> _body = new();
-    private readonly BlockParts _parts = new(options.Http.RequestBytes, extra: 1, time);
+    private readonly BlockParts _parts = new(options.Body == WebhookBody.Record ? 0 : options.Http.RequestBytes, extra: 1, time);
 
     /// <inheritdoc />
     public Task OpenAsync(ReadOnlyMemory<byte> mark, CancellationToken cancel)
@@ -45,6 +45,7 @@ internal sealed class WebhookDestination(WebhookDestinationOptions options, Time
         if (isArray) _body.Write("]"u8);
         var isJson = _body.WrittenSpan[0] is (byte)'{' or (byte)'['; // No text format begins a line so.
         var mediaType = isArray ? "application/json" : isJson ? "application/x-ndjson" : "text/plain";
+        if (options.Body == WebhookBody.Record) mediaType = options.MediaType;
         var answer = await _http.PostAsync("", mediaType, _body.WrittenMemory, cancel, ("Idempotency-Key", KeyOf(records, from, to)));
         return _http.Judge(answer);
     }

@@ -1,5 +1,6 @@
 using Massif.Configuration;
 using Massif.Outputs.Destinations.Http;
+using Massif.Outputs.Formats.Idmef;
 
 namespace Massif.Outputs.Destinations.Webhook;
 
@@ -11,6 +12,9 @@ public enum WebhookBody : byte
 
     /// <summary>One record a line.</summary>
     Lines,
+
+    /// <summary>One record per request.</summary>
+    Record,
 }
 
 /// <summary>The settings of an output to a program that takes records with POST.</summary>
@@ -26,6 +30,9 @@ public sealed record WebhookDestinationOptions(HttpSettings Http) : DestinationO
     /// <inheritdoc />
     public override string Target => Http.Target;
 
+    /// <summary>Gets the media type of a single record.</summary>
+    internal string MediaType { get; private init; } = "application/json";
+
     /// <summary>Reads the settings.</summary>
     public static WebhookDestinationOptions Read(YamlMap map)
     {
@@ -37,7 +44,7 @@ public sealed record WebhookDestinationOptions(HttpSettings Http) : DestinationO
     public override IOutputFormat Wrap(IOutputFormat format)
     {
         ArgumentNullException.ThrowIfNull(format);
-        return Body == WebhookBody.Lines || EnvelopeFormat.IsJson(format)
+        return Body != WebhookBody.Array || EnvelopeFormat.IsJson(format)
             ? format
             : new EnvelopeFormat(format, static (json, record, _, _) => EnvelopeFormat.WriteText(json, record));
     }
@@ -48,4 +55,12 @@ public sealed record WebhookDestinationOptions(HttpSettings Http) : DestinationO
         ArgumentNullException.ThrowIfNull(context);
         return new WebhookDestination(this, context.Time);
     }
+
+    /// <summary>Applies the defaults of a format: IDMEF receivers expect one uncompressed message per request.</summary>
+    internal WebhookDestinationOptions For(IOutputFormat format, YamlMap map) => this with
+    {
+        MediaType = format.MediaType,
+        Body = format is IdmefFormat && !map.Has("body") ? WebhookBody.Record : Body,
+        Http = format is IdmefFormat && !map.Has("gzip") ? Http with { Gzip = false } : Http,
+    };
 }

@@ -21,7 +21,8 @@ internal static class RecordFields
     public static Dictionary<string, object> Of(Alarm alarm)
     {
         var fields = Common("alert", Descriptions.IdOf(alarm), alarm.Last, Scales.SyslogOf(alarm.Severity), Descriptions.TextOf(alarm));
-        fields["message"] = fields["rule.name"] = alarm.Title;
+        (fields["message"], fields["rule.name"]) = (Descriptions.TitleOf(alarm), alarm.Title);
+        if (Descriptions.IsWithdrawn(alarm)) fields["event.action"] = Descriptions.Withdrawal;
         (fields["rule.id"], fields["rule.version"]) = (alarm.RuleId, (long)alarm.RuleVersion);
         (fields["event.start"], fields["event.end"]) = (alarm.First, alarm.Last);
         fields["event.severity"] = (long)EcsAlarm.SeverityOf(alarm);

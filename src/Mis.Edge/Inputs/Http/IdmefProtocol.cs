@@ -1,0 +1,52 @@
+using System.Net.Http.Headers;
+using System.Text.Json;
+using System.Xml;
+using Massif.Events;
+using Massif.Get.Records;
+using Massif.Mis.Edge.Inputs.Idmef;
+using Microsoft.AspNetCore.Http;
+
+namespace Massif.Mis.Edge.Inputs.Http;
+
+/// <summary>IDMEF in XML or JSON. The whole request is read first, so nothing is stored from one that has an error.</summary>
+internal sealed class IdmefProtocol : IHttpProtocol
+{
+    private const int BytesMax = 1 << 20; // The document is held as a tree.
+    private const int EventsMax = 10_000;
+    private const int ErrorMax = 300;
+
+    private static readonly Refusal TooLarge =
+        Refusal.TooLarge(BytesMax) with { Text = "An IDMEF request is limited to 1 MiB and 10,000 events" };
+
+    private readonly LineProtocol _responses = new();
+
+    public IReadOnlyList<string> Paths { get; } = ["/v1/idmef"];
+
+    public IEnumerable<SentRecord> Read(HttpRequest request, ReadOnlyMemory<byte> body)
+    {
+        if (body.Length > BytesMax) throw new RefusedRequestException(TooLarge);
+        var charset = MediaTypeHeaderValue.TryParse(request.ContentType, out var type) ? type.CharSet?.Trim('"') : null;
+        try
+        {
+            var (records, bytes) = (new List<SentRecord>(), 0L);
+            foreach (var message in IdmefBody.Read(body.Span, charset))
+            {
+                records.AddRange(message.ToRecords());
+                bytes += message.Original.Length; // Each alert repeats the namespace declarations of its document.
+                if (records.Count > EventsMax || bytes > 2 * BytesMax) throw new RefusedRequestException(TooLarge);
+            }
+
+            return records;
+        }
+        catch (Exception error) when (error is FormatException or XmlException or JsonException or NotSupportedException)
+        {
+            var cause = error is XmlException or JsonException ? "the document is malformed or truncated: " : "";
+            var text = $"Invalid IDMEF: {cause}{EventText.Printable(error.Message[..Math.Min(error.Message.Length, ErrorMax)])}";
+            throw new RefusedRequestException(error is NotSupportedException ? Refusal.NotSupported(text) : Refusal.Malformed(text));
+        }
+    }
+
+    public Task AcceptAsync(HttpContext context, int count) => _responses.AcceptAsync(context, count);
+
+    public Task RefuseAsync(HttpContext context, Refusal refusal, int? number) => _responses.RefuseAsync(context, refusal, number);
+}
