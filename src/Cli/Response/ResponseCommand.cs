@@ -11,6 +11,7 @@ internal static class ResponseCommand
         PolicyFileCommands.Check(),
         PolicyFileCommands.Apply(),
         PolicyFileCommands.Show(),
+        ResponseImportCommand.Create(),
         ContextCommands.Status(),
         ContextCommands.Start(),
         ContextCommands.End(),
