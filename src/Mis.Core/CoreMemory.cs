@@ -43,6 +43,7 @@ internal static class CoreMemory
         bound.Add("alarm triage state, with a copy of it", 2, AlarmCases.BytesMax * 2L); // As JSON and as objects.
         bound.Add("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner, ReceiptLog.MaxBytes);
         bound.Add("indicator lists, with their index and copies in checkpoints", 4, Contracts.IntelEdit.TotalBytesMax);
+        bound.Add("scan inventory, with its index and copies in checkpoints", 8, Analysis.Inventory.ScanTable.BytesMax);
         bound.Add("earlier rules, with a copy of them", 2, EarlierRules.LengthMax * 2L);
         bound.Add("stored alarms, with their copies in snapshots and checkpoints", 3, AlarmStore.BytesDefault + AlarmBytes);
     }

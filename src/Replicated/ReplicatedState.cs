@@ -16,6 +16,7 @@ using Massif.Replicated.Level1;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Policies;
 using Massif.Replicated.Rules;
+using Massif.Replicated.Scans;
 using Massif.Replicated.Topics;
 using Massif.Replicated.Users;
 using Massif.Replicated.Workspace;
@@ -65,6 +66,7 @@ public sealed class ReplicatedState
             .. Topics is null ? Array.Empty<DecisionHandler>() : [new TopicsHandler(domain, Topics)],
             new UsersHandler(domain, People),
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new WorkspaceHandler(Workspace)],
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ScansHandler(Scans)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new AssetsHandler(Assets, Policy.CheckAssets)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new PolicyHandler(Policy, Assets)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ContextsHandler(Policy, authorizer)],
@@ -134,6 +136,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the assets and zones; empty at feature level 1.</summary>
     public AgreedAssets Assets { get; } = new();
+
+    /// <summary>Gets the scan inventory; empty at feature level 1.</summary>
+    public AgreedScans Scans { get; } = new();
 
     /// <summary>Gets the feed, which also holds the definitions of the outputs.</summary>
     public AgreedFeed Feed { get; }

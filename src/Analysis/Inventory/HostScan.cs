@@ -13,7 +13,14 @@ namespace Massif.Analysis.Inventory;
 /// <param name="Findings">The vulnerabilities.</param>
 public sealed record HostScan(
     IpAddress? Address, IReadOnlyList<string> Names, string From, string Scanner, DateTimeOffset Time, bool IsAssessed,
-    IReadOnlyList<OpenPort> Ports, IReadOnlyList<Finding> Findings);
+    IReadOnlyList<OpenPort> Ports, IReadOnlyList<Finding> Findings)
+{
+    /// <summary>Gets the image or directory that was scanned on the host; empty for the host as a whole.</summary>
+    public string Target { get; init; } = "";
+
+    /// <summary>Gets the address, or else the first name.</summary>
+    public string Host => Address?.ToString() ?? Names[0];
+}
 
 /// <summary>A port that a scanner reached.</summary>
 /// <param name="Protocol"><c>tcp</c> or <c>udp</c>.</param>
@@ -35,4 +42,8 @@ public sealed record Finding(Vulnerability Vulnerability, string Protocol, int P
 /// <param name="Cvss">The CVSS base score, from 0 to 10.</param>
 /// <param name="IsKnownExploited">Whether the KEV catalog lists it.</param>
 /// <param name="Epss">The EPSS probability, from 0 to 1.</param>
-public sealed record Vulnerability(string Id, string Title, string Vector, double? Cvss, bool IsKnownExploited = false, double? Epss = null);
+public sealed record Vulnerability(string Id, string Title, string Vector, double? Cvss, bool IsKnownExploited = false, double? Epss = null)
+{
+    /// <summary>Gets the other CVE IDs that the scanner's check covers, separated by spaces.</summary>
+    public string OtherCves { get; init; } = "";
+}

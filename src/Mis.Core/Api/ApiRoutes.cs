@@ -27,6 +27,7 @@ internal static class ApiRoutes
         ProcessRoutes.Map(api);
         AlarmRoutes.Map(api);
         IntelRoutes.Map(api);
+        ScanRoutes.Map(api);
         CommandRoutes.Map(api);
         DecisionRoutes.Map(api);
         new RestartRoutes(api.Model, api.Responses, api.Limits, api.CountRejection).Map(api);

@@ -1,0 +1,109 @@
+using System.Buffers;
+using Massif.Contracts;
+
+namespace Massif.Analysis.Inventory;
+
+/// <summary>What an import does with a host scan or a rating list.</summary>
+public enum ScanOutcome
+{
+    /// <summary>There was none before.</summary>
+    Added,
+
+    /// <summary>It replaces an earlier one.</summary>
+    Replaced,
+
+    /// <summary>The inventory already has it.</summary>
+    Unchanged,
+
+    /// <summary>It is ignored, because the inventory has a newer one.</summary>
+    Outdated,
+}
+
+/// <summary>Works out the decisions that change an inventory. Only what the cores lack is sent.</summary>
+public sealed class ScanPlan(ScanTable table)
+{
+    private readonly Dictionary<(Vulnerability, string), ulong> _definitions = [];
+    private readonly Dictionary<ulong, ScanRecord> _unsent = [];
+    private readonly List<ScanRecord> _records = [];
+
+    /// <summary>Adds or replaces the scan of a host.</summary>
+    /// <param name="scan">The scan.</param>
+    /// <param name="covers">Tells whether a protocol and port were probed; earlier results for others are kept. Null for all.</param>
+    /// <exception cref="FormatException">The scan does not fit into a decision.</exception>
+    public ScanOutcome Add(HostScan scan, Func<string, int, bool>? covers = null)
+    {
+        var entry = HostCodec.Write(covers is null ? scan : KeepUncovered(scan, covers), Define);
+        return entry.Bytes.Length <= ScanEdit.RecordBytesMax
+            ? Add(entry)
+            : throw new FormatException(
+                $"the scan of {scan.Host} is too large (findings: {scan.Findings.Count:N0}, open ports: {scan.Ports.Count:N0})");
+    }
+
+    /// <summary>Adds or replaces a rating list.</summary>
+    public ScanOutcome Add(RatingList list) => Add(new FieldWriter().Text(list.Name).Number(list.Date.ToUnixTimeSeconds())
+        .List(list.WriteScores().ToList(), (fields, part) => fields.Reference(Offer(part))).ToRecord(ScanKind.Ratings));
+
+    /// <summary>Removes a scan.</summary>
+    public void Remove(HostScan scan) => Remove(HostCodec.KeyOf(scan));
+
+    /// <summary>Removes a rating list.</summary>
+    public void Remove(string name) => _records.Add(new FieldWriter().Text(name).ToRecord(ScanKind.Removal));
+
+    /// <summary>Returns the decisions; none if nothing changes.</summary>
+    /// <exception cref="FormatException">The inventory would become too large.</exception>
+    public IReadOnlyList<ScanEdit> ToEdits()
+    {
+        var (edits, bytes) = (new List<ScanEdit>(), new ArrayBufferWriter<byte>());
+        foreach (var record in _records)
+        {
+            if (bytes.WrittenCount + record.Bytes.Length > ScanEdit.RecordBytesMax)
+            {
+                edits.Add(new(bytes.WrittenSpan.ToArray(), More: true));
+                bytes.ResetWrittenCount();
+            }
+
+            bytes.Write(record.Bytes.Span);
+        }
+
+        if (bytes.WrittenCount > 0) edits.Add(new(bytes.WrittenSpan.ToArray()));
+        return table.With(_records, keepsUnused: edits.Count > 1)?.CheckSize() is { } full ? throw new FormatException(full) : edits;
+    }
+
+    private ScanOutcome Add(ScanRecord entry)
+    {
+        var before = table.Find(entry.Key!);
+        if (table.IsOutdated(entry)) return ScanOutcome.Outdated;
+        if (before is not null && before.Bytes.Span.SequenceEqual(entry.Bytes.Span)) return ScanOutcome.Unchanged;
+        foreach (var hash in entry.Parts)
+            if (_unsent.Remove(hash, out var part)) _records.Add(part);
+        _records.Add(entry);
+        return before is null ? ScanOutcome.Added : ScanOutcome.Replaced;
+    }
+
+    private HostScan KeepUncovered(HostScan scan, Func<string, int, bool> covers)
+    {
+        var (same, other) = (table.Previous(scan), table.Previous(scan with { IsAssessed = !scan.IsAssessed }));
+        var latest = new[] { same, other }.Where(one => one?.Time <= scan.Time).MaxBy(one => one!.Time);
+        var ports = latest?.Ports.Where(port => !covers(port.Protocol, port.Number)) ?? [];
+        var findings = same?.Findings.Where(finding => finding.Port != 0 && !covers(finding.Protocol, finding.Port)) ?? [];
+        return scan with
+        {
+            Ports = [.. scan.Ports.UnionBy(ports, port => (port.Protocol, port.Number))],
+            Findings = [.. scan.Findings.Union(findings)],
+        };
+    }
+
+    private ulong Define(Finding finding)
+    {
+        var key = (finding.Vulnerability, finding.Fix);
+        if (!_definitions.TryGetValue(key, out var hash))
+            _definitions[key] = hash = Offer(HostCodec.WriteDefinition(key.Vulnerability, key.Fix));
+        return hash;
+    }
+
+    private ulong Offer(ScanRecord part)
+    {
+        if (!table.HasPart(part.Hash)) _unsent[part.Hash] = part;
+        return part.Hash;
+    }
+}
