@@ -18,6 +18,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     private readonly WorkspaceDecisions? _workspace = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private readonly IntelDecisions? _intel = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private readonly PolicyDecisions? _policy = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
+    private readonly ScanDecisions? _scans = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private int _left = world.Plan.EpochChanges;
     private int _levelWithDecisions; // In an upgrade, the last feature level at which decisions were required.
     private (SignedText Restart, ReadOnlyMemory<byte> State)? _givenUp;
@@ -65,6 +66,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (_workspace?.Next() is { } search) Submit(search);
         if (_intel?.Next() is { } indicators) Submit(indicators);
         if (_policy?.Next() is { } response) Submit(response);
+        if (_scans?.Next() is { } scan) Submit(scan);
         if (world.Brokers?.NextDecision() is { } topics) Submit(topics);
     }
 

@@ -1,0 +1,67 @@
+using System.Xml.Linq;
+using static Massif.Admin.ScanText;
+
+namespace Massif.Admin;
+
+/// <summary>Reads a <c>.nessus</c> file of version 2.</summary>
+internal sealed class NessusReader
+{
+    private const string PingPlugin = "10180", SummaryPlugin = "19506";
+
+    private static readonly string[] CvssVersions = ["cvss3", "cvss4", "cvss"];
+
+    private readonly ScanReport _report = new("nessus");
+
+    public ScanReport Read(ScanXml xml)
+    {
+        foreach (var child in xml.Children().Where(name => name == "Report").SelectMany(_ => xml.Children()))
+            if (child == "ReportHost") ReadHost(xml);
+        return _report;
+    }
+
+    private void ReadHost(ScanXml xml)
+    {
+        var (name, tags) = (xml["name"], new Dictionary<string, string>());
+        ReportedHost? host = null;
+        foreach (var child in xml.Children())
+        {
+            if (child == "ReportItem") ReadItem(host ??= Identify(), xml.Load());
+            if (child != "HostProperties") continue;
+            foreach (var tag in xml.Load().Elements()) tags[tag.Attr("name")] = tag.Value.Trim();
+        }
+
+        host ??= Identify();
+        foreach (var alias in (string[])[name, Tag("host-fqdn"), Tag("hostname")]) host.AddName(alias);
+        host.Time = TimeOf(Tag("HOST_END_TIMESTAMP")) ?? TimeOf(Tag("HOST_END"));
+        if (Tag("HOST_START") + Tag("HOST_START_TIMESTAMP") != "" && Tag("HOST_END") + Tag("HOST_END_TIMESTAMP") == "")
+            host.SkipReason ??= ReportedHost.Unfinished;
+        if (Tag("policy-used").Mentions("discovery")) host.IsAssessed = false;
+
+        string Tag(string key) => tags.GetValueOrDefault(key, "");
+
+        ReportedHost Identify() => _report.Host(FirstOf(Tag("host-ip"), name));
+    }
+
+    private void ReadItem(ReportedHost host, XElement item)
+    {
+        var (plugin, title, family) = (item.Attr("pluginID"), item.Attr("pluginName"), item.Attr("pluginFamily"));
+        // A local check has the port through which Nessus logged in, or one that netstat listed. Neither was reached as such.
+        var isLocal = item.Child("plugin_type") == "local" || title.Mentions("netstat");
+        var at = (Protocol: item.Attr("protocol"), Port: isLocal ? 0 : PortOf(item.Attr("port")));
+        _report.AddPort(host, at.Protocol, at.Port, item.Attr("svc_name"));
+        if (plugin == PingPlugin && item.Child("plugin_output").Mentions("as dead")) host.SkipReason = ReportedHost.Down;
+        host.IsAssessed |= plugin is not (PingPlugin or SummaryPlugin)
+            && family is not ("Port scanners" or "Settings" or "Policy Compliance");
+        if (family == "Policy Compliance" || item.Attr("severity") == "0")
+        {
+            _report.Skip(family == "Policy Compliance" ? "compliance results" : "informational results");
+            return;
+        }
+
+        var version = Array.Find(CvssVersions, one => item.Element($"{one}_vector") is not null)
+            ?? Array.Find(CvssVersions, one => item.Element($"{one}_base_score") is not null);
+        var (vector, score) = (item.Child($"{version}_vector"), NumberOf(item.Child($"{version}_base_score")));
+        var cves = item.Elements("cve").Select(cve => cve.Value).Prepend(item.Child("cvss_score_source"));
+        _report.AddFinding(host, at, new($"nessus:{plugin}", title, vector, score), cves, FixOf(item.Child("solution"), title));
+    }
+}

@@ -1,0 +1,38 @@
+namespace Massif.Admin;
+
+/// <summary>Reads a scanner's report. The content decides its format, not the name.</summary>
+internal static class ScanFile
+{
+    /// <summary>Reads a file.</summary>
+    /// <exception cref="FormatException">It is unreadable, damaged, incomplete or too large.</exception>
+    public static ScanReport Read(string path, string zone, string? host = null) => ScanInput.Read(path, input => Read(input, zone, host));
+
+    /// <summary>Reads the report of a scan from a zone. <paramref name="host"/> names its only host.</summary>
+    public static ScanReport Read(ScanInput input, string zone, string? host = null)
+    {
+        if (RatingFile.Detect(input) is { } list) throw new FormatException($"it is a rating list, not a scan; pass it after --{list}");
+        var report = input.Head[0] switch { '<' => ReadXml(input, host), '{' or '[' => TrivyReader.Read(input, host), _ => null }
+            ?? throw new FormatException("it is not nmap XML (-oX), Greenbone XML, a .nessus file, or Trivy JSON (--format json)");
+        report.Finish(zone, input.Modified);
+        return report;
+    }
+
+    private static ScanReport? ReadXml(ScanInput input, string? host)
+    {
+        using var xml = new ScanXml(input);
+        var report = xml.Name switch
+        {
+            "nmaprun" => new NmapReader().Read(xml),
+            "report" or "get_reports_response" => new GreenboneReader().Read(xml),
+            "NessusClientData_v2" => new NessusReader().Read(xml),
+            _ => null,
+        };
+        if (report is null) return null;
+        xml.End();
+        if (host is null) return report;
+        if (report.Hosts.Count() > 1) throw new FormatException("it has several hosts, so --host cannot be used");
+        if (Events.IpAddress.TryParse(host, out _)) throw new FormatException("it has its own address, so --host must be a name");
+        report.Hosts.FirstOrDefault()?.AddName(host);
+        return report;
+    }
+}

@@ -1,0 +1,119 @@
+using System.Buffers.Binary;
+using System.IO.Compression;
+using System.Text;
+using System.Text.Json;
+using System.Xml;
+using Massif.Configuration;
+
+namespace Massif.Admin;
+
+/// <summary>A report or rating list as UTF-8, whether it is a file or a pipe, gzipped, or UTF-16.</summary>
+internal sealed class ScanInput
+{
+    /// <summary>The maximum size after unpacking.</summary>
+    public const int BytesMax = 768 * 1024 * 1024;
+
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        AllowTrailingCommas = true,
+        ReadCommentHandling = JsonCommentHandling.Skip,
+    };
+
+    private readonly Stream _file;
+    private readonly bool _isGzip;
+    private readonly Encoding? _utf16;
+
+    /// <summary>Inspects a seekable stream.</summary>
+    public ScanInput(Stream file, DateTimeOffset modified)
+    {
+        (_file, Modified) = (file, modified);
+        CheckSize(file.Length);
+        _isGzip = Peek() is [0x1F, 0x8B, ..];
+        if (_isGzip) CheckGzip();
+        if (Peek() is [(byte)'P', (byte)'K', 3, 4, ..]) throw new FormatException("it is a ZIP archive or a workbook; unpack it first");
+        _utf16 = TextEncodings.Utf16Of(Peek());
+        Head = Encoding.UTF8.GetString(Peek()).TrimStart('\uFEFF').TrimStart();
+        if (Head == "") throw new FormatException("it is empty");
+    }
+
+    /// <summary>Gets the start of the text, without leading white space.</summary>
+    public string Head { get; }
+
+    /// <summary>Gets the time of the file, for content that has none.</summary>
+    public DateTimeOffset Modified { get; }
+
+    /// <summary>Reads a file.</summary>
+    /// <exception cref="FormatException">It cannot be read. The message names the file and the cause.</exception>
+    public static T Read<T>(string path, Func<ScanInput, T> read)
+    {
+        try
+        {
+            if (!File.Exists(path)) throw new IOException(Directory.Exists(path) ? "it is a directory" : "there is no such file");
+            using var file = File.OpenRead(path);
+            if (file.CanSeek) return read(new(file, File.GetLastWriteTimeUtc(file.SafeFileHandle)));
+            using var copy = File.Open(Path.GetTempFileName(), FileMode.Open);
+            File.Delete(copy.Name);
+            Copy(file, copy);
+            return read(new(copy, TimeProvider.System.GetUtcNow()));
+        }
+        catch (Exception failed) when (CauseOf(failed) is { } cause)
+        {
+            throw new FormatException($"{path}: {cause}", failed);
+        }
+    }
+
+    /// <summary>Starts reading from the beginning.</summary>
+    public BoundedStream Open()
+    {
+        _file.Position = 0;
+        var bytes = _isGzip ? new GZipStream(_file, CompressionMode.Decompress, leaveOpen: true) : _file;
+        return _utf16 is null
+            ? new(bytes, leaveOpen: !_isGzip)
+            : new(Encoding.CreateTranscodingStream(bytes, _utf16, Encoding.UTF8, leaveOpen: !_isGzip), leaveOpen: false);
+    }
+
+    /// <summary>Streams the JSON into a type, which keeps only the properties that it declares.</summary>
+    public T ReadJson<T>()
+    {
+        using var stream = Open();
+        return JsonSerializer.Deserialize<T>(stream, Json) ?? throw new JsonException();
+    }
+
+    private static string? CauseOf(Exception failed) => failed switch
+    {
+        XmlException => $"the XML is truncated or invalid: {ScanText.Clean(failed.Message).TrimEnd('.')}",
+        JsonException json => $"line {json.LineNumber + 1}: the JSON is truncated or invalid at {ScanText.Clean(json.Path)}",
+        InvalidDataException => "the gzip data is damaged",
+        FormatException or IOException or UnauthorizedAccessException => failed.Message.TrimEnd('.'),
+        _ => null,
+    };
+
+    private static void CheckSize(long bytes)
+    {
+        if (bytes > BytesMax) throw new FormatException($"its content is larger than {BytesMax >> 20} MiB; export fewer hosts at a time");
+    }
+
+    private static long Copy(Stream source, Stream destination)
+    {
+        var (buffer, total) = (new byte[64 * 1024], 0L);
+        for (int read; (read = source.Read(buffer, 0, buffer.Length)) > 0; destination.Write(buffer, 0, read)) CheckSize(total += read);
+        return total;
+    }
+
+    // GZipStream treats a truncated file as a shorter one, so compare the length with the trailer.
+    private void CheckGzip()
+    {
+        using var content = Open();
+        var (length, trailer) = (Copy(content, Stream.Null), new byte[sizeof(uint)]);
+        _file.Position = Math.Max(0, _file.Length - trailer.Length);
+        if (_file.Read(trailer) < trailer.Length || BinaryPrimitives.ReadUInt32LittleEndian(trailer) != length)
+            throw new FormatException("the gzip data is truncated, or consists of several files");
+    }
+
+    private byte[] Peek()
+    {
+        using var stream = Open();
+        var head = new byte[16 * 1024];
+        return head[..stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)];
+    }
+}

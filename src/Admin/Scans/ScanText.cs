@@ -1,0 +1,60 @@
+using System.Globalization;
+using System.Text;
+using System.Xml.Linq;
+
+namespace Massif.Admin;
+
+/// <summary>Parses the values of reports. Scanned machines control much of their text.</summary>
+internal static class ScanText
+{
+    /// <summary>Returns one line of limited length, without control characters.</summary>
+    public static string Clean(string? text, int length = 255)
+    {
+        var line = new StringBuilder();
+        foreach (var c in text ?? "")
+        {
+            if (line.Length == length) break;
+            if (!char.IsWhiteSpace(c) && !char.IsControl(c)) line.Append(c);
+            else if (line is [.., not ' ']) line.Append(' ');
+        }
+
+        return line.ToString().TrimEnd();
+    }
+
+    public static string Attr(this XElement? element, string name) => element?.Attribute(name)?.Value ?? "";
+
+    /// <summary>Returns the text of a child, without that of its own children.</summary>
+    public static string Child(this XElement? element, string name) =>
+        string.Concat(element?.Element(name)?.Nodes().OfType<XText>().Select(text => text.Value) ?? []).Trim();
+
+    public static bool Mentions(this string text, string word) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
+
+    public static string FirstOf(params string?[] texts) => Array.Find(texts, text => !string.IsNullOrEmpty(text)) ?? "";
+
+    public static double? NumberOf(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    public static int PortOf(string text) => ushort.TryParse(text, CultureInfo.InvariantCulture, out var port) ? port : 0;
+
+    /// <summary>Parses epoch seconds, ISO 8601 or ctime. A time without a zone is UTC.</summary>
+    public static DateTimeOffset? TimeOf(string? text)
+    {
+        const DateTimeStyles Styles = DateTimeStyles.AssumeUniversal | DateTimeStyles.AllowWhiteSpaces;
+        var culture = CultureInfo.InvariantCulture;
+        if (uint.TryParse(text, culture, out var seconds))
+            return seconds < 100_000_000 ? null : DateTimeOffset.FromUnixTimeSeconds(seconds);
+        var isValid = text is [_, _, _, _, '-', ..]
+            ? DateTimeOffset.TryParse(text, culture, Styles, out var time)
+            : DateTimeOffset.TryParseExact(text is { Length: > 4 } ? text[4..] : "", "MMM d HH:mm:ss yyyy", culture, Styles, out time);
+        return isValid && time > DateTimeOffset.UnixEpoch ? time : null;
+    }
+
+    /// <summary>Findings with equal fixes are fixed together, so a solution that names no product and version gets the title.</summary>
+    public static string FixOf(string solution, string title)
+    {
+        solution = Clean(solution, 140);
+        var isSpecific = solution.Split(' ') is ["Upgrade" or "Update", "to", [>= 'A', ..] and not ("version" or "Version" or "the"), ..]
+            && solution.Any(char.IsAsciiDigit);
+        return solution is "" or "n/a" ? "" : isSpecific ? solution : $"{Clean(title, 110)}: {solution}";
+    }
+}

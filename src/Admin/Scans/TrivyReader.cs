@@ -1,0 +1,83 @@
+using System.Collections.ObjectModel;
+using static Massif.Admin.ScanText;
+
+namespace Massif.Admin;
+
+/// <summary>Reads <c>trivy --format json</c>, in schema 2 or as the bare array of old versions.</summary>
+internal static class TrivyReader
+{
+    /// <summary>Returns null if the JSON is something else.</summary>
+    public static ScanReport? Read(ScanInput input, string? hostName)
+    {
+        var file = input.Head[0] == '[' ? new(input.ReadJson<LimitedArray<Result>>()) : input.ReadJson<Document>();
+        if (file.ClusterName is not null) throw new FormatException("it is a report of trivy k8s; scan each image with trivy image");
+        if (file.SchemaVersion is null && file.Results?.Any(result => result.Target is not null) != true) return null;
+        if (file.SchemaVersion > 2) throw new FormatException($"Trivy's schema version {file.SchemaVersion} is not supported");
+        var (report, artifact) = (new ScanReport("trivy") { Time = TimeOf(file.CreatedAt) }, Clean(file.ArtifactName));
+        if (hostName is null && artifact is [] or ['.' or '/', ..])
+            throw new FormatException("the report names no host or image; name the host with --host");
+        var host = report.Host(hostName ?? artifact);
+        // The images of a host are kept side by side, and a new tag replaces the old one.
+        if (hostName is not null) host.Target = WithoutTag(artifact.Split('@')[0]);
+        foreach (var result in file.Results ?? [])
+        {
+            host.IsAssessed |= result.Class is null or "os-pkgs" or "lang-pkgs" || result.Vulnerabilities?.Count > 0;
+            report.Skip("misconfigurations", result.Misconfigurations?.Count ?? 0);
+            report.Skip("secrets", result.Secrets?.Count ?? 0);
+            report.Skip("licenses", result.Licenses?.Count ?? 0);
+            foreach (var entry in result.Vulnerabilities ?? [])
+            {
+                if (entry.Status == "not_affected") report.Skip("findings marked as not affected");
+                else Add(report, host, entry);
+            }
+        }
+
+        if (!host.IsAssessed) host.SkipReason = "targets in which no packages were checked";
+        return report;
+    }
+
+    private static string WithoutTag(string image) => image.LastIndexOf(':') is var at && at > image.LastIndexOf('/') ? image[..at] : image;
+
+    private static void Add(ScanReport report, ReportedHost host, Entry entry)
+    {
+        var sources = (entry.Cvss ?? []).OrderBy(source => source.Key == entry.SeveritySource ? 0 : source.Key == "nvd" ? 1 : 2)
+            .Select(source => source.Value).OfType<Scores>().ToList();
+        var (vector, score) = sources.Select(one => (Vector: one.V3Vector, Score: one.V3Score))
+            .Concat(sources.Select(one => (Vector: one.V40Vector, Score: one.V40Score)))
+            .Concat(sources.Select(one => (Vector: one.V2Vector, Score: one.V2Score)))
+            .OrderBy(one => (one.Vector is null, one.Score is null)).FirstOrDefault();
+        var (id, package) = (entry.VulnerabilityId ?? "", $"{entry.PkgName} {entry.InstalledVersion}");
+        var (title, fix) = string.IsNullOrEmpty(entry.FixedVersion)
+            ? ($"{package} (no fix)", "")
+            : ($"{entry.PkgName} before {entry.FixedVersion}", $"Upgrade {package}");
+        report.AddFinding(host, ("", 0), new(id, $"{title}: {entry.Title}".TrimEnd(':', ' '), vector ?? "", score), [id], fix);
+    }
+
+    private sealed record Document(
+        LimitedArray<Result>? Results, int? SchemaVersion = null, string? CreatedAt = null, string? ArtifactName = null,
+        string? ClusterName = null);
+
+    private sealed record Result(
+        string? Target, string? Class, LimitedArray<Entry>? Vulnerabilities, LimitedArray<Ignored>? Misconfigurations,
+        LimitedArray<Ignored>? Secrets, LimitedArray<Ignored>? Licenses);
+
+    private sealed record Entry(
+        string? VulnerabilityId, string? PkgName, string? InstalledVersion, string? FixedVersion, string? Status, string? Title,
+        string? SeveritySource, Dictionary<string, Scores?>? Cvss);
+
+    private sealed record Scores(string? V2Vector, double? V2Score, string? V3Vector, double? V3Score, string? V40Vector, double? V40Score);
+
+    private sealed record Ignored;
+}
+
+/// <summary>A JSON array of limited length, without nulls.</summary>
+internal sealed class LimitedArray<T> : Collection<T>
+{
+    private const int LengthMax = 200_000;
+
+    protected override void InsertItem(int index, T item)
+    {
+        if (Count == LengthMax) throw new FormatException($"a JSON array has more than {LengthMax:N0} entries");
+        base.InsertItem(index, item ?? throw new FormatException("a JSON array contains null"));
+    }
+}
