@@ -38,9 +38,9 @@ internal static class CaseAlarms
             Title = $"{process.Rule.Title}: {Describe(finding)}",
             Severity = SeverityOf(found.Kind, goal?.Severity ?? process.Rule.Severity),
         };
-        var (isFirst, last) = (cameTrue is null, Math.Max(time, one.Last));
+        var (isFirst, last, trail) = (cameTrue is null, Math.Max(time, one.Last), one.Trail.ToArray());
         // The second revision lists the event that settled the prediction, unless the first has it already.
-        ImmutableArray<EventId> events = isFirst ? [.. one.Trail.Select(link => link.Id).Distinct()]
+        ImmutableArray<EventId> events = isFirst ? [.. trail.Select(link => link.Id).Distinct()]
             : found.Count == one.Count ? []
             : [one.Trail[^1].Id];
         return new(rule, process.KeyNames, one.Key)
@@ -49,7 +49,7 @@ internal static class CaseAlarms
             Revision = isFirst ? 1 : 2,
             Process = finding,
             Stream = one.Trail[^1].Origin.Stream,
-            Edges = [.. one.Trail.Select(link => link.Origin.Stream.Edge).Distinct().Order(StringComparer.Ordinal)],
+            Edges = [.. trail.Select(link => link.Origin.Stream.Edge).Distinct().Order(StringComparer.Ordinal)],
             Channels = one.Channels,
             Replayed = table.Edge.Length > 0,
             First = one.First,
@@ -57,7 +57,7 @@ internal static class CaseAlarms
             Closes = isFirst && finding.IsPrediction ? one.Last + one.Model.Expires : last,
             Count = one.Count,
             Events = events,
-            EventsOmitted = isFirst ? int.CreateSaturating(one.Count - one.Trail.Count) : 0,
+            EventsOmitted = isFirst ? int.CreateSaturating(one.Count - trail.Length) : 0,
         };
     }
 

@@ -26,7 +26,6 @@ internal sealed class CaseForm
         WritePredictions(destination, one.Predictions);
         destination.WriteVariable((ulong)(one.Position.Net - CasePosition.New));
         destination.Write(one.Position.Goals[..one.Model.Goals.Length]);
-        destination.WriteByte((byte)one.Trail.Count);
         foreach (var link in one.Trail) WriteLink(destination, link);
         destination.WriteVariable((ulong)one.Channels.Length);
         foreach (var channel in one.Channels) WriteName(destination, channel);
@@ -63,7 +62,7 @@ internal sealed class CaseForm
         };
         one.Position.Net = Below(model.Net.Count + 1, reader.ReadVariable()) + CasePosition.New;
         for (var goal = 0; goal < model.Goals.Length; goal++) one.Position.Goals[goal] = reader.ReadByte();
-        for (var left = reader.ReadByte(); left > 0; left--) one.Trail.Add(ReadLink(ref reader));
+        foreach (ref var link in one.Trail) link = ReadLink(ref reader);
         for (var left = reader.ReadVariable(); left > 0; left--) one.Channels = one.Channels.Add(ReadName(ref reader));
         for (var left = reader.ReadByte(); left > 0; left--)
         {

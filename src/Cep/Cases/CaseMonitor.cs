@@ -55,7 +55,6 @@ internal readonly struct CaseMonitor(ProcessState process, CaseTable table, Proc
         process.Started++;
         one.MoveTo(process.Current, position);
         (one.Owner, one.Marks, one.Count) = (edge, CaseMarks.None, 0);
-        one.Trail.Clear();
     }
 
     private void Step(in CaseEvent item, int activity)

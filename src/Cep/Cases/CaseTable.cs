@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Massif.Cep;
 
 /// <summary>The cases of a process that share a clock, indexed by key and by when they need attention.</summary>
@@ -7,10 +9,8 @@ internal sealed class CaseTable(string edge)
     private static readonly Comparer<ProcessCase> ByDue =
         Comparer<ProcessCase>.Create(static (x, y) => x.Due != y.Due ? x.Due.CompareTo(y.Due) : x.Number.CompareTo(y.Number));
 
-    private readonly Dictionary<byte[], ProcessCase>.AlternateLookup<ReadOnlySpan<byte>> _byKey =
-        new Dictionary<byte[], ProcessCase>(new KeyComparer()).GetAlternateLookup<ReadOnlySpan<byte>>();
     private readonly SortedSet<ProcessCase> _byDue = new(ByDue);
-    private readonly PriorityQueue<ProcessCase, (long Release, long Number)> _holding = new();
+    private readonly SortedList<long, List<ProcessCase>> _holding = []; // By release, which the events of one cut share.
 
     public string Edge => edge;
 
@@ -20,16 +20,20 @@ internal sealed class CaseTable(string edge)
     public ProcessCase? FirstDue => _byDue.Min;
 
     /// <summary>Gets the earliest <see cref="ProcessCase.Release"/>; null if no case holds events.</summary>
-    public long? FirstRelease => _holding.TryPeek(out _, out var first) ? first.Release : null;
+    public long? FirstRelease => _holding.Count > 0 ? _holding.GetKeyAtIndex(0) : null;
 
-    public ProcessCase? Find(ReadOnlySpan<byte> key) => _byKey.TryGetValue(key, out var one) ? one : null;
+    public CaseIndex ByKey { get; } = new();
 
-    public bool Add(ProcessCase one) => _byKey.Dictionary.TryAdd(one.Key, one) && _byDue.Add(one);
+    public void Add(ProcessCase one)
+    {
+        ByKey.Add(one);
+        _byDue.Add(one);
+    }
 
     /// <summary>Removes a case. If it holds events, <see cref="Compact"/> must follow.</summary>
     public void Remove(ProcessCase one)
     {
-        _byKey.Dictionary.Remove(one.Key);
+        ByKey.Remove(one);
         _byDue.Remove(one);
         one.Held = null;
     }
@@ -44,18 +48,24 @@ internal sealed class CaseTable(string edge)
     public void Hold(ProcessCase one, long release)
     {
         one.Release = release;
-        _holding.Enqueue(one, (release, one.Number));
+        if (!_holding.TryGetValue(release, out var cases)) _holding.Add(release, cases = []);
+        cases.Add(one);
     }
 
-    public ProcessCase TakeFirstHolding() => _holding.Dequeue();
+    /// <summary>Removes the cases with the earliest release, and returns them in an order that a restore does not change.</summary>
+    public List<ProcessCase> TakeFirstHolding()
+    {
+        var cases = _holding.GetValueAtIndex(0);
+        _holding.RemoveAt(0);
+        CollectionsMarshal.AsSpan(cases.ConvertAll(static one => one.Number)).Sort(CollectionsMarshal.AsSpan(cases));
+        return cases;
+    }
 
     /// <summary>Frees what removed cases have left behind.</summary>
     public void Compact()
     {
-        var holding = _holding.UnorderedItems.Where(item => item.Element.Held is not null).ToList();
+        var holding = _holding.Values.SelectMany(cases => cases).Where(one => one.Held is not null).ToList();
         _holding.Clear();
-        _holding.EnqueueRange(holding);
-        _holding.TrimExcess();
-        if (_byKey.Dictionary.Capacity > 4 * _byDue.Count) _byKey.Dictionary.TrimExcess();
+        foreach (var one in holding) Hold(one, one.Release);
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Massif.Events;
 
 namespace Massif.Cep;
@@ -59,8 +60,16 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     public const int TrailMax = 8, HeldMax = 4, PersonsPerActivity = 8;
 
     private CasePosition _position = new() { Net = CasePosition.New };
+    private ProcessCase? _nextInSlot;
+    private Links _trail;
+    private int _arrayBytes = key.Length; // Kept here, because reading the length of each array would be a cache miss.
 
     public byte[] Key => key;
+
+    /// <summary>Gets the hash of the key, which differs between replicas.</summary>
+    public int Hash { get; } = KeyHash.Of(key);
+
+    public ref ProcessCase? NextInSlot => ref _nextInSlot;
 
     /// <summary>Gets a number that is unique in its process, which breaks ties.</summary>
     public long Number => number;
@@ -86,18 +95,18 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     public long Count { get; set; }
 
     /// <summary>Gets the first event and the latest ones.</summary>
-    public List<EventLink> Trail { get; } = [];
+    public Span<EventLink> Trail => _trail[..(int)Math.Min(Count, TrailMax)];
 
     /// <summary>Gets or sets the channels of all its events, ordered by name.</summary>
     public ImmutableArray<string> Channels { get; set; } = [];
 
     /// <summary>Gets or sets who did what: the hash of a person, plus the number of the activity in the case's own version.</summary>
-    public long[] Persons { get; set; } = [];
+    public long[] Persons { get; set => field = Counted(field, value, 8); } = [];
 
     /// <summary>Gets or sets the deadline of each goal that waits for a response; empty until one does.</summary>
-    public long[] Deadlines { get; set; } = [];
+    public long[] Deadlines { get; set => field = Counted(field, value, 8); } = [];
 
-    public Prediction[] Predictions { get; set; } = [];
+    public Prediction[] Predictions { get; set => field = Counted(field, value, 48); } = [];
 
     /// <summary>Gets or sets the events that wait for the grace period, in the order of their times; null if there are none.</summary>
     public List<CaseEvent>? Held { get; set; }
@@ -109,8 +118,7 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     public long Due { get; set; } = long.MaxValue;
 
     /// <summary>Gets what it counts toward <see cref="CorrelationLimits.CaseBytes"/>. Eviction depends on this formula.</summary>
-    public int Bytes => 384 + key.Length + (16 * Trail.Count) + (8 * (Persons.Length + Deadlines.Length + Channels.Length))
-        + (48 * Predictions.Length) + (Held is null ? 0 : 256);
+    public int Bytes => 448 + _arrayBytes + (Held is null ? 0 : 128);
 
     public bool Is(CaseMarks mark) => (Marks & mark) != 0;
 
@@ -128,11 +136,23 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
         if (Count++ == 0) (First, Last, Channels) = (item.Time, item.Time, own);
         (First, Last, LastActivity) = (Math.Min(First, item.Time), Math.Max(Last, item.Time), (byte)activity);
         if (Channels != own && !Channels.Contains(own[0])) Channels = Channels.Add(own[0]).Sort(StringComparer.Ordinal);
-        if (Trail.Count == TrailMax) Trail.RemoveAt(1);
-        Trail.Add(item.Link);
+        if (Count > TrailMax) Trail[2..].CopyTo(Trail[1..]);
+        Trail[^1] = item.Link;
     }
 
     /// <summary>Continues at a position of another model, and forgets what only has a meaning in the old one.</summary>
     public void MoveTo(ProcessVersion next, CasePosition position) =>
         (Version, _position, Persons, Deadlines, LastActivity) = (next, position, [], [], 0);
+
+    private T[] Counted<T>(T[] before, T[] after, int itemBytes)
+    {
+        _arrayBytes += itemBytes * (after.Length - before.Length);
+        return after;
+    }
+
+    [InlineArray(TrailMax)]
+    private struct Links
+    {
+        private EventLink _first;
+    }
 }

@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
 namespace Massif.Cep;
 
 /// <summary>The part of correlation that follows the cases of all processes (docs/detect/processes.md).</summary>
@@ -6,11 +9,15 @@ namespace Massif.Cep;
 /// <param name="delay">How long live timers wait for events in transit, in nanoseconds.</param>
 internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, long delay)
 {
-    private const int OriginsMax = 1_024;
+    /// <summary>How many cases to load at once.</summary>
+    public const int PrefetchCount = 32;
+
+    private const int OriginsMax = 1_024, SpareListsMax = 8_192;
     private const long Tick = 250_000_000; // An idle domain needs a round of agreement for each deadline, so deadlines are rounded up.
 
     private readonly ProcessState?[] _byRule = new ProcessState?[rules.Rules.Length];
     private readonly Dictionary<EventOrigin, CaseOrigin> _origins = [];
+    private readonly Stack<List<CaseEvent>> _spareLists = new(); // A new list per event would live long enough to be costly to collect.
     private CaseOrigin? _origin;
     private bool _hasAdoptedRules;
     private long _bytes;
@@ -69,15 +76,31 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         return _origins[origin] = _origin = new(origin);
     }
 
-    public void Take(int rule, ReadOnlySpan<byte> key, in CaseEvent item, bool isReplayed)
+    /// <summary>Loads the live cases that the first matches will need, so that their cache misses overlap.</summary>
+    /// <returns>A meaningless value. Returning it keeps the compiler from removing the reads.</returns>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public long Prefetch(ReadOnlySpan<RuleMatch> matches)
     {
+        var sum = 0L;
+        foreach (ref readonly var match in matches[..Math.Min(PrefetchCount, matches.Length)])
+        {
+            if (_byRule[match.Rule]?.Live.ByKey.SlotOf(match.KeyHash) is not { } one) continue;
+            sum += one.Key[^1] + one.Hash + one.Bytes + one.Release + (one.NextInSlot?.Hash ?? 0);
+        }
+
+        return sum;
+    }
+
+    public void Take(in RuleMatch match, ReadOnlySpan<byte> key, in CaseEvent item)
+    {
+        var (rule, isReplayed) = (match.Rule, match.IsReplayed);
         var (process, edge) = (_byRule[rule] ??= Add(rules.Rules[rule]), item.Link.Origin.Stream.Edge);
         var table = isReplayed ? process.TableOf(edge) : process.Live;
-        var one = table.Find(key);
+        var one = table.ByKey.Find(key, match.KeyHash);
         var before = one?.Bytes ?? 0;
         if (one is null)
         {
-            var due = item.Time + process.Current.Model.Expires;
+            var due = item.Time + process.Current.Model.FirstTimer;
             table.Add(one = new(key.ToArray(), ++process.Started, process.Current, edge) { Last = item.Time, Due = due });
         }
 
@@ -112,6 +135,15 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         foreach (var process in Processes) Release(process, long.MaxValue);
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static long Prefetch(ReadOnlySpan<ProcessCase> holding)
+    {
+        var sum = 0L;
+        foreach (var one in holding) sum += one.Held!.Count + one.Position.Net + one.Deadlines.Length + one.Persons.Length + one.Bytes;
+        foreach (var one in holding) sum += one.Held![0].Arrived + one.Held[0].Count + (one.Trail is [.., var last] ? (long)last.Place : 0);
+        return sum;
+    }
+
     private CaseMonitor Monitor(ProcessState process, CaseTable table, ProcessCase one) => new(process, table, one, Raised);
 
     private ProcessState Add(Rule rule)
@@ -131,7 +163,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     private void Hold(ProcessState process, ProcessCase one, in CaseEvent item)
     {
         if (one.Held is null) process.Live.Hold(one, item.Arrived + one.Model.Grace);
-        var held = one.Held ??= new(1);
+        var held = one.Held ??= _spareLists.TryPop(out var spare) ? spare : new(1);
         if (held.Count == ProcessCase.HeldMax) Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
         GraceOrder.Insert(held, item);
     }
@@ -140,14 +172,24 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     {
         while (process.Live.FirstRelease <= now)
         {
-            var one = process.Live.TakeFirstHolding();
-            var (before, held) = (one.Bytes, one.Held!);
-            while (held.Count > 0 && held[0].Arrived + one.Model.Grace <= now)
-                Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
-            if (held.Count > 0) process.Live.Hold(one, held[0].Arrived + one.Model.Grace);
-            else one.Held = null;
-            _bytes += one.Bytes - before;
+            var cases = CollectionsMarshal.AsSpan(process.Live.TakeFirstHolding());
+            for (var i = 0; i < cases.Length; i++)
+            {
+                if (i % PrefetchCount == 0) _ = Prefetch(cases[i..Math.Min(i + PrefetchCount, cases.Length)]);
+                Release(process, cases[i], now);
+            }
         }
+    }
+
+    private void Release(ProcessState process, ProcessCase one, long now)
+    {
+        var (before, held) = (one.Bytes, one.Held!);
+        while (held.Count > 0 && held[0].Arrived + one.Model.Grace <= now)
+            Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
+        if (held.Count > 0) process.Live.Hold(one, held[0].Arrived + one.Model.Grace);
+        else one.Held = null;
+        if (held.Count == 0 && _spareLists.Count < SpareListsMax) _spareLists.Push(held);
+        _bytes += one.Bytes - before;
     }
 
     private void PassTime(ProcessState process, CaseTable table, long now)

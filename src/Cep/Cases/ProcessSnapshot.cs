@@ -45,7 +45,8 @@ internal static class ProcessSnapshot
                 for (var count = reader.ReadCount(itemBytes: 16); count > 0; count--)
                 {
                     var one = cases.Read(ref reader, process);
-                    if (!table.Add(one)) throw new FormatException("The snapshot has a duplicate case.");
+                    if (table.ByKey.Find(one.Key, one.Hash) is not null) throw new FormatException("The snapshot has a duplicate case.");
+                    table.Add(one);
                     if (one.Held is not null) table.Hold(one, one.Release);
                 }
             }

@@ -271,15 +271,19 @@ public sealed class CorrelationEngine
     private void Count(EdgeState edge, StreamProgress stream, BatchMatches matches, ICorrelationOutput output)
     {
         _ = _state.Prefetch(matches.Items, edge);
+        var (taken, prefetched) = (0, 0);
         var (channel, origin, index) = (int.MinValue, 0, 0);
         foreach (ref readonly var match in matches.Items)
         {
             if (_uncounted.Count > 0 && match.Index != index) CountAlarms(output);
             index = match.Index;
             _matches++;
+            taken++;
             var time = match.IsReplayed ? edge.TimeOfReplayed(match.Time, LatestTime) : Math.Min(match.Time, LatestTime);
             if (_rules.Rules[match.Rule].Kind == RuleKind.Process)
             {
+                if (taken >= prefetched)
+                    (_, prefetched) = (_state.Cases.Prefetch(matches.Items[taken..]), taken + ProcessEngine.PrefetchCount);
                 Follow(stream, match, matches.KeyOf(match), time, output);
                 continue;
             }
@@ -298,7 +302,7 @@ public sealed class CorrelationEngine
     {
         var origin = _state.Cases.OriginOf(new(stream.Stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
         var item = new CaseEvent(EventLink.To(origin, stream.LastSeq, match.Index), time, LatestTime, match.Value, match.Count);
-        _state.Cases.Take(match.Rule, key, item, match.IsReplayed);
+        _state.Cases.Take(match, key, item);
         PublishFindings(output);
     }
 

@@ -32,6 +32,8 @@ internal sealed class ProcessModel
         (Definition, Activities, Bytes) = (definition, [.. definition.ActivityNames()], ProcessForm.ToBytes(definition));
         Net = new(new(definition.Net, Activities, budget), Activities.Length, definition.JoinsMidway, budget);
         Goals = [.. definition.Goals.Select(goal => new GoalTable(goal, Activities, Net, budget))];
+        var warnings = definition.Goals.Where(goal => goal.Kind == ProcessGoalKind.Responds).Select(goal => goal.Within - goal.Warn);
+        FirstTimer = Nanoseconds(warnings.Append(definition.Expires).Min());
     }
 
     public ProcessDefinition Definition { get; }
@@ -48,6 +50,9 @@ internal sealed class ProcessModel
     public long Grace => Nanoseconds(Definition.Grace);
 
     public long Expires => Nanoseconds(Definition.Expires);
+
+    /// <summary>Gets the shortest time from an event to a warning or the expiry.</summary>
+    public long FirstTimer { get; }
 
     /// <summary>Gets an upper bound for the memory of the tables.</summary>
     public long MemoryBytes => 4L * Net.Count * (2 + Activities.Length + Goals.Sum(goal => goal.States));
