@@ -50,7 +50,8 @@ internal static class ExposureBenchmark
             "tcp", Ports[i / 4 % Ports.Length], $"Upgrade package {i / 4}"));
         var scans = Many(Hosts, host => new HostScan(
             Address(host), [$"host{host}.example"], host < PublicHosts ? Zone.Internet : $"zone{host % Zones}", "nessus",
-            DateTimeOffset.UnixEpoch, true, [.. Ports.Select(port => new OpenPort("tcp", port))], random.GetItems(catalog, FindingsPerHost)));
+            DateTimeOffset.UnixEpoch, true, [.. Ports.Select(port => new OpenPort("tcp", port))],
+            random.GetItems(catalog, FindingsPerHost)));
         var zones = Many(Zones, zone => new Zone($"zone{zone}", [new(Address(zone, 0), 120)])
         {
             Reaches = [new($"zone{random.Next(Zones)}", "tcp", 1, 1023)],

@@ -59,6 +59,7 @@ internal static class CommandLine
         root.Add(RulesCommand.Create());
         root.Add(OutputCommand.Create());
         root.Add(ResponseCommand.Create());
+        root.Add(ExposureCommand.Create());
         root.Add(IntelCommand.Create());
         root.Add(ScanCommand.Create());
         root.Add(TopicCommand.Create());

@@ -165,6 +165,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddHostedService(provider => provider.GetRequiredService<AlarmWorkWatch>());
         services.AddSingleton(new IncidentSettings(options.Assets, options.OwnRules, options.Log));
         services.AddSingleton<KnownIncidents>();
+        services.AddSingleton<KnownExposure>().AddScoped<VisitorExposure>();
         services.AddScoped<VisitorWork>();
         services.AddScoped<RuleVerdicts>();
         services.AddSingleton<KnownCommands>();

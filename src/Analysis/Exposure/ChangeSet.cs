@@ -49,7 +49,8 @@ internal sealed class ChangeSet
 
     private static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
-    private static bool Matches(Finding finding, string text) => Same(finding.Vulnerability.Id, text) || Same(FixOf(finding), text);
+    private static bool Matches(Finding finding, string text) => Same(finding.Vulnerability.Id, text) || Same(FixOf(finding), text)
+        || (text.Length > 0 && finding.Vulnerability.OtherCves.Split(' ').Any(id => Same(id, text)));
 
     private void Add(NetworkChange change)
     {
@@ -71,7 +72,8 @@ internal sealed class ChangeSet
                 var port = parts is [_, var one] ? PortSpan.Parse(one) : PortSpan.Unknown;
                 if (port.First != port.Last) throw new ScenarioException($"A vulnerability needs a single port, not '{parts[1]}'.");
                 var vector = $"AV:{(port.First > 0 ? 'N' : 'L')}/AC:L/Au:N/C:C/I:C/A:C";
-                _added.Add((Select(parts[0]), new(new($"hypothetical-{_added.Count + 1}", "", vector, 10, true), port.Protocol, port.First)));
+                var flaw = new Vulnerability($"hypothetical-{_added.Count + 1}", "", vector, 10, IsKnownExploited: true);
+                _added.Add((Select(parts[0]), new(flaw, port.Protocol, port.First)));
                 break;
             default:
                 throw new ScenarioException(NetworkChange.Kinds.FirstOrDefault(kind => kind.Kind == change.Kind).Syntax is { } syntax

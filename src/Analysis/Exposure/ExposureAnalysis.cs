@@ -10,7 +10,7 @@ public sealed class ExposureAnalysis
 
     private const int SmallNetwork = 5_000; // Hosts, findings and logins.
     private const double UnassessedCost = 1e6; // More than any path of known steps.
-    private readonly NetworkModel _model;
+    private readonly string? _gap; // Set if nothing is known about the start, so that the absence of a path means nothing.
     private readonly AttackGraph _all, _known;
     private readonly Dictionary<int, string> _starts;
     private readonly List<NetworkHost> _targets;
@@ -21,19 +21,19 @@ public sealed class ExposureAnalysis
     public ExposureAnalysis(NetworkModel model, Scenario scenario)
     {
         var builder = new GraphBuilder(model, scenario);
-        (_model, _all) = (model, builder.Build());
+        (Model, _all) = (model, builder.Build());
         _known = _all.Where(edge => edge.IsKnown);
         if (scenario.From is { } name && !model.Zones.Contains(name))
         {
             Origin = model.Find(name) ?? throw new ScenarioException($"No scan, asset or log identifies a host or zone '{name}'.");
             _starts = new() { [Root(Origin)] = Origin.Name };
-            if (Origin.Addresses.Count == 0) Warning = $"The address of {Origin.Name} is unknown, and so is what it can connect to.";
+            if (Origin.Addresses.Count == 0) _gap = $"The address of {Origin.Name} is unknown, and so is what it can connect to.";
         }
         else
         {
             var zones = scenario.From is { } zone ? [zone] : scenario.Profile == AttackerProfile.Insider ? model.Zones : model.Outside;
             _starts = zones.ToDictionary(builder.NodeOf);
-            if (!builder.Described.Overlaps(zones)) Warning = $"No scan, zone or log shows what is open from {ExposureText.Some(zones)}.";
+            if (!builder.Described.Overlaps(zones)) _gap = $"No scan, zone or log shows what is open from {ExposureText.Some(zones)}.";
         }
 
         _targets = [.. model.Hosts.Where(host => host.Worth > 0 && host != Origin)];
@@ -44,8 +44,11 @@ public sealed class ExposureAnalysis
     /// <summary>Gets the host on which the attacker starts; null for a start in zones.</summary>
     public NetworkHost? Origin { get; }
 
-    /// <summary>Gets why the absence of a path means nothing in this scenario; null if there is data about the start.</summary>
-    public string? Warning { get; }
+    /// <summary>Gets the network.</summary>
+    public NetworkModel Model { get; }
+
+    /// <summary>Returns the gaps in the data, including those about the starting point.</summary>
+    public IEnumerable<string> Warnings(DateTimeOffset now) => Model.Warnings(now).Append(_gap).OfType<string>();
 
     /// <summary>Returns the score and the best path of every target.</summary>
     public ExposureReport Paths()
@@ -56,11 +59,12 @@ public sealed class ExposureAnalysis
         var best = new PathTree(possible, starts, Cost);
         var unknowns = new PathTree(_all, starts, edge => edge.IsKnown ? 0 : 1);
         var steps = new Dictionary<int, AttackStep>();
-        return new([.. _targets.Select(Describe).OrderByDescending(one => (one.Host.Worth * one.Score ?? 0, one.Host.Worth * one.WorstScore))]);
+        var targets = _targets.Select(Describe);
+        return new([.. targets.OrderByDescending(one => (one.Host.Worth * one.Score ?? 0, one.Host.Worth * one.WorstScore))]);
 
         TargetExposure Describe(NetworkHost host)
         {
-            var (user, isCovered) = (User(host), host.IsAssessed && Warning is null);
+            var (user, isCovered) = (User(host), host.IsAssessed && _gap is null);
             double? Score(int node) => known.Score(node) > 0 || (isCovered && worst.Score(node) == 0) ? known.Score(node) : null;
             return new(
                 host, Score(user), Score(Root(host)), isCovered ? worst.Score(user) : 1,
@@ -94,7 +98,7 @@ public sealed class ExposureAnalysis
         var tree = new PathTree(_all, [Root(host)], edge => (HostOf(edge.From) ?? host) == host ? Cost(edge) : double.PositiveInfinity);
         return
         [
-            .. _model.Hosts.Where(other => other != host)
+            .. Model.Hosts.Where(other => other != host)
                 .Select(other => tree.Costs[Root(other)] <= tree.Costs[User(other)] ? Root(other) : User(other))
                 .Where(tree.Reaches).Select(node => StepsTo(tree, node, [])[^1])
                 .OrderByDescending(step => (step.Weight * Math.Max(step.To.Worth, 0.5) ?? 0, step.To.Worth)),
@@ -106,7 +110,7 @@ public sealed class ExposureAnalysis
 
     /// <summary>Returns the host to which a node gives user or root access; null for other nodes.</summary>
     private NetworkHost? HostOf(int node) =>
-        _model.Hosts.ElementAtOrDefault(node / NodesPerHost) is { } host && node != Contact(host) ? host : null;
+        Model.Hosts.ElementAtOrDefault(node / NodesPerHost) is { } host && node != Contact(host) ? host : null;
 
     private List<AttackStep> StepsTo(PathTree tree, int node, Dictionary<int, AttackStep> shared)
     {
@@ -133,9 +137,9 @@ public sealed class ExposureAnalysis
         }
 
         if (reach.Length > 0) evidence += $"; {reach}";
-        var to = HostOf(edge.To)!;
+        var (to, kind) = (HostOf(edge.To)!, edge.Kind.ToString().ToLowerInvariant());
         return edge.IsKnown
-            ? new(from, to, edge.Kind.ToString().ToLowerInvariant(), edge.To == Root(to) ? "root" : "user", edge.Weight, edge.Finding, evidence)
+            ? new(from, to, kind, edge.To == Root(to) ? "root" : "user", edge.Weight, edge.Finding, evidence)
             : new(from, to, "unknown", null, null, null, evidence);
     }
 }

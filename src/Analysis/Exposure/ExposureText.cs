@@ -9,6 +9,9 @@ public static class ExposureText
     public const string NoFixes =
         "No set of fixes was found that lowers the risk. Either no path is known, or the paths use logins, trusts or too many alternatives.";
 
+    /// <summary>The explanation of an empty inventory.</summary>
+    public const string NoScans = "No scan has been imported. Import one with: massif scan import FILE --from ZONE";
+
     private const int NamesMax = 5;
 
     /// <summary>Lists the first names, and counts the rest.</summary>
@@ -24,6 +27,7 @@ public static class ExposureText
         var gap = target.Host.IsAssessed ? null : target.Host.Scans.Count > 0 ? "only its ports were scanned" : "not scanned";
         return target.Score switch
         {
+            null when gap is not null && target.Steps.Count > 0 => $"unknown: {gap}, and connections lead to it",
             null => $"unknown: {gap ?? (target.Steps.Count > 0 ? "depends on unscanned hosts" : "no data about the starting point")}",
             0 when target.UnknownsNeeded is { } count => $"no known path; needs {count} unknown vulnerabilit{(count == 1 ? "y" : "ies")}",
             0 => "no known path or connection",
@@ -32,6 +36,10 @@ public static class ExposureText
                 + (Score(target.WorstScore) == Score(target.Score) ? "" : $", up to {Score(target.WorstScore)} with unknown hosts"),
         };
     }
+
+    /// <summary>Summarizes the effect of hypothetical changes.</summary>
+    public static string Effect(ExposureReport before, ExposureReport after) => $"With these changes, the risk goes from {before.Risk:N2} "
+        + $"to {after.Risk:N2}{(before.Risk > 0 ? $" ({(after.Risk / before.Risk) - 1:+0%;-0%;0%})" : "")}.";
 
     /// <summary>Names a host with its address, asset and worth.</summary>
     public static string Title(NetworkHost host)

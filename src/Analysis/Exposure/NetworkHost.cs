@@ -43,6 +43,6 @@ public sealed class NetworkHost
     /// <summary>Gets the findings. If several scans report one, only the most detailed counts, so that one fix removes it.</summary>
     internal IEnumerable<Finding> Findings => Scans is [var only] ? only.Findings : Scans
         .SelectMany((scan, index) => scan.Findings.Select(finding => (Scan: index, Finding: finding)))
-        .GroupBy(one => (one.Finding.Vulnerability.Id, one.Finding.Protocol, one.Finding.Port))
+        .GroupBy(one => (Scans[one.Scan].Target, one.Finding.Vulnerability.Id, one.Finding.Protocol, one.Finding.Port))
         .SelectMany(same => same.GroupBy(one => one.Scan, one => one.Finding).MaxBy(scan => scan.First().Vulnerability.Vector.Length)!);
 }

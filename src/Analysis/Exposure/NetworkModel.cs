@@ -19,7 +19,8 @@ public sealed class NetworkModel
     public NetworkModel(IReadOnlyList<HostScan> scans, Assets assets, ObservedTraffic traffic)
     {
         (Scans, Assets, Traffic) = (scans, assets, traffic);
-        _networks = [.. from zone in assets.Zones from network in zone.Networks orderby network.Bits descending select (network, zone.Name)];
+        _networks =
+            [.. from zone in assets.Zones from network in zone.Networks orderby network.Bits descending select (network, zone.Name)];
         var scansOf = scans.ToLookup(scan => HostAliases.Normalize(AliasesOf(scan).First()));
         foreach (var aliases in CollectAliases().Group())
             AddHost(aliases, [.. aliases.SelectMany(alias => scansOf[alias])], aliases.Select(AssetOf).OfType<Asset>());
@@ -69,7 +70,7 @@ public sealed class NetworkModel
     /// <summary>Returns the gaps in the data, which belong next to every result.</summary>
     public IEnumerable<string> Warnings(DateTimeOffset now)
     {
-        if (Scans.Count == 0) yield return "No scan has been imported. Import one with: massif scan import FILE --from ZONE";
+        if (Scans.Count == 0) yield return ExposureText.NoScans;
         if (Name(host => !host.IsAssessed) is { } unknown) yield return $"Unknown, because no vulnerability scan covers them: {unknown}.";
         if (Name(host => now - host.AssessedAt > TimeSpan.FromDays(StaleDays)) is { } stale)
             yield return $"Last scanned more than {StaleDays} days ago: {stale}.";

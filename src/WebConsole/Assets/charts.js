@@ -104,22 +104,25 @@
     }],
   });
 
+  const groupsOf = data => [...new Set(data.series.flatMap(series => series.points.map(point => point.group ?? series.name)))];
+
   // One column per series, so that the same graph always has the same layout.
   function graph(data, theme, width) {
     const columns = data.series.filter(series => series.points.length);
     const largest = Math.max(1, ...columns.flatMap(series => series.points.map(point => point.value)));
     const nodes = columns.flatMap((series, column) => series.points.map((point, row) => ({
-      ...point, count: point.value, category: column, symbolSize: 10 + 10 * Math.sqrt(point.value / largest),
+      ...point, count: point.value, category: point.group ?? series.name, symbolSize: 10 + 10 * Math.sqrt(point.value / largest),
       value: [(column + 0.5) / columns.length, 1 - (row + 0.5) / series.points.length],
     })));
     const axis = { type: "value", show: false, min: 0, max: 1 };
     return {
       grid: { left: 0, right: 0, top: 0, bottom: 36 }, xAxis: axis, yAxis: axis,
-      legend: { ...legend(theme), data: columns.map(series => series.name) },
+      legend: { ...legend(theme), data: groupsOf(data) },
       tooltip: { formatter: mark => markTooltip(data).formatter({ ...mark, value: mark.data.count }) },
       series: [{
-        type: "graph", coordinateSystem: "cartesian2d", data: nodes, edges: data.edges, emphasis: { focus: "adjacency" },
-        categories: columns.map(series => ({ name: series.name })), lineStyle: { color: theme.quiet, opacity: 0.45, curveness: 0.08 },
+        type: "graph", coordinateSystem: "cartesian2d", data: nodes, emphasis: { focus: "adjacency" },
+        edges: data.edges.map(edge => ({ ...edge, lineStyle: { type: edge.dashed ? "dashed" : "solid" } })),
+        categories: groupsOf(data).map(name => ({ name })), lineStyle: { color: theme.quiet, opacity: 0.45, curveness: 0.08 },
         edgeSymbol: ["none", "arrow"], edgeSymbolSize: 6,
         label: {
           show: true, position: "bottom", distance: 1, color: theme.text, textBorderColor: theme.panel, textBorderWidth: 3,
@@ -130,10 +133,14 @@
   }
 
   // Severities and outcomes keep their colors, whatever their rank.
-  const meanings = new Map([["critical", 3], ["high", 1], ["medium", 5], ["low", 0], ["failure", 3], ["success", 2], ["unknown", 10]]);
+  const meanings = new Map([
+    ["critical", 3], ["high", 1], ["medium", 5], ["low", 0], ["failure", 3], ["success", 2], ["unknown", 10],
+    ["attacker", 0], ["reachable", 3],
+  ]);
 
   function colorsOf(data, theme) {
-    const names = data.kind === "Pie" ? data.series[0]?.points.map(point => point.text) : data.series.map(series => series.name);
+    const names = data.kind === "Pie" ? data.series[0]?.points.map(point => point.text)
+      : data.kind === "Graph" ? groupsOf(data) : data.series.map(series => series.name);
     return names?.length && names.every(name => meanings.has(name)) ? names.map(name => theme.colors[meanings.get(name)]) : theme.colors;
   }
 

@@ -36,7 +36,11 @@ public sealed record ChartData(ChartKind Kind, string Title, IReadOnlyList<Chart
 public sealed record ChartSeries(string Name, IReadOnlyList<ChartPoint> Points);
 
 /// <summary>One mark, and the console URL that a click on it opens.</summary>
-public sealed record ChartPoint(string Label, double Value, string? Link = null, DateTimeOffset? Time = null);
+public sealed record ChartPoint(string Label, double Value, string? Link = null, DateTimeOffset? Time = null)
+{
+    /// <summary>Gets the legend entry and color of a graph's node; null for those of its series.</summary>
+    public string? Group { get; init; }
+}
 
 /// <summary>An edge of a graph. The indexes count the points of all series in order.</summary>
-public sealed record ChartEdge(int From, int To, string Label = "");
+public sealed record ChartEdge(int From, int To, string Label = "", bool IsDashed = false);

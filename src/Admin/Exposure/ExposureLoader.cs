@@ -1,0 +1,38 @@
+using Massif.Analysis.Exposure;
+using Massif.Analysis.Inventory;
+using Massif.Cep;
+using Massif.Client;
+
+namespace Massif.Admin;
+
+/// <summary>Reads the inputs of the attack graph from the cores.</summary>
+internal static class ExposureLoader
+{
+    /// <summary>The error at feature level 1.</summary>
+    public const string NeedsUpgrade = "Attack paths require feature level 2. Run: massif domain upgrade";
+
+    /// <summary>The default period of connections and logins.</summary>
+    public static readonly TimeSpan Period = TimeSpan.FromDays(7);
+
+    /// <summary>Reads the scans and the traffic of a period.</summary>
+    /// <exception cref="IOException">Too few cores agree on the scans.</exception>
+    public static async Task<NetworkModel> LoadAsync(VotingClient cores, Assets assets, TimeSpan period, CancellationToken cancel) =>
+        await LoadAsync(cores, (await ScanClient.ReadAsync(cores, cancel)).Scans, assets, period, cancel);
+
+    /// <summary>Reads the traffic of a period, for a caller that caches the scans.</summary>
+    public static async Task<NetworkModel> LoadAsync(
+        VotingClient cores, IReadOnlyList<HostScan> scans, Assets assets, TimeSpan period, CancellationToken cancel)
+    {
+        var query = new TrafficQuery(DateTimeOffset.UtcNow - period)
+        {
+            MergesPublic = true,
+            Own =
+            [
+                .. assets.Zones.SelectMany(zone => zone.Networks),
+                .. assets.All.SelectMany(asset => asset.Networks),
+                .. scans.Where(scan => scan.Address is not null).Select(scan => new AssetNetwork(scan.Address!.Value, 128)),
+            ],
+        };
+        return new(scans, assets, await TrafficClient.ReadAsync(cores.SearchAsync, query, cancel));
+    }
+}
