@@ -10,6 +10,9 @@ internal sealed class GroupedCount(Func<SearchRequest, CancellationToken, Task<S
     private SearchScope? _scope;
     private int _searches;
 
+    /// <summary>Gets an SQL condition for what a search condition cannot express.</summary>
+    public string? Filter { get; init; }
+
     /// <summary>Gets the rows, with the count in <c>n</c>. A group has one row for each part of the period.</summary>
     public List<JsonElement> Rows { get; } = [];
 
@@ -19,6 +22,7 @@ internal sealed class GroupedCount(Func<SearchRequest, CancellationToken, Task<S
         for (var offset = 0; _searches++ < MaxSearches;)
         {
             var sql = Invariant($"SELECT sum(ifnull(massif_count, 1))::BIGINT AS n, {columns} FROM events ")
+                + (Filter is null ? "" : $"WHERE {Filter} ")
                 + Invariant($"GROUP BY ALL ORDER BY ALL DESC OFFSET {offset}");
             var request = new SearchRequest { Kind = SearchKind.Rows, Where = where, Sql = sql, Limit = PageSize, IsUrgent = true };
             var answer = await search(request with { Since = since, Until = until, Scope = _scope }, cancel);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Analysis.Policies;
 using Massif.Analysis.Traffic;
 using Massif.Cep;
 using Massif.Events;
@@ -14,6 +15,9 @@ public sealed record TrafficQuery(DateTimeOffset Since)
 
     /// <summary>Gets an additional condition for logins.</summary>
     public string? LoginsWhere { get; init; }
+
+    /// <summary>Gets the hours of the week to count; null for all.</summary>
+    public WeeklyHours? Hours { get; init; }
 
     /// <summary>Gets whether to omit connections to the internet, and to merge clients on the internet into one example address.</summary>
     public bool MergesPublic { get; init; }
@@ -48,6 +52,7 @@ public static class TrafficClient
     {
         ArgumentNullException.ThrowIfNull(query);
         var (own, warnings) = (query.MergesPublic ? OwnNetworks(query.Own) : null, new List<string>());
+        var hours = query.Hours is null ? null : HoursFilter(query.Hours);
         var connections = And(And(Connections, query.FlowsWhere), own is null ? null : $"destination.ip in {own}");
         var flows = await CountAsync("connections", connections, FlowColumns);
         var logins = await CountAsync("logins", And(Logins, query.LoginsWhere), LoginColumns);
@@ -65,7 +70,7 @@ public static class TrafficClient
             var rows = new List<JsonElement>();
             foreach (var part in parts)
             {
-                var count = new GroupedCount(search, And(where, part.Where), $"{part.Source} AS client, {columns}");
+                var count = new GroupedCount(search, And(where, part.Where), $"{part.Source} AS client, {columns}") { Filter = hours };
                 if (await count.ReadAsync(query.Since, null, cancel) is { } error) warnings.Add($"Some {what} are missing: {error}");
                 rows.AddRange(count.Rows);
             }
@@ -86,6 +91,9 @@ public static class TrafficClient
 
         return $"({string.Join(", ", networks.Select(network => $"\"{network}\""))})";
     }
+
+    private static string HoursFilter(WeeklyHours hours) => string.Join(" OR ", hours.Periods.Select(period =>
+        FormattableString.Invariant($"(isodow(time)-1)*1440+hour(time)*60+minute(time) BETWEEN {period.First} AND {period.Last}")));
 
     private static string And(string first, string? second) => second is null ? first : $"{first} and ({second})";
 

@@ -176,6 +176,8 @@ public sealed class ConsoleServer : IAsyncDisposable
             provider, (options.Key?.Domain ?? options.Domain)?.FeatureLevel ?? Domain.FeatureLevels.Newest));
         services.AddScoped<VisitorClient>();
         services.AddScoped<VisitorIntel>();
+        services.AddSingleton<KnownPolicy>();
+        services.AddScoped<VisitorPolicy>();
         services.AddScoped(provider => new VisitorLedger(
             provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<Visitor>(), options.Key?.Domain ?? options.Domain));
         services.AddSingleton(provider => new ConsoleAudit(

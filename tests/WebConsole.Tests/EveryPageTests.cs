@@ -22,6 +22,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
         (string Path, string Expected)[] pages =
         [
             ("/", Real), ("/search", "genuine"), ("/alarms", Real), ("/incidents", Real), ("/dashboards", "genuine"),
+            ("/response", "genuine"),
             ("/dashboards/authentication", Real), ("/entities/host?value=genuine", Real), ("/rules", "Connection to a known"),
             ("/attack", "Brute Force"), ($"/intel?value={Real}", "Listed in genuine"), ("/sources", "genuine"), ("/audit", "genuine"),
         ];
@@ -110,6 +111,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             Team.Replicas.Deliver(1, batch, cores);
             var list = IntelClient.Plan(name, null, [new(IndicatorKey.Parse(Real), Indicator.Never)], null).Single();
             Decide(order, IntelEdit.DecisionKind, list.ToString());
+            Decide(order, DecisionKind.Policy, new PolicyDecision(0, $"organization: {name}").ToString());
             var dashboard = $"title: {name}\npanels: [{{title: Users, chart: bars, field: user.name}}]\n";
             Decide(order, WorkspaceEdit.DecisionKind, new WorkspaceEdit(WorkspaceItemType.Dashboard, name, 0, dashboard).ToString());
         }

@@ -39,6 +39,9 @@ public sealed class PolicyGroup
             .Select(field => FindSubject(field.Value)).FirstOrDefault(subject => subject is not null);
     }
 
+    /// <summary>Returns whether two subjects are the same, or share an address.</summary>
+    public bool Overlap(string first, string second) => first == second || !Narrow(first).Set.Intersect(Narrow(second).Set).IsEmpty;
+
     /// <summary>Returns the part of the group that a subject stands for.</summary>
     internal PolicyGroup Narrow(string subject) =>
         new(Name, _assets.OfSubject(subject).Intersect(Set), FindAccount(subject) is { } account ? [account] : [], _assets);

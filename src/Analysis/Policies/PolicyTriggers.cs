@@ -25,10 +25,16 @@ public sealed class PolicyTriggers(ResponsePolicy policy)
     public IEnumerable<PolicyContext> Match(Alarm alarm)
     {
         ArgumentNullException.ThrowIfNull(alarm);
-        var isPrediction = IsExposure(alarm.RuleId) || alarm.Process is { IsPrediction: true };
-        return _byRule[alarm.RuleId].Where(context => context.IsPrediction == isPrediction
-            && (context.Goal is null || context.Goal == alarm.Process?.Goal)
-            && (context.Classification is null || alarm.Key.Contains(new("rule.name", context.Classification))));
+        return Match(alarm.RuleId, alarm.Key, alarm.Process);
+    }
+
+    /// <summary>Returns the contexts that an alarm with this rule, key and finding starts.</summary>
+    public IEnumerable<PolicyContext> Match(string rule, IReadOnlyList<AlarmKeyField> key, ProcessFinding? process)
+    {
+        var isPrediction = IsExposure(rule) || process is { IsPrediction: true };
+        return _byRule[rule].Where(context => context.IsPrediction == isPrediction
+            && (context.Goal is null || context.Goal == process?.Goal)
+            && (context.Classification is null || key.Contains(new("rule.name", context.Classification))));
     }
 
     /// <summary>Returns whether a rule reports predictions of the attack graph, which a compromised edge could invent.</summary>

@@ -19,6 +19,9 @@ public sealed class WeeklyHours
 
     private WeeklyHours(IntervalSet minutes, string text) => (Minutes, _text) = (minutes, text);
 
+    /// <summary>Gets the first and last minute of each period, counted from Monday 00:00 UTC.</summary>
+    public IEnumerable<(int First, int Last)> Periods => Minutes.Intervals.Select(one => ((int)one.Start, (int)one.End - 1));
+
     /// <summary>Gets the minutes since Monday 00:00 UTC.</summary>
     internal IntervalSet Minutes { get; }
 

@@ -105,9 +105,9 @@ internal static class ContextCommands
         else if (context.State == ContextState.Proposed) Line("  To approve it, use: massif response start CONTEXT [SUBJECT]");
     }
 
-    private static Argument<string> NameArgument() => new("CONTEXT") { Description = "A context of the policy." };
+    internal static Argument<string> NameArgument() => new("CONTEXT") { Description = "A context of the policy." };
 
-    private static Argument<string?> SubjectArgument(string fallback) => new("SUBJECT")
+    internal static Argument<string?> SubjectArgument(string fallback) => new("SUBJECT")
     {
         Description = $"The asset, host, address or account that the context is about. Default: {fallback}.",
         Arity = ArgumentArity.ZeroOrOne,

@@ -15,5 +15,7 @@ internal static class ResponseCommand
         ContextCommands.Status(),
         ContextCommands.Start(),
         ContextCommands.End(),
+        TryCommand.Create(),
+        RankCommand.Create(),
     }.WithExamples("massif response apply policy.yaml", "massif response status");
 }

@@ -1,0 +1,17 @@
+using Massif.WebConsole.Shared;
+using Microsoft.AspNetCore.Components;
+
+namespace Massif.WebConsole.Pages.Response;
+
+/// <summary>A component that follows the response policy.</summary>
+public abstract class PolicyComponent : WatchingComponent
+{
+    [Inject]
+    internal VisitorPolicy Policies { get; set; } = null!;
+
+    /// <inheritdoc />
+    protected override Task OnInitializedAsync() => Policies.RefreshAsync();
+
+    /// <inheritdoc />
+    protected override Task OnNewsAsync() => Policies.RefreshAsync();
+}

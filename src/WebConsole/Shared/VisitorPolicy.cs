@@ -1,0 +1,32 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.WebConsole.Access;
+
+namespace Massif.WebConsole.Shared;
+
+/// <summary>A visitor's access to the response policy. Contexts name addresses and accounts from all channels.</summary>
+internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands, Decisions decisions, Visitor visitor)
+{
+    /// <summary>Gets why the visitor cannot use policies at all; null if they can.</summary>
+    public string? Unavailable => visitor.Channels is not null ? "Viewing the response policy requires access to all channels."
+        : decisions.Domain?.FeatureLevel == FeatureLevels.Level1 ? PolicyApi.NeedsUpgrade
+        : null;
+
+    public PolicySnapshot? Current => Unavailable is null ? known.Last : null;
+
+    public string? Error => Unavailable is null ? known.Error : null;
+
+    public bool MayPropose => visitor.MayDecide(DecisionKind.Contexts);
+
+    public bool MaySwitch => MayPropose && visitor.MayOrder(CommandDeed.Approve);
+
+    public Task RefreshAsync() => Unavailable is null ? Task.WhenAll(known.RefreshAsync(), commands.AskAsync()) : Task.CompletedTask;
+
+    /// <summary>Starts or ends a context. Returns the error; null once the cores have applied it.</summary>
+    public async Task<string?> SwitchAsync(ContextSwitch request)
+    {
+        var error = request.Check() ?? await decisions.SubmitAsync(visitor, DecisionKind.Contexts, request.ToString());
+        await RefreshAsync();
+        return error;
+    }
+}
