@@ -144,7 +144,7 @@ internal sealed class TestArchive : IDisposable
 /// <summary>Events as an edge makes them.</summary>
 internal static class Samples
 {
-    public static byte[] Batch(long received, IEnumerable<byte[]> lines, Action<EventDraft>? change = null)
+    public static byte[] Batch(long received, IEnumerable<byte[]> lines, Action<EventDraft>? change = null, EventTranslator? parsers = null)
     {
         var (draft, builder) = (new EventDraft(), new BatchBuilder());
         var context = new ReceiveContext
@@ -157,7 +157,7 @@ internal static class Samples
         };
         foreach (var line in lines)
         {
-            EventTranslator.Standard.Translate(line, context, draft);
+            (parsers ?? EventTranslator.Standard).Translate(line, context, draft);
             if (draft.Text(EventField.Host).SequenceEqual("host2"u8)) draft.Channel = EventChannel.Encode("payments");
             change?.Invoke(draft);
             Assert.True(builder.TryAdd(draft));

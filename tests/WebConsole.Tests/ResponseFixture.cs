@@ -1,6 +1,8 @@
+using System.Text;
 using Massif.Archive.Tests;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Edge.Parsers;
 
 namespace Massif.WebConsole.Tests;
 
@@ -83,7 +85,8 @@ public sealed class ResponseFixture : IAsyncLifetime, IDisposable
 
     private void Deliver(DateTimeOffset time, params string[] lines)
     {
-        var batch = ConsoleFixture.Batch(time, lines);
+        var received = time.ToUnixTimeSeconds() * 1_000_000_000;
+        var batch = Samples.Batch(received, lines.Select(Encoding.UTF8.GetBytes), parsers: ParserSet.Standard.Translator);
         _archive.Add(batch);
         _archive.Open.Commit(_archive.Open.Next + 1);
         Team.Replicas.Deliver(++_last, batch);

@@ -84,6 +84,10 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
         await open.Page.GetByText("All contexts").WaitForAsync();
         Assert.Equal(0, await open.Page.Locator(".context-actions button").CountAsync());
         domain.Team.Decide(DecisionKind.People, domain.Team.Order.PeopleNow.With(new("vera", PersonRole.Viewer) { Channels = ["events"] }));
+        await open.Page.GetByLabel("Password").FillAsync(TestTeam.Password); // A change of channels ends the session.
+        await open.Page.WaitForLoadStateAsync();
+        await open.Page.GetByLabel("Name").FillAsync("vera");
+        await ClickAsync(open.Page.Locator("body"), "Sign in");
         await open.Page.GetByText("requires access to all channels").WaitForAsync();
         await open.Page.GotoAsync(new Uri(domain.Team.Console.Address, await IncidentPathAsync()).ToString());
         await open.Page.GetByText("Rules and recommended actions").WaitForAsync();
