@@ -8,7 +8,7 @@ namespace Massif.Simulation.Tests.Mutants;
 
 /// <summary>A class of tests. A mutant names the one that has to fail, with its arguments.</summary>
 /// <param name="testClass">Name of the class below the namespace of these tests.</param>
-/// <param name="folder">Folder of the sources that the class needs.</param>
+/// <param name="folder">Folder of the sources that the class needs. For Mis.Edge, it may list paths with semicolons.</param>
 /// <param name="project">The project with the mistakes; its tests are in the namespace below.</param>
 /// <param name="testProject">The project whose test namespace has the class, if that is another one.</param>
 internal sealed class NamedTests(string testClass, string folder, string project = "Reb.Protocol", string? testProject = null)
@@ -36,8 +36,11 @@ internal sealed class NamedTests(string testClass, string folder, string project
             $"src/{project}", folder, "tests/Support", "tests/Reb.Tests/Kernel/FakeLinks.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
             "tests/Storage.Tests/MemoryDisk.cs"),
         "Mis.Edge" => MutantCompiler.Of(
-            $"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
-            "tests/Storage.Tests/MemoryDisk.cs", "tests/Domain.Tests/Approvals/SharedDomain.cs"),
+            $"src/{project}",
+            [
+                .. folder.Split(';'), "tests/Support", "tests/Domain.Tests/TestDomain.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
+                "tests/Storage.Tests/MemoryDisk.cs", "tests/Domain.Tests/Approvals/SharedDomain.cs",
+            ]),
         _ => MutantCompiler.Of($"src/{project}", folder, "tests/Support"),
     };
 

@@ -6,6 +6,8 @@ public sealed class RestrictionMutants
 {
     private const string Book = "src/Replicated/Commands/CommandBook.";
     private const string Plan = "src/Mis.Edge/Commands/RestrictionPlan.cs";
+    private const string EdgeSources = "tests/Mis.Edge.Tests/Commands/RestrictionTests.cs;tests/Mis.Edge.Tests/Commands/OrderedEdge.cs;"
+        + "tests/Mis.Edge.Tests/Pipeline/TestPipeline.cs;tests/Reb.Tests/Kernel/FakeLinks.cs";
 
     internal static readonly Mutant[] Mutants =
     [
@@ -42,7 +44,7 @@ public sealed class RestrictionMutants
     private static readonly Dictionary<string, NamedTests> TestsByProject = new()
     {
         ["src/Replicated"] = new("Commands.RestrictionBookTests", "tests/Mis.Core.Tests/Commands", "Replicated", testProject: "Mis.Core"),
-        ["src/Mis.Edge"] = new("Commands.RestrictionTests", "tests/Mis.Edge.Tests/Commands", "Mis.Edge"),
+        ["src/Mis.Edge"] = new("Commands.RestrictionTests", EdgeSources, "Mis.Edge"),
     };
 
     public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];
