@@ -60,6 +60,7 @@ internal static class CommandLine
         root.Add(OutputCommand.Create());
         root.Add(ResponseCommand.Create());
         root.Add(ExposureCommand.Create());
+        root.Add(ProcessCommand.Create());
         root.Add(IntelCommand.Create());
         root.Add(ScanCommand.Create());
         root.Add(TopicCommand.Create());

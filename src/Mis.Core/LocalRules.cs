@@ -9,8 +9,4 @@ public static class LocalRules
 {
     /// <summary>Reads a rule file. Returns null if it has errors, which are added to <paramref name="errors"/>.</summary>
     public static RuleSet? Load(string path, ConfigErrors errors) => RuleFile.Read(YamlDocument.Load(path, errors), errors);
-
-    /// <summary>Reads a rule file that may count the alarms of rules outside of it.</summary>
-    public static RuleSet? LoadPartial(string path, ConfigErrors errors) =>
-        RuleFile.Read(YamlDocument.Load(path, errors), errors, isPartial: true);
 }

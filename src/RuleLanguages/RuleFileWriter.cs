@@ -33,7 +33,10 @@ public static class RuleFileWriter
         Add("attack", $"[{string.Join(", ", rule.Attack)}]", rule.Attack.Count > 0);
         Add("alarms_of", List(rule.AlarmsOf), rule.AlarmsOf.Count > 0);
         Add("where", InQuotes(rule.Where), rule.Where.Length > 0);
-        Add("key", List(rule.Key), isUsed: true);
+        Add("key", List(rule.Key), rule.Process is null);
+        Add("process", "", rule.Process is not null);
+        foreach (var line in rule.Process is { } process ? ProcessWriter.Lines(rule.Key, process) : [])
+            text.Append(indent).Append("    ").Append(line).Append('\n');
         Add("distinct", rule.Distinct, rule.Distinct.Length > 0);
         Add("sum", rule.Sum, rule.Sum.Length > 0);
         Add("average", rule.Average, rule.Average.Length > 0);
@@ -46,8 +49,8 @@ public static class RuleFileWriter
         foreach (var step in rule.Steps) Write(text, step, $"{indent}    - ", $"{indent}      ");
         Add("unless", "", rule.Unless is not null);
         if (rule.Unless is { } unless) Write(text, unless, $"{indent}    ", $"{indent}    ");
-        Add("window_seconds", Number(rule.WindowSeconds), isUsed: true);
-        Add("close_seconds", Number(rule.CloseSeconds), isUsed: true);
+        Add("window_seconds", Number(rule.WindowSeconds), rule.Process is null);
+        Add("close_seconds", Number(rule.CloseSeconds), rule.Process is null);
         Add("reaction", "", rule.Reaction is not null);
         if (rule.Reaction is { } reaction) Write(text, reaction, $"{indent}    ");
 

@@ -25,6 +25,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             ("/response", "genuine"),
             ("/dashboards/authentication", Real), ("/entities/host?value=genuine", Real), ("/rules", "Connection to a known"),
             ("/attack", "Brute Force"), ($"/intel?value={Real}", "Listed in genuine"), ("/sources", "genuine"), ("/audit", "genuine"),
+            ("/processes", "no unlocking with admin rights"),
         ];
         await using var browser = await TestBrowser.StartAsync();
         await using var open = await domain.Team.OpenAsync(browser, "ann", PersonRole.Analyst, "/account");

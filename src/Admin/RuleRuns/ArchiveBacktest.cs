@@ -44,6 +44,8 @@ internal sealed class ArchiveBacktest(Func<SearchRequest, CancellationToken, Tas
             page = page with { From = next.GetString(), Scope = answer.Scope };
         }
 
+        var end = events.Until is { } until && until < DateTimeOffset.UtcNow ? until : DateTimeOffset.UtcNow;
+        if (rules.Rules is [{ Definition.Process: not null }]) test.Advance((end - DateTimeOffset.UnixEpoch).Ticks * 100);
         var result = test.End();
         if (result.Events == 0 && events.Where is not null)
         {
@@ -51,7 +53,6 @@ internal sealed class ArchiveBacktest(Func<SearchRequest, CancellationToken, Tas
             result = result with { LeavesOutOthers = any.Json?.GetProperty("events").GetArrayLength() > 0 };
         }
 
-        var end = events.Until is { } until && until < DateTimeOffset.UtcNow ? until : DateTimeOffset.UtcNow;
         return result with { End = Math.Max(result.End, (end - DateTimeOffset.UnixEpoch).Ticks * 100) }; // Most events were not asked for.
     }
 
@@ -68,8 +69,10 @@ internal sealed class ArchiveBacktest(Func<SearchRequest, CancellationToken, Tas
 
     private static IEnumerable<string> ConditionsOf(RuleDefinition rule)
     {
-        if (rule.Steps.Count == 0 && rule.AlarmsOf.Count == 0) yield return rule.Where;
-        if (AnyOf([.. rule.Steps.Where(step => rule.AlarmsOfStep(step).Count == 0).Select(step => step.Where)]) is { Length: > 0 } steps)
+        if (rule is { Steps: [], AlarmsOf: [], Process: null }) yield return rule.Where;
+        var parts = rule.Process?.ActivityNames().Select(rule.Process.ConditionOf)
+            ?? rule.Steps.Where(step => rule.AlarmsOfStep(step).Count == 0).Select(step => step.Where);
+        if (AnyOf([.. parts]) is { Length: > 0 } steps)
             yield return rule.Where.Length == 0 ? steps : $"({rule.Where}) and ({steps})";
         if (rule.Unless is { AlarmsOf: [] } answer) yield return answer.Where;
     }

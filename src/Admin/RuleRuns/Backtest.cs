@@ -17,9 +17,23 @@ internal sealed record PastAlarm(
     /// <summary>Gets the values of the key in one text.</summary>
     public string Who => string.Join(' ', Key.Select(part => part.Value));
 
+    /// <summary>Gets the finding of a process.</summary>
+    public ProcessFinding? Process { get; init; }
+
+    /// <summary>Gets the value of <see cref="Last"/> when the alarm was raised.</summary>
+    public long Raised { get; init; }
+
+    /// <summary>Returns the record of a revision, given that of the previous one.</summary>
+    public static PastAlarm Of(RuleDefinition rule, Alarm alarm, PastAlarm? previous) =>
+        new(rule, alarm.Key, alarm.First, alarm.Last, alarm.Count, alarm.Closes)
+        {
+            Process = alarm.Process,
+            Raised = previous?.Raised ?? alarm.Last,
+        };
+
     /// <summary>Returns whether the attack may still go on.</summary>
     /// <param name="end">The time of the last event, nanoseconds since 1970 UTC.</param>
-    public bool IsOpen(long end) => Closes >= end;
+    public bool IsOpen(long end) => Closes >= end && Process is null or { IsWithdrawn: false, CameTrue: false };
 }
 
 /// <summary>What rules would have made of events.</summary>
@@ -47,9 +61,16 @@ internal sealed record BacktestResult(IReadOnlyList<PastAlarm> Alarms, long Even
     /// <summary>Gets whether the run stopped at its limit of events or alarms.</summary>
     public bool IsTruncated { get; init; }
 
+    /// <inheritdoc cref="RuleRun.Processes"/>
+    public IReadOnlyList<ProcessStatistics> Processes { get; init; } = [];
+
+    /// <summary>Gets warnings about the input.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     /// <summary>Returns why the rules that were run may have missed alarms.</summary>
     public IEnumerable<string> Warnings(RuleSet rules)
     {
+        foreach (var note in Notes) yield return note;
         var fired = Alarms.Select(alarm => alarm.Rule.Id).ToHashSet(StringComparer.Ordinal);
         foreach (var (rule, skipped) in rules.Rules.Select(rule => rule.Definition).Zip(MissingKeys))
         {
@@ -81,7 +102,7 @@ internal sealed class Backtest
         var definitions = rules.Rules.ToDictionary(rule => rule.Definition.Id, rule => rule.Definition, StringComparer.Ordinal);
         _run = new(
             rules,
-            alarm => _alarms[alarm.Id] = new(definitions[alarm.RuleId], alarm.Key, alarm.First, alarm.Last, alarm.Count, alarm.Closes),
+            alarm => _alarms[alarm.Id] = PastAlarm.Of(definitions[alarm.RuleId], alarm, _alarms.GetValueOrDefault(alarm.Id)),
             probes);
     }
 
@@ -100,6 +121,9 @@ internal sealed class Backtest
         _run.Take(draft);
     }
 
+    /// <inheritdoc cref="RuleRun.Advance"/>
+    public void Advance(long time) => _run.Advance(time);
+
     /// <summary>Ends it.</summary>
     public BacktestResult End()
     {
@@ -108,6 +132,7 @@ internal sealed class Backtest
         {
             MissingKeys = _run.MissingKeys,
             HasEvicted = _run.HasEvicted,
+            Processes = _run.Processes,
         };
     }
 

@@ -30,7 +30,13 @@ public sealed record ExplainedLine(
     [property: JsonPropertyName("reason")] string? Reason,
     [property: JsonPropertyName("fields")] IReadOnlyDictionary<string, string?> Fields,
     [property: JsonPropertyName("conditions")] IReadOnlyList<ExplainedCondition> Conditions,
-    [property: JsonPropertyName("reaction")] string? Reaction);
+    [property: JsonPropertyName("reaction")] string? Reaction)
+{
+    /// <summary>Gets the activity that the line counts as, if the rule is a process.</summary>
+    [JsonPropertyName("activity")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Activity { get; init; }
+}
 
 /// <summary>Explains a rule line by line.</summary>
 internal sealed class RuleExplanation
@@ -52,12 +58,13 @@ internal sealed class RuleExplanation
         foreach (var (i, step) in rule.Steps.Index())
             if (rule.AlarmsOfStep(step).Count == 0) _steps.Add(new($"step {i + 1}", Parse(step.Where)!, KeyOf(step)));
         if (rule.Unless is { AlarmsOf: [] } unless) _steps.Add(new("unless", Parse(unless.Where)!, KeyOf(unless)));
+        foreach (var name in rule.Process?.ActivityNames() ?? []) _steps.Add(new(name, Parse(rule.Process!.ConditionOf(name))!, rule.Key));
         var conditions = _steps.Select(step => step.Where).Prepend(_where).OfType<ConditionPart>();
         _fields =
         [
             .. conditions.SelectMany(condition => condition.AllFields)
                 .Concat(rule.Key.Concat(_steps.SelectMany(step => step.Key)).Select(name => name.TrimEnd('?')))
-                .Concat(Measures(rule)).Distinct(),
+                .Concat(Measures(rule)).Concat(rule.Process is { } process ? [process.Person] : []).Distinct(),
         ];
     }
 
@@ -77,6 +84,13 @@ internal sealed class RuleExplanation
         var isTrue = _where?.Holds(view) ?? true;
         if (_where is not null) conditions.Add(new("where", Explain(_where, view)));
         foreach (var step in _steps) conditions.Add(new(step.Name, Explain(step.Where, view)));
+        if (_rule.Process is not null)
+        {
+            var activity = conditions.TakeLast(_steps.Count).FirstOrDefault(one => one.Tree.True)?.Name;
+            var cause = !isTrue ? "where is not true" : activity is null ? "no activity matches" : Missing(_rule.Key, fields);
+            var line = new ExplainedLine(number, EventText.Decode(view.Raw), false, cause, fields, conditions, null);
+            return cause.Length > 0 ? line : line with { Counts = true, Reason = null, Reaction = _reaction, Activity = activity };
+        }
 
         // A rule with steps counts an event of a step; one with "unless" also takes the answer.
         var reasons = new List<string>();

@@ -38,8 +38,9 @@ internal sealed class SourceCoverage(IReadOnlyDictionary<string, IReadOnlyList<s
         {
             if (found.TryGetValue(id, out var known)) return known;
             var rule = definitions[id];
-            var byConditions = rule.Steps.Count == 0
-                ? Pattern(rule.AlarmsOf, rule.Where)
+            var byConditions = rule.Process is { } process
+                ? Any([.. process.ActivityNames().Select(name => Pattern([], rule.Where, process.ConditionOf(name)))])
+                : rule.Steps.Count == 0 ? Pattern(rule.AlarmsOf, rule.Where)
                 : All([.. rule.Steps.Select(step => Pattern(rule.AlarmsOfStep(step), rule.Where, step.Where))]);
             return found[id] = byConditions == true ? true : ByExamples(rule) ?? byConditions;
         }

@@ -24,7 +24,9 @@ internal static partial class ShippedRules
 
     /// <summary>Returns the rules that work at a feature level, as one file.</summary>
     public static string At(int level) =>
-        level >= FeatureLevels.Level2 ? Text : Join(Files.Where(file => file.Name is not ("intel.yaml" or "idmef.yaml" or "exposure.yaml")));
+        level >= FeatureLevels.Level2
+            ? Text
+            : Join(Files.Where(file => file.Name is not ("intel.yaml" or "processes.yaml" or "idmef.yaml" or "exposure.yaml")));
 
     /// <summary>Returns the IDs of the built-in rules that a rule file has had at some time, including those of release 0.1.0.</summary>
     public static HashSet<string> OfferedTo(string rules) =>

@@ -172,6 +172,7 @@ internal static class AlarmCommand
         }
 
         await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule)));
+        if (!json && alarm.Process is { } finding) DescribeFinding(output, finding);
         if (!json) DescribeWork(output, work, id);
         if (!work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
         if (!json && alarm.Edge.Length == 0) await output.WriteLineAsync("  none: the cores observed this themselves");
@@ -194,8 +195,15 @@ internal static class AlarmCommand
         first     {alarm.First}
         last      {alarm.Last}
         count     {alarm.Count}
-        incident  massif incident show {alarm.Id[..8]}
+        incident  {(alarm.Process is { IsWithdrawn: true } ? "none" : $"massif incident show {alarm.Id[..8]}")}
         """);
+
+    private static void DescribeFinding(TextWriter output, Cep.ProcessFinding finding)
+    {
+        output.WriteLine($"finding   {ProcessWording.Of(finding)}\n          {ProcessWording.MeaningOf(finding)}");
+        if (finding.Goal.Length > 0) output.WriteLine($"goal      {Output.Printable(finding.Goal)}");
+        output.WriteLine($"activity  {Output.Printable(finding.Activity)}");
+    }
 
     private static string EdgeOf(AlarmInfo alarm) => alarm.Edge.Length > 0 ? alarm.Edge : "-";
 

@@ -91,6 +91,9 @@ internal static class BenchCommand
         });
         command.SetAction((parse, cancel) =>
         {
+            var errors = new Configuration.ConfigErrors();
+            var own = parse.GetValue(rules) is { } file ? RuleSource.Load(file.FullName, errors) : null;
+            if (Report.Errors(errors.Items, parse) is { } code) return Task.FromResult(code);
             var request = new BenchRequest
             {
                 Only = [.. parse.GetValue(names) ?? [], .. parse.GetValue(only) ?? []],
@@ -99,7 +102,7 @@ internal static class BenchCommand
                 SoakSeconds = parse.GetResult(seconds) is { Implicit: false } ? parse.GetValue(seconds) : BenchRequest.SoakSecondsDefault,
                 HasArchive = !parse.GetValue(noArchive),
                 ArchiveLines = parse.GetValue(archiveLines) is { } log ? File.ReadAllLines(log.FullName) : null,
-                RulesText = parse.GetValue(rules) is { } own ? File.ReadAllText(own.FullName) : ShippedRules.Text,
+                RulesText = own?.Text ?? ShippedRules.Text,
                 Launch = (id, arguments, logFile) => new NodeProcess(id, arguments, logFile),
                 Progress = parse.InvocationConfiguration.Error.WriteLine,
             };

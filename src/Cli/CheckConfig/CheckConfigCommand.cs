@@ -113,7 +113,7 @@ internal static partial class CheckConfigCommand
         _ when Path.GetFileName(path) == MemberList.FileName => CheckMembers(path),
         _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
         "nodes" => DomainDescription.Load(path).Errors,
-        "rules" => CheckRules(path, examples: true),
+        "rules" => Check(path, CheckRuleSource),
         "probe" => CheckProbe(path),
         "parser" => CheckParser(path),
         "assets" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
@@ -147,6 +147,11 @@ internal static partial class CheckConfigCommand
         var errors = new ConfigErrors();
         read(path, errors);
         return errors.Items;
+    }
+
+    private static void CheckRuleSource(string path, ConfigErrors errors)
+    {
+        if (RuleSource.Load(path, errors) is { } source) ExampleTest.Check(source.Rules, path, errors);
     }
 
     private static IReadOnlyList<ConfigError> CheckRules(string path, bool examples, DomainDescription? domain = null)

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
-using Massif.Mis.Core;
 
 namespace Massif.Cli;
 
@@ -24,14 +23,13 @@ internal static class ApplyCommand
         command.SetAction(async (parse, cancel) =>
         {
             var (errors, path) = (new ConfigErrors(), parse.GetValue(file)!);
-            var rules = LocalRules.Load(path, errors);
-            if (rules is not null) ExampleTest.Check(rules, path, errors);
+            var source = RuleSource.Load(path, errors);
+            if (source is not null) ExampleTest.Check(source.Rules, path, errors);
             if (Report.Errors(errors.Items, parse) is { } code) return code;
             if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
-            var next = TextEncodings.ReadFile(path);
             var advice = $"The file replaces all rules. To keep the others: massif rules add {path}";
-            return await RuleChange.MakeAsync(session, present, next, advice, parse.GetValue(yes), cancel);
+            return await RuleChange.MakeAsync(session, present, source!.Text, advice, parse.GetValue(yes), cancel);
         });
         return command.WithExamples(
             "massif rules export > rules.yaml  # export the rules for editing",

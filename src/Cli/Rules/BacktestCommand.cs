@@ -18,7 +18,7 @@ internal static class BacktestCommand
     private static readonly Option<string[]> Input = new("--input")
     {
         Description = "Log files to read, or - for standard input. They may be compressed with gzip, zstd, xz or bzip2. Events use the " +
-            "timestamps in the lines. No domain is required.",
+            "timestamps in the lines. Processes can also read event logs in XES and CSV. No domain is required.",
         HelpName = "FILE",
         AllowMultipleArgumentsPerToken = true,
         Arity = ArgumentArity.OneOrMore,
@@ -40,7 +40,7 @@ internal static class BacktestCommand
     private static readonly LineInput Lines = new();
     private static readonly Option<string> Domain = OperatorAccess.DomainOption();
     private static readonly Option<bool> Json =
-        LoadedRules.JsonOption("Print one JSON object per alarm: rule, key, first, last, count, state.");
+        LoadedRules.JsonOption("Print one JSON object per alarm: rule, key, first, last, count, state, and process for a finding.");
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
@@ -48,11 +48,12 @@ internal static class BacktestCommand
         var command = new Command(
             "backtest",
             "Run rules against old logs or stored events. Reports the alarms that would have been raised: how many, for which keys, and " +
-            "per day.\n\n" +
+            "per day. For a process, it reports the cases, how many fit the model, and the findings per goal.\n\n" +
             "Exit status:\n0: All input was read.\n1: Some input could not be read.\n2: Invalid arguments, or an error in a file.")
         {
             Rule, Input, Lines.App, Lines.Zone, From, To, File, Only, Json, Domain,
         };
+        foreach (var option in CaseLogInput.Options) command.Add(option);
         command.Validators.Add(result =>
         {
             var isOfDomain = result.GetResult(From) is not null || result.GetResult(To) is not null;
@@ -60,12 +61,15 @@ internal static class BacktestCommand
                 result.AddError("Specify log files with --input, or a start time with --from to read a domain's stored events.");
             else if (isOfDomain && (result.GetResult(Lines.App) ?? result.GetResult(Lines.Zone)) is not null)
                 result.AddError("--app and --timezone apply only to the log files of --input.");
+            else if (isOfDomain && CaseLogInput.Options.FirstOrDefault(option => result.GetResult(option) is not null) is { } misplaced)
+                result.AddError($"{misplaced.Name} applies only to the files of --input.");
         });
         command.SetAction(RunAsync);
         return command.WithExamples(
             "massif rules backtest --input /var/log/auth.log /var/log/auth.log.1",
             "massif rules backtest my-rule --input auth.log --rules my-rules.yaml",
             "massif rules backtest --input auth.log.2.gz --timezone Europe/Berlin",
+            "massif rules backtest --input payments.csv --rules payment.yaml",
             "massif rules backtest ssh-bruteforce --from 7d --domain /root/massif");
     }
 
@@ -108,6 +112,8 @@ internal static class BacktestCommand
         {
             if (session is null)
             {
+                if (CaseLogInput.Read(parse, parse.GetValue(Input)!, rules, parse.GetValue(Lines.Zone), cancel) is { } log)
+                    return CaseBacktest.Run(log, rules, cancel);
                 var ofLogs = Backtest.Of(
                     parse.GetValue(Input)!, rules, ParserSet.Standard.Translator, Lines.Of(parse), progress.Tell, cancel);
                 progress.End();

@@ -21,15 +21,22 @@ internal static class BacktestReport
     {
         foreach (var alarm in result.Alarms)
         {
-            Output.PrintJson(parse, new
+            var json = new Dictionary<string, object>
             {
-                rule = alarm.Rule.Id,
-                key = alarm.Key.ToDictionary(field => field.Field, field => field.Value),
-                first = Time(alarm.First),
-                last = Time(alarm.Last),
-                count = alarm.Count,
-                state = alarm.IsOpen(result.End) ? "open" : "closed",
-            });
+                ["rule"] = alarm.Rule.Id,
+                ["key"] = alarm.Key.ToDictionary(field => field.Field, field => field.Value),
+                ["first"] = Time(alarm.First),
+                ["last"] = Time(alarm.Last),
+                ["count"] = alarm.Count,
+                ["state"] = alarm.IsOpen(result.End) ? "open" : "closed",
+            };
+            if (alarm.Process is var (_, goal, steps, withdrawn, cameTrue, activity))
+            {
+                var (kind, raised) = (alarm.Process.Word, Time(alarm.Raised));
+                json["process"] = new { kind, goal, activity, steps, withdrawn, came_true = cameTrue, raised };
+            }
+
+            Output.PrintJson(parse, json);
         }
     }
 
@@ -37,7 +44,7 @@ internal static class BacktestReport
     public static void Print(ParseResult parse, BacktestResult result, RuleSet rules)
     {
         var (output, days) = (parse.InvocationConfiguration.Output, Math.Max(1, DayOf(result.End) - DayOf(result.Start) + 1));
-        var when = $"from {Day(DayOf(result.Start))} to {Day(DayOf(result.End))}";
+        var when = result.End == 0 ? "without timestamps" : $"from {Day(DayOf(result.Start))} to {Day(DayOf(result.End))}";
         var none = result.LeavesOutOthers
             ? "There are events, but none of them matches the rule. \"massif rules explain\" shows why a line does not."
             : "There are no events.";
@@ -46,8 +53,45 @@ internal static class BacktestReport
         if (result.Timeless > 0)
             output.WriteLine(string.Create(
                 CultureInfo.InvariantCulture, $"{result.Timeless:N0} lines have no timestamp and were given that of the previous line."));
-        if (result.Alarms.Count == 0) return;
+        var hasOnlyProcesses = rules.Rules.All(rule => rule.Definition.Process is not null);
+        if (result.Alarms.Count > 0 && !hasOnlyProcesses) PrintRules(parse, result, rules, days);
+        foreach (var cases in result.Processes)
+        {
+            var process = rules.Rules.FirstOrDefault(rule => rule.Definition.Id == cases.Rule)?.Definition.Process;
+            if (process is null || (cases.Started == 0 && !hasOnlyProcesses)) continue;
+            PrintProcess(parse, process, cases, [.. result.Alarms.Where(alarm => alarm.Rule.Id == cases.Rule)]);
+        }
 
+        PrintReactions(output, result, rules);
+        if (result.Alarms.Count > 0 && !hasOnlyProcesses && rules.Rules.Length == 1) PrintDays(parse, result);
+    }
+
+    private static void PrintProcess(ParseResult parse, ProcessDefinition process, ProcessStatistics cases, List<PastAlarm> alarms)
+    {
+        var output = parse.InvocationConfiguration.Output;
+        output.WriteLine($"\n{cases.Rule}: {Count(cases.Started, "case")}, {Number(cases.Fitting)} fitting, "
+            + $"{Number(cases.Deviated)} deviating, {Number(cases.Started - cases.Fitting - cases.Deviated)} unfinished.");
+        if (alarms.FindAll(alarm => alarm.Process!.Kind == ProcessFindingKind.Deviated) is [_, ..] deviations)
+            output.WriteLine($"Deviating: {Keys(deviations, KeysOfOneRule)}");
+        if (process.Goals.Count == 0) return;
+        var table = new TextTable("GOAL", "VIOLATED", "PREDICTED", "CAME TRUE", "WITHDRAWN", "VIOLATED IN");
+        foreach (var goal in process.Goals)
+        {
+            var violations = alarms.FindAll(alarm => alarm.Process!.Goal == goal.Name && !alarm.Process.IsPrediction);
+            var predictions = alarms.Select(alarm => alarm.Process!).Where(one => one.Goal == goal.Name && one.IsPrediction).ToList();
+            table.Row(
+                Output.Printable(goal.Name), Number(violations.Count), Number(predictions.Count),
+                Number(predictions.Count(one => one.CameTrue)), Number(predictions.Count(one => one.IsWithdrawn)),
+                Keys(violations, KeysShown));
+        }
+
+        output.WriteLine();
+        table.Print(parse);
+    }
+
+    private static void PrintRules(ParseResult parse, BacktestResult result, RuleSet rules, long days)
+    {
+        var output = parse.InvocationConfiguration.Output;
         output.WriteLine();
         var table = new TextTable("RULE", "SEVERITY", "ALARMS", "PER DAY", "MOST ON A DAY", "ON WHOM");
         foreach (var rule in result.Alarms.GroupBy(alarm => alarm.Rule).OrderByDescending(rule => rule.Count()))
@@ -65,8 +109,6 @@ internal static class BacktestReport
         table.Print(parse);
         var silent = rules.Rules.Length - result.Alarms.Select(alarm => alarm.Rule.Id).Distinct().Count();
         if (silent > 0) output.WriteLine($"\nNo alarm from {Count(silent, "other rule")}.");
-        PrintReactions(output, result, rules);
-        if (rules.Rules.Length == 1) PrintDays(parse, result);
     }
 
     /// <summary>Says how many addresses the reactions would have blocked, without the limits of a domain and its edges.</summary>
@@ -76,7 +118,8 @@ internal static class BacktestReport
         foreach (var rule in result.Alarms.GroupBy(alarm => alarm.Rule))
         {
             if (rule.Key.Reaction is not { Deny: not null, Mode: not ReactionMode.Off and var mode }) continue;
-            var targets = rule.Select(alarm => reactions.TargetOf(rule.Key.Id, alarm.Key, alarm.Count));
+            var targets = rule.Where(alarm => alarm.Process is null or { Kind: ProcessFindingKind.Violated })
+                .Select(alarm => reactions.TargetOf(rule.Key.Id, alarm.Key, alarm.Count));
             var count = targets.OfType<AddressRange>().Distinct().Count();
             var blocked = $"{Number(count)} address{(count == 1 ? "" : "es")}";
             output.WriteLine($"\nThe reaction of {rule.Key.Id} ({YamlMap.Word(mode)}) would have blocked {blocked}.");

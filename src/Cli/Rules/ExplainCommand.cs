@@ -67,13 +67,14 @@ internal static class ExplainCommand
     {
         var output = parse.InvocationConfiguration.Output;
         output.WriteLine($"{line.Number}: {Output.Printable(line.Text)}");
-        output.WriteLine(line.Counts ? "   counts" : $"   does not count: {line.Reason}");
+        var activity = line.Activity is null ? "" : $" as \"{Output.Printable(line.Activity)}\"";
+        output.WriteLine(line.Counts ? $"   counts{activity}" : $"   does not count: {line.Reason}");
         if (line.Reaction is { } reaction) output.WriteLine($"   if there is an alarm: {Output.Printable(reaction)}");
         foreach (var (name, value) in line.Fields)
             output.WriteLine($"     {name} = {(value is null ? "(missing)" : Output.Printable(value))}");
         foreach (var condition in line.Conditions)
         {
-            output.WriteLine($"   {condition.Name}");
+            output.WriteLine($"   {Output.Printable(condition.Name)}");
             Print(output, condition.Tree, "     ");
         }
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Mis.Core;
 using Massif.Replicated.Rules;
 
 namespace Massif.Cli;
@@ -28,7 +27,7 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
     {
         var errors = new ConfigErrors();
         var texts = files.Count > 0
-            ? files.Select(file => (file, LocalRules.LoadPartial(file, errors))).ToList()
+            ? files.Select(file => (file, RuleSource.Load(file, errors, isPartial: true)?.Rules)).ToList()
             : ShippedRules.Files.Select(file => ($"configs/rules/{file.Name}", RuleFile.Parse(file.Name, file.Text, errors))).ToList();
         return Report.Errors(errors.Items, parse) is null ? [.. texts.Select(text => new LoadedRules(text.Item1, text.Item2!))] : null;
     }
@@ -37,7 +36,9 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
     public static RuleSet? Load(string? file, ParseResult parse)
     {
         var errors = new ConfigErrors();
-        var rules = file is null ? RuleFile.Parse("rules", ShippedRules.Text, errors) : LocalRules.LoadPartial(file, errors);
+        var rules = file is null
+            ? RuleFile.Parse("rules", ShippedRules.Text, errors)
+            : RuleSource.Load(file, errors, isPartial: true)?.Rules;
         return Report.Errors(errors.Items, parse) is null ? rules : null;
     }
 

@@ -25,6 +25,7 @@ internal static class ProcessReader
     /// <summary>Reads everything but <c>case</c>, which the caller has read as the rule's key.</summary>
     public static ProcessDefinition Read(YamlMap map)
     {
+        map.Refuse("model", "cannot be read here; use \"massif rules add\", or paste the net that \"massif process import\" prints");
         var defaults = new ProcessDefinition(map.Map("net") is { } net ? NetOf(net) : new([], [], []));
         var process = defaults with
         {

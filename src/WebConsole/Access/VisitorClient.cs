@@ -52,6 +52,10 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     /// <inheritdoc cref="VotingClient.GetPathsAsync"/>
     public Task<DomainPaths> GetPathsAsync(CancellationToken cancel) => Task.Run(() => Cores.GetPathsAsync(cancel), cancel);
 
+    /// <summary>Returns the counts of cases; null if they are unconfirmed, or the visitor is limited to channels.</summary>
+    public async Task<ProcessesResponse?> GetProcessesAsync(CancellationToken cancel) =>
+        visitor.Channels is null ? await Cores.GetProcessesAsync(cancel) : null;
+
     /// <summary>Searches in the events that the replicas keep.</summary>
     public Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
     {

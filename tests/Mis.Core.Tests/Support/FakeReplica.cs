@@ -36,11 +36,6 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
 
     private static readonly PastDecision[] OneDecision = [new(1, default, default, "ann", "domain", 2, ["core4 replaced"])];
 
-    private readonly CorrelationEngine _engine = new(RuleSet.Of(Rule))
-    {
-        Channels = ["events", "payments"],
-    };
-
     private readonly AlarmStore _store = new(alarmsKept, Math.Max(AlarmStore.BytesDefault, alarmsKept * 2_000L));
     private readonly AlarmTargets _targets = new();
     private readonly Feed _feed = new(new MemoryDisk(), 64 * 1024 * 1024);
@@ -119,6 +114,8 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
 
     public (string Text, long Version) Rules { get; set; } = ("", 0);
 
+    public CorrelationEngine Engine { get; set; } = new(RuleSet.Of(Rule)) { Channels = ["events", "payments"] };
+
     public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel)
     {
         lock (Decisions) Decisions.Add(decision.ToArray());
@@ -170,7 +167,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
             _feed.BeginCut(_chain.Count * 1_000_000_000L);
             _feed.Apply(new(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, default), payload);
             _targets.BeginBatch(Stream, seq, payload, payload.Length);
-            _engine.OnBatch(Stream, seq, payload, this);
+            Engine.OnBatch(Stream, seq, payload, this);
             _feed.EndCut();
         }
 

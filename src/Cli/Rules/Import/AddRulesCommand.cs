@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
-using Massif.Mis.Core;
 using Massif.Replicated.Rules;
 using Massif.RuleLanguages;
 
@@ -36,12 +35,12 @@ internal static class AddRulesCommand
             var partial = new List<LoadedRules>(); // Their examples need the rules whose alarms they count.
             foreach (var file in parse.GetValue(files)!)
             {
-                if (LocalRules.LoadPartial(file, errors) is not { } rules) continue;
+                if (RuleSource.Load(file, errors, isPartial: true) is not var (text, rules)) continue;
                 if (rules.IsComplete) ExampleTest.Check(rules, file, errors);
                 else partial.Add(new(file, rules));
                 foreach (var rule in rules.Rules)
                     if (!ids.Add(rule.Definition.Id)) errors.Add(file, 0, rule.Definition.Id, "is also in another one of these files");
-                added += RuleFileEdit.ItemsOf(file, TextEncodings.ReadFile(file), errors);
+                added += RuleFileEdit.ItemsOf(file, text, errors);
             }
 
             if (Report.Errors(errors.Items, parse) is { } code) return code;

@@ -37,6 +37,9 @@ public sealed class LineReader : IDisposable
     /// <summary>Gets whether <see cref="Fill"/> has reached the end of the log.</summary>
     internal bool HasEnded { get; private set; }
 
+    /// <summary>Returns a stream that only decompresses a file and converts UTF-16 to UTF-8. The caller disposes both streams.</summary>
+    public static Stream OpenText(Stream input, string name) => new LogStream(input, name);
+
     /// <summary>Returns the next line without its line break, which is valid until the next call. False at the end.</summary>
     /// <exception cref="IOException">The log cannot be read, or is truncated, corrupt or beyond a limit.</exception>
     public bool TryRead(out ReadOnlyMemory<byte> line)

@@ -1,0 +1,71 @@
+using System.Text;
+using Massif.Cep;
+using Massif.Configuration;
+using Massif.Replicated.Rules;
+using Massif.RuleLanguages;
+using YamlDotNet.Core;
+using YamlDotNet.Core.Events;
+
+namespace Massif.Admin;
+
+/// <summary>A user's rule file, in which each <c>model: FILE</c> is replaced by its net. Only for files named on a command line.</summary>
+/// <param name="Text">The text to deploy.</param>
+/// <param name="Rules">The rules. Their line numbers are those of the file.</param>
+internal sealed record RuleSource(string Text, RuleSet Rules)
+{
+    private const string Key = "model";
+
+    /// <summary>Reads a file; null on errors. A partial file may count the alarms of rules outside of it.</summary>
+    public static RuleSource? Load(string path, ConfigErrors errors, bool isPartial = false)
+    {
+        var before = errors.Count;
+        if (YamlDocument.ReadText(path, errors) is not { } text) return null;
+        var models = text.Contains(Key, StringComparison.Ordinal) ? ModelsOf(path, text, errors) : [];
+        if (errors.Count > before) return null;
+        var sameLines = Inline(text, models, isCompact: true);
+        var rules = isPartial ? RuleFile.ParsePartial(path, sameLines, errors) : RuleFile.Parse(path, sameLines, errors);
+        return rules is null ? null : new(Inline(text, models, isCompact: false), rules);
+    }
+
+    private static Dictionary<(long Line, string File), PetriNet> ModelsOf(string path, string text, ConfigErrors errors)
+    {
+        var models = new Dictionary<(long, string), PetriNet>();
+        if (YamlDocument.Parse(path, text, new())?.Entries.GetValueOrDefault("rules") is not YamlList rules) return models;
+        foreach (var process in rules.Items.OfType<YamlMap>().Select(rule => rule.Entries.GetValueOrDefault("process")).OfType<YamlMap>())
+        {
+            if (!process.Entries.TryGetValue(Key, out var model)) continue;
+            try
+            {
+                if (process.Entries.ContainsKey("net")) throw new InvalidDataException("cannot be combined with 'net'");
+                if (model is not YamlScalar { IsNull: false } file) throw new InvalidDataException("must name a PNML or BPMN file");
+                var directory = Path.GetDirectoryName(path) is { Length: > 0 } parent ? parent : ".";
+                models[(process.LineOf(Key), file.Text)] = ModelFile.Load(Path.Combine(directory, file.Text.Trim()));
+            }
+            catch (InvalidDataException error)
+            {
+                errors.Add(path, process.LineOf(Key), model.Path, error.Message);
+            }
+        }
+
+        return models;
+    }
+
+    private static string Inline(string text, Dictionary<(long Line, string File), PetriNet> models, bool isCompact)
+    {
+        if (models.Count == 0) return text;
+        using var reader = new StringReader(text);
+        var (parser, result, copied) = (new Parser(reader), new StringBuilder(), 0);
+        for (ParsingEvent? previous = null; parser.MoveNext(); previous = parser.Current)
+        {
+            if (previous is not Scalar { Value: Key } key || parser.Current is not Scalar file) continue;
+            if (!models.TryGetValue((key.Start.Line, file.Value), out var net)) continue;
+            var start = (int)key.Start.Index;
+            var replaced = text.AsSpan(start..(int)file.End.Index).TrimEnd();
+            var separator = isCompact ? " " : "\n" + new string(' ', (int)key.Start.Column + 1);
+            result.Append(text, copied, start - copied).Append(ProcessWriter.Net(net, separator)).Append('\n', replaced.Count('\n'));
+            copied = start + replaced.Length;
+        }
+
+        return result.Append(text.AsSpan(copied)).ToString();
+    }
+}

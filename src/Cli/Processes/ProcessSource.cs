@@ -1,0 +1,51 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary>Processes, and their state if they run in a domain.</summary>
+internal sealed record ProcessView(RuleSet Rules, ProcessesResponse? Counts = null, IReadOnlyList<AlarmInfo>? Open = null)
+{
+    public bool IsLevel1 { get; init; }
+
+    public ProcessCounts? CountsOf(string rule) => Counts?.Processes.FirstOrDefault(one => one.Rule == rule);
+
+    public List<AlarmInfo>? OpenOf(string rule) => Open?.Where(alarm => alarm.Rule == rule).ToList();
+}
+
+/// <summary>The options that choose between a rule file, a domain and the built-in rules.</summary>
+internal sealed class ProcessSource
+{
+    public Option<string> Domain { get; } = OperatorAccess.DomainOption();
+
+    public Option<string?> File { get; } = new("--rules")
+    {
+        Description = "Rule file. Default: the domain's rules, or the built-in rules if there is no domain.",
+        HelpName = "FILE",
+    };
+
+    /// <summary>Reads the processes and passes them on. Returns the exit code.</summary>
+    public async Task<int> RunAsync(ParseResult parse, Func<ProcessView, int> print, CancellationToken cancel)
+    {
+        if (parse.GetValue(File) is { } file) return LoadedRules.Load(file, parse) is { } own ? print(new(own)) : ExitCodes.Usage;
+        if (!DomainRules.HasDomain(parse, Domain)) return print(new((await DomainRules.ReadOrIncludedAsync(parse, Domain, cancel))!));
+        if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel) is not { } session) return ExitCodes.Usage;
+        if (await DomainRules.ReadAsync(session, parse, cancel) is not { } rules) return ExitCodes.Failed;
+        if (session.Domain.FeatureLevel == FeatureLevels.Level1) return print(new(rules) { IsLevel1 = true });
+
+        using var client = session.Connect();
+        var (counting, triage) = (client.GetProcessesAsync(cancel), client.GetAlarmWorkAsync(null, cancel));
+        var (alarms, counts, work) = (await client.GetAlarmsAsync(cancel), await counting, await triage);
+        var open = alarms.Alarms.Where(alarm => alarm.Process is { IsWithdrawn: false, CameTrue: false }
+            && work.StateOf(alarm.Id, TimeProvider.System.GetUtcNow()) is AlarmState.Open or AlarmState.Acknowledged);
+        var view = new ProcessView(rules, counts, alarms.Answered && work.Answered ? [.. open] : null);
+        var code = print(view);
+        if (view is { Counts: not null, Open: not null }) return code;
+        await parse.InvocationConfiguration.Error.WriteLineAsync(client.Options.WhyUnknown("the state of the cases"));
+        return ExitCodes.Failed;
+    }
+}

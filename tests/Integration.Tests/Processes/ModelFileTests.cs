@@ -1,0 +1,112 @@
+using System.Text;
+using Massif.Admin;
+using Massif.Cep;
+using Massif.Integration.Tests.Cli;
+
+namespace Massif.Integration.Tests.Processes;
+
+public sealed class ModelFileTests : IDisposable
+{
+    private const string Pnml = """
+        <?xml version="1.0" encoding="ISO-8859-1"?><!DOCTYPE pnml SYSTEM "pnml.dtd">
+        <pnml xmlns="http://www.pnml.org/version-2009/grammar/pnml"><net id="n"><page id="g">
+          <place id="p"/><place id="q"/><place id="r"/><referencePlace id="alias" ref="q"/>
+          <transition id="a"><name><text>prüfen+complete</text></name></transition>
+          <transition id="b"><!--b--></transition>
+          <arc id="1" source="p" target="a"/><arc id="2" source="a" target="q"><!--arc--></arc>
+          <arc id="3" source="alias" target="b"/><arc id="4" source="b" target="r"/>
+        </page><!--net--></net></pnml>
+        """;
+
+    private readonly TemporaryDirectory _directory = new();
+
+    public void Dispose() => _directory.Dispose();
+
+    [Theory]
+    [InlineData("<!--b-->", "", "p prüfen q; q b r; r")]
+    [InlineData("<!--b-->", "<toolspecific activity='$invisible$'/>", "p prüfen q; q  r; r")]
+    [InlineData("\"q\"", "\"P_CENTER_a\"", "p prüfen P_CENTER_a; P_CENTER_a  r; r")]
+    [InlineData("<!--arc-->", "<inscription><text>2</text></inscription>", "p prüfen q,q; q b r; r")]
+    [InlineData("<!--net-->", "<finalmarkings><marking><place idref='q'/></marking></finalmarkings>", "p prüfen q; q b r; q")]
+    [InlineData(
+        "<!--b--></transition>",
+        "<toolspecific><subprocess>true</subprocess></toolspecific></transition><page id='b'><net><place id='q'/><place id='r'/>"
+        + "<transition id='c'/><arc source='q' target='c'/><arc source='c' target='r'/></net></page>",
+        "p prüfen q; q c r; r")]
+    public void PNML_is_read_with_the_extensions_of_tools(string from, string to, string expected)
+    {
+        File.WriteAllText(_directory["net"], Pnml.Replace(from, to, StringComparison.Ordinal), Encoding.Latin1);
+        var net = ModelFile.Load(_directory["net"]);
+        var transitions = net.Transitions.Select(one => $"{string.Join(',', one.From)} {one.Activity} {string.Join(',', one.To)}");
+        Assert.Equal(expected, string.Join("; ", transitions.Concat(net.End)));
+        Assert.Equal("p", Assert.Single(net.Start));
+    }
+
+    [Theory]
+    [InlineData("<!--arc-->", "<arctype><text>inhibitor</text></arctype>", "line 6: arc '2' has the type 'inhibitor'")]
+    [InlineData("<!--arc-->", "<inscription><text>2000000000</text></inscription>", "limit of 1000 tokens")]
+    [InlineData("<!--net-->", "<arc source='b' target='q'/>", "unbounded: place 'r'")]
+    [InlineData("<!--net-->", "<arc source='a' target='b'/>", "must connect a place and a transition")]
+    [InlineData("ref=\"q\"", "ref='alias'", "cycle of references")]
+    [InlineData("SYSTEM \"pnml.dtd\">\n<pnml", "[<!ENTITY e 'x'>]><pnml a='&e;'", "undeclared entity 'e'")]
+    [InlineData("</pnml>", "", "invalid XML")]
+    public Task Invalid_PNML_is_rejected(string from, string to, string expected) =>
+        AssertRejectedAsync(Pnml.Replace(from, to, StringComparison.Ordinal), expected);
+
+    [Theory]
+    [InlineData("SaPbQdE PcQ", "abcd acbd")]
+    [InlineData("SaXbYdE XcY XY", "abd acd ad")]
+    [InlineData("SabXE Xa", "ab abab")]
+    [InlineData("SXaYE Ya XbE", "a aa aaa aaaa b")]
+    [InlineData("SabE acF", "abc acb")]
+    [InlineData("SPaQE PXbYQ XY", "a ab ba")]
+    [InlineData("SaXE XPa PbF", "a aab aba")]
+    public void A_BPMN_process_allows_exactly_its_sequences(string paths, string expected)
+    {
+        var net = ModelFile.Load(_directory.Write("model", Bpmn(paths)));
+        Assert.Equal(expected, string.Join(' ', Runs(net, net.Start, "").Distinct().Order(StringComparer.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("SaE", "<inclusiveGateway id='g' name='Which?'/>", "inclusiveGateway 'g' (\"Which?\") is not supported")]
+    [InlineData("SaE", "<task id='t'><standardLoopCharacteristics/></task>", "task 't' has standardLoopCharacteristics")]
+    [InlineData("SaE", "<sequenceFlow id='f' sourceRef='a' targetRef='E'><conditionExpression/></sequenceFlow>", "'f' is a conditional")]
+    [InlineData("SaE", "<endEvent id='T'><terminateEventDefinition/></endEvent><sequenceFlow sourceRef='a' targetRef='T'/>", "can cancel")]
+    [InlineData("SaE", "</process><process id='other'><task/>", "'other' is a second process")]
+    [InlineData("SaE bE", "", "task 'b' (\"b\") cannot be reached")]
+    [InlineData("SXaPE XbP", "", "no sequence of transitions leads")]
+    public Task Unsupported_BPMN_is_named(string paths, string more, string expected) => AssertRejectedAsync(Bpmn(paths, more), expected);
+
+    /// <summary>Each letter is a node: S starts, E and F end, X and Y choose, P and Q are parallel, and the others are tasks.</summary>
+    private static string Bpmn(string paths, string more = "")
+    {
+        var nodes = paths.Where(char.IsLetter).Distinct().Select(id => id switch
+        {
+            'S' => "<startEvent",
+            'E' or 'F' => "<endEvent",
+            'X' or 'Y' => "<exclusiveGateway",
+            'P' or 'Q' => "<parallelGateway",
+            _ => "<task",
+        } + $" id='{id}' name='{id}'/>");
+        var flows = paths.Split(' ').SelectMany(path => path.Zip(path[1..], (a, b) => $"<sequenceFlow sourceRef='{a}' targetRef='{b}'/>"));
+        return $"<definitions><process><laneSet/>{string.Concat(nodes.Concat(flows))}{more}</process></definitions>";
+    }
+
+    private static IEnumerable<string> Runs(PetriNet net, IReadOnlyList<string> marking, string done)
+    {
+        if (done.Length > 4) yield break;
+        if (marking.SequenceEqual(net.End)) yield return done;
+        foreach (var (activity, from, to) in net.Transitions)
+        {
+            var rest = marking.ToList();
+            foreach (var run in from.All(rest.Remove) ? Runs(net, [.. rest, .. to], done + activity) : []) yield return run;
+        }
+    }
+
+    private async Task AssertRejectedAsync(string model, string expected)
+    {
+        var (code, output, error) = await CommandLineTests.Run("process", "import", _directory.Write("model", model));
+        Assert.Equal((2, ""), (code, output));
+        Assert.Contains(expected, error, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,43 @@
+using System.Text;
+using Massif.Admin;
+using Massif.Archive.Tests;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.WebConsole.Shared;
+using Microsoft.Playwright;
+
+namespace Massif.WebConsole.Tests;
+
+[Trait(Tier.Name, Tier.System)]
+public sealed class ProcessPageTests() : AlarmPages()
+{
+    [ToolFact("chromium")]
+    public async Task A_prediction_is_listed_and_its_open_page_shows_the_withdrawal()
+    {
+        var text = ShippedRules.Files.Single(file => file.Name == "processes.yaml").Text
+            .Replace("midway: true", "grace: 0s", StringComparison.Ordinal).Replace("[active]", "[<i>in use]", StringComparison.Ordinal);
+        Assert.Null(Team.Order.Force(new(DecisionKind.Rules, 1, "operator", DateTimeOffset.UtcNow, text, default)));
+        foreach (var core in Team.Replicas.Replicas) core.Engine = new(RuleSnapshot.Read(text)!.Set);
+        var lines = await File.ReadAllLinesAsync(Path.Combine(Checkout.Root, "samples", "shop", "account.log"));
+        Send(lines[..^2]);
+
+        await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/processes");
+        await Section("Model").Locator("text", new() { HasText = "<i>in use" }).WaitForAsync();
+        await Section("Predictions").GetByText("app-1 dave").ClickAsync();
+        await Section("Process finding").GetByText("has not been violated yet").WaitForAsync();
+        Send(lines[^2..]);
+        await Section("Process finding").GetByText("The prediction was withdrawn").WaitForAsync();
+        await ann.CheckBothAsync("a withdrawn prediction");
+
+        await ann.Page.GetByText("Model and findings").ClickAsync();
+        await Section("Violations").GetByText("app-1 vendor").WaitForAsync();
+        await Section("Past predictions").GetByText("came true").WaitForAsync();
+        await Section("Predictions").GetByText("None.").WaitForAsync();
+        await ann.CheckBothAsync("a process");
+
+        ILocator Section(string name) => ann.Page.GetByRole(AriaRole.Region, new() { Name = name, Exact = true });
+    }
+
+    private void Send(string[] lines) =>
+        Deliver(Samples.Batch(DateTimeOffset.UtcNow.ToUnixTimeSeconds() * 1_000_000_000, lines.Select(Encoding.UTF8.GetBytes)));
+}
