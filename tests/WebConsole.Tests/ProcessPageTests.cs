@@ -18,14 +18,13 @@ public sealed class ProcessPageTests() : AlarmPages()
             .Replace("midway: true", "grace: 0s", StringComparison.Ordinal).Replace("[active]", "[<i>in use]", StringComparison.Ordinal);
         Assert.Null(Team.Order.Force(new(DecisionKind.Rules, 1, "operator", DateTimeOffset.UtcNow, text, default)));
         foreach (var core in Team.Replicas.Replicas) core.Engine = new(RuleSnapshot.Read(text)!.Set);
-        var lines = await File.ReadAllLinesAsync(Path.Combine(Checkout.Root, "samples", "shop", "account.log"));
-        Send(lines[..^2]);
+        Send("add 'dave' to group 'sudo'", "add 'vendor' to group 'sudo'", "lock user 'dave' password", "lock user 'vendor' password");
 
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/processes");
         await Section("Model").Locator("text", new() { HasText = "<i>in use" }).WaitForAsync();
         await Section("Predictions").GetByText("app-1 dave").ClickAsync();
         await Section("Process finding").GetByText("has not been violated yet").WaitForAsync();
-        Send(lines[^2..]);
+        Send("delete 'dave' from group 'sudo'", "unlock user 'vendor' password");
         await Section("Process finding").GetByText("The prediction was withdrawn").WaitForAsync();
         await ann.CheckBothAsync("a withdrawn prediction");
 
@@ -38,6 +37,7 @@ public sealed class ProcessPageTests() : AlarmPages()
         ILocator Section(string name) => ann.Page.GetByRole(AriaRole.Region, new() { Name = name, Exact = true });
     }
 
-    private void Send(string[] lines) =>
-        Deliver(Samples.Batch(DateTimeOffset.UtcNow.ToUnixTimeSeconds() * 1_000_000_000, lines.Select(Encoding.UTF8.GetBytes)));
+    private void Send(params string[] messages) => Deliver(Samples.Batch(
+        DateTimeOffset.UtcNow.ToUnixTimeSeconds() * 1_000_000_000,
+        messages.Select(text => Encoding.UTF8.GetBytes($"<86>Dec  1 09:00:00 app-1 usermod[7]: {text}"))));
 }

@@ -43,8 +43,11 @@ internal static class ProcessFile
         xml.Depth <= DepthMax ? xml.Read() : throw new FormatException($"elements are nested more than {DepthMax} levels deep");
 
     /// <summary>Collapses white space, such as the line breaks that editors put into labels.</summary>
-    public static string Normalize(string? name) =>
-        string.Join(' ', (name ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).Normalize();
+    public static string Normalize(string name)
+    {
+        var text = name.Replace('\0', ' ').Replace('\uFFFE', ' '); // Some exports pad with NUL, and U+FFFE cannot be normalized.
+        return string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).Normalize();
+    }
 
     /// <summary>Decodes bytes that are invalid in UTF-8 as Windows-1252, which covers Excel's CSV and ProM's ISO-8859-1.</summary>
     private sealed class AnsiFallback : DecoderFallback
