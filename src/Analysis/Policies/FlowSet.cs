@@ -24,15 +24,15 @@ internal sealed record FlowSet(IntervalSet From, IntervalSet To, IntervalSet Por
             ? new(from, to, ports)
             : null;
 
-    /// <summary>Returns the difference as up to three disjoint sets. Ports are split first, because that takes the fewest flows.</summary>
+    /// <summary>Returns the difference as up to three disjoint sets.</summary>
     public IEnumerable<FlowSet> Except(FlowSet other)
     {
         if (Intersect(other) is not { } common) return [this];
         FlowSet[] parts =
         [
-            this with { Ports = Ports.Except(common.Ports) },
-            new(From.Except(common.From), To, common.Ports),
-            common with { To = To.Except(common.To) },
+            this with { From = From.Except(common.From) },
+            new(common.From, To.Except(common.To), Ports),
+            common with { Ports = Ports.Except(common.Ports) },
         ];
         return parts.Where(part => !part.IsEmpty);
     }

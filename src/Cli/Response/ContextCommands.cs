@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Analysis.Policies;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -67,7 +68,8 @@ internal static class ContextCommands
     {
         var session = domain.Session;
         if (domain.Current.Revision == 0) return domain.Fail(PolicySession.NoPolicy);
-        if (request.Check() is { } error)
+        var policy = PolicyReader.Parse("policy", domain.Current.Text, await domain.ReadAssetsAsync(cancel), new());
+        if ((request.Check() ?? policy?.CheckStart(request.Context, request.Subject)) is { } error)
         {
             session.Say($"Error: {error}.");
             return ExitCodes.Usage;
@@ -81,11 +83,12 @@ internal static class ContextCommands
             return code;
         }
 
-        if (await domain.Cores.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is { } after && after.Version > domain.Current.Version)
+        var subject = request.Subject is { } typed ? policy?.FindContext(request.Context)?.About?.FindSubject(typed) : null;
+        if (await domain.Cores.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is { } after && after.Version > domain.Current.Version
+            && after.Contexts.Where(one => one.Name == request.Context && one.Subject == subject).ToList() is [_, ..] started)
         {
-            var started = after.Contexts.Where(context => context.Name == request.Context).ToList();
             foreach (var context in started) Print(session, context);
-            return started.Exists(one => one.Subject == request.Subject && one.State == ContextState.Incomplete) ? ExitCodes.Failed : code;
+            return started.Exists(one => one.State == ContextState.Incomplete) ? ExitCodes.Failed : code;
         }
 
         session.Say("The cores accepted the decision. To see its effect, run: massif response status");

@@ -90,8 +90,8 @@ public sealed class DecisionMutants
             Replace: "",
             Replicas: 4, KilledBy: "ChainedRuleTests.They_need_level_2"),
         new("An analyst changes a rule whose alarms lead to a block", "src/Replicated/Commands/Reactions.cs",
-            Find: "after.WithCounted([.. after.Rules.Select(rule => rule.Definition).Where(Blocks)])",
-            Replace: "after.Rules.Select(rule => rule.Definition).Where(Blocks)",
+            Find: "after.WithCounted([.. after.Rules.Select(rule => rule.Definition).Where(actsWithoutApproval)])",
+            Replace: "after.Rules.Select(rule => rule.Definition).Where(actsWithoutApproval)",
             Replicas: 4,
             KilledBy: "ChainedRuleTests.An_analyst_cannot_change_a_rule_that_leads_to_a_block_without_approval first False True"),
     ];
