@@ -47,8 +47,9 @@ internal sealed class DecisionChecker(DomainWorld world)
         if (world.Administration.Outputs is { } decided) outputs = decided.NumberOf(core.Host!.Feed.Outputs.Text) ?? -1;
         Demand.That(Math.Min(rules, Math.Min(people, outputs)) >= 0, "OnlyDecided", $"{core.Name} has a text that does not count");
         var history = core.Host!.History.Decisions;
-        var times = history.DistinctBy(past => (past.Kind, past.DecidedAt)).Count();
-        Demand.That(times == history.Count, "OldDecision", $"{core.Name} has a decision twice in its history");
+        var signed = history.Where(past => !Replicated.Decisions.DecisionHistory.IsAutomatic(past)).ToList();
+        var times = signed.DistinctBy(past => (past.Kind, past.DecidedAt)).Count();
+        Demand.That(times == signed.Count, "OldDecision", $"{core.Name} has a decision twice in its history");
         var state = core.Host.State;
         return new(rules, people, outputs, history.Count, state.EarlierRules.Versions.Count, state.Workspace.Current.Version);
     }

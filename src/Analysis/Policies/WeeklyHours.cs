@@ -45,7 +45,7 @@ public sealed class WeeklyHours
     internal static WeeklyHours Read(YamlMap map)
     {
         var zone = map.Text("offset", null, OffsetForm, "an offset from UTC such as +01:00");
-        var offset = zone.Length == 0 ? 0 : MinutesOf(zone[1..]) * (zone[0] == '-' ? -1 : 1);
+        var offset = zone.Length == 0 ? 0 : MinutesOf(zone.AsSpan(1)) * (zone[0] == '-' ? -1 : 1);
         var periods = map.Values<Period>("hours", ParsePeriod, "days, times or both, such as mon-fri 18:00-08:00", 1, 14);
         var intervals = new List<(BigInteger, BigInteger)>();
         foreach (var period in periods)
