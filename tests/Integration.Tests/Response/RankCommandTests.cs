@@ -18,10 +18,10 @@ public sealed class RankCommandTests : IDisposable
     [InlineData("threats: [{alarm: a}, {alarm: b, " + Model + "}]", "--json --threat b", 0, "block 61.84, limit 56.10")]
     [InlineData("threats: [{alarm: a}, {alarm: b, " + Model + "}]", "--json", 2, "")]
     [InlineData(Model + ", alee: 1", "--json", 2, "")]
-    public void It_prints_one_line_per_countermeasure_without_a_domain(string keys, string options, int exitCode, string expected)
+    public async Task It_prints_one_line_per_countermeasure_without_a_domain(string keys, string options, int exitCode, string expected)
     {
-        File.WriteAllText(_file, $"{{{keys}}}");
-        var (code, output, _) = CommandLineTests.Run(["response", "rank", _file, .. options.Split(' ')]);
+        await File.WriteAllTextAsync(_file, $"{{{keys}}}");
+        var (code, output, _) = await CommandLineTests.Run(["response", "rank", _file, .. options.Split(' ')]);
         var rows = output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line))
             .Select(row => $"{row.GetProperty("name")} {row.GetProperty("rori").GetRawText()}");
         Assert.Equal((exitCode, expected), (code, string.Join(", ", rows)));
