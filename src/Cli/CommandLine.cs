@@ -16,7 +16,7 @@ internal static class CommandLine
             "of the network cannot forge, drop, reorder, or hide events without being detected.\n\nExit status:\n0: Success.\n" +
             "1: The command failed or found a problem.\n2: Invalid arguments or configuration.\n3-5: See the commands that run nodes.\n" +
             "6: The change is a proposal that needs more signatures.");
-        root.Add(DemoCommand.Create());
+        root.Add(DemoCommand.Create(RunAsync));
         root.Add(InitCommand.Create());
         root.Add(UpCommand.Create(ConsoleRun.EmbeddedAsync));
         root.Add(RenewCommand.Create());

@@ -13,7 +13,7 @@ internal static class DemoCommand
     private const int SecondsMax = 7 * 24 * 3600;
 
     /// <summary>Makes the command.</summary>
-    public static Command Create()
+    public static Command Create(DemoScenes.CommandRunner runner)
     {
         var input = new Option<string[]>("--input")
         {
@@ -67,6 +67,12 @@ internal static class DemoCommand
             HelpName = "DAYS",
         };
         var stay = new Option<bool>("--stay") { Description = "Keep the domain and the console running until Ctrl-C." };
+        var scenes = new Option<bool>("--scenes")
+        {
+            Description = "After the checks, show attack paths, a response policy and process prediction. This is the default " +
+                "without --input, --seconds, --json, --keep and --out.",
+        };
+        var noScenes = new Option<bool>("--no-scenes") { Description = "Skip those scenes." };
         var command = new Command(
             "demo",
             "Run a demonstration domain with injected faults. Starts four replicas, two relays, an edge, and a gateway as separate " +
@@ -76,7 +82,7 @@ internal static class DemoCommand
             "ledger and verifies it.\n\n" +
             "Exit status:\n0: All guarantees held.\n1: A guarantee was violated.\n2: Invalid arguments.")
         {
-            input, rate, seconds, edges, live, plain, noFaults, listenTls, listenRelp, json, keep, place, history, stay,
+            input, rate, seconds, edges, live, plain, noFaults, listenTls, listenRelp, json, keep, place, history, stay, scenes, noScenes,
         };
         InRange(command, rate, 1, RateMax);
         InRange(command, seconds, 1, SecondsMax);
@@ -98,6 +104,8 @@ internal static class DemoCommand
                 Keep = parse.GetValue(keep),
                 History = parse.GetValue(history),
                 Stay = parse.GetValue(stay),
+                Scenes = parse.GetValue(noScenes) ? false : parse.GetValue(scenes) ? true : null,
+                Runner = runner,
                 Out = parse.GetValue(place),
             },
             cancel));

@@ -48,6 +48,15 @@ internal sealed record DemoRequest
     /// <summary>Gets whether the domain keeps running until Ctrl-C, whatever the other options are.</summary>
     public bool Stay { get; init; }
 
+    /// <summary>Gets whether to play the scenes after the audit; null for the default.</summary>
+    public bool? Scenes { get; init; }
+
+    /// <summary>Gets whether the scenes are played. They add events, so by default not when a script may count those.</summary>
+    public bool PlaysScenes => Scenes ?? (UsesSamples && Seconds is null && !Json && !Keep && Out is null);
+
+    /// <summary>Gets what runs the commands of the scenes.</summary>
+    public DemoScenes.CommandRunner? Runner { get; init; }
+
     /// <summary>Gets whether the samples are replayed.</summary>
     public bool UsesSamples => Inputs.Count == 0;
 

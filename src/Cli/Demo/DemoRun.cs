@@ -125,6 +125,7 @@ internal sealed class DemoRun : IDisposable
             await CalmDownAsync(cancel);
             await DrainAsync(cancel);
             var result = await JudgeAsync(cancel);
+            if (result.ExitCode == ExitCodes.Ok) await PlayScenesAsync(cancel);
             if (_request.EndsByItself is false) await StayAsync(result, cancel);
             await watching.CancelAsync();
             await watch;
@@ -368,6 +369,20 @@ internal sealed class DemoRun : IDisposable
         {
             _troubles.Add($"what {replica} delivered cannot be read back: {e.Message}");
             return new(_domain.LineBytesMax, _domain.IsLive);
+        }
+    }
+
+    private async Task PlayScenesAsync(CancellationToken cancel)
+    {
+        if (_request is not { PlaysScenes: true, Runner: { } runner }) return;
+        _monitor.Phase = "showing decision support";
+        try
+        {
+            await new DemoScenes(_domain, _view, runner, cancel).PlayAsync();
+        }
+        catch (OperationCanceledException) when (cancel.IsCancellationRequested)
+        {
+            // Ctrl-C: the result does not change.
         }
     }
 

@@ -96,6 +96,9 @@ internal interface IDemoView : IDisposable
     /// <summary>Prints a message once.</summary>
     void Say(string text);
 
+    /// <summary>Prints lines unchanged, where they stay readable.</summary>
+    void Print(string text);
+
     /// <summary>Shows the current state; called about twice a second.</summary>
     void Show(DemoSnapshot snapshot);
 }

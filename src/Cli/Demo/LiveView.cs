@@ -55,6 +55,9 @@ internal sealed class LiveView : IDemoView
     }
 
     /// <inheritdoc />
+    public void Print(string text) => _console.Write(new Text(text + "\n"));
+
+    /// <inheritdoc />
     public void Show(DemoSnapshot snapshot)
     {
         _isShown = true;

@@ -20,6 +20,9 @@ internal sealed class PlainView(TextWriter output) : IDemoView
     public void Say(string text) => Line(text);
 
     /// <inheritdoc />
+    public void Print(string text) => output.WriteLine(text);
+
+    /// <inheritdoc />
     public void Show(DemoSnapshot snapshot)
     {
         _elapsed = snapshot.Elapsed;
