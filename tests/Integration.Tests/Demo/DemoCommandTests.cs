@@ -70,6 +70,16 @@ public sealed partial class DemoCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_scenes_show_an_attack_path_a_response_and_a_prediction()
+    {
+        var result = await RunAsync("--no-faults", "--rate", "100000");
+        Assert.True(result.Code == 0, result.Error);
+        Assert.Matches(
+            @"(?s)exposure paths.*db-1.*response status.*restrict 10\.0\.1\.11 to 10\.0\.0\.5 tcp/5432.*process show.*violated",
+            result.Output);
+    }
+
+    [Fact]
     [Trait(Tier.Name, Tier.Deep)]
     public async Task Lines_of_any_form_are_counted_and_empty_ones_are_not()
     {
