@@ -42,7 +42,7 @@ internal sealed class DemoScenes(DemoDomain domain, IDemoView view, DemoScenes.C
         view.Print("\nResponse policy: a web server that is broken into loses its access to the database.");
         await ShowAsync("response apply ./policy.yaml");
         await ShowAsync("response try web-taken");
-        view.Print("\nAn attacker guesses a password on web-1. The policy is in simulated mode, so nothing is blocked.");
+        view.Print("\nAn attacker guesses a password on web-1. The alarm starts a context, whose commands are simulated.");
         var log = new HistoryLog(DateTimeOffset.UtcNow, seed: 2);
         for (var i = 0; i < 12; i++) log.FailedLogin("web-1", "deploy", "203.0.113.251");
         log.Login("web-1", "deploy", "203.0.113.251");
@@ -52,9 +52,13 @@ internal sealed class DemoScenes(DemoDomain domain, IDemoView view, DemoScenes.C
 
     private async Task PredictionAsync()
     {
-        view.Print("\nProcess prediction: two locked accounts keep their privileges. One is cleaned up in time, and one is unlocked.");
-        await SendAsync(await File.ReadAllLinesAsync(Path.Combine(_shop, "account.log"), cancel));
-        await ShowAsync("process show account-lifecycle", until: "violated");
+        view.Print("\nProcess prediction: two locked accounts still have admin rights, one step away from a violation.");
+        var lines = await File.ReadAllLinesAsync(Path.Combine(_shop, "account.log"), cancel);
+        await SendAsync(lines[..^2]);
+        await ShowAsync("process show account-lifecycle", until: "app-1 vendor");
+        view.Print("\nOne loses its rights, so its prediction is withdrawn. The other is unlocked.");
+        await SendAsync(lines[^2..]);
+        await ShowAsync("process show account-lifecycle", until: "Violation");
     }
 
     private async Task ShowAsync(string command, string until = "")
