@@ -69,6 +69,8 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     [InlineData("/v1/alarm-cases")]
     [InlineData("/v1/commands")]
     [InlineData("/v1/outputs")]
+    [InlineData("/v1/scans")]
+    [InlineData("/v1/scans/records?version=0")]
     [InlineData("/v1/restart-state")]
     public async Task What_cannot_be_filtered_is_forbidden(string path)
     {

@@ -9,10 +9,11 @@ namespace Massif.Admin;
 /// <summary>Reads <c>nmap -oX</c>, with the output of vulners and of the scripts in the category vuln.</summary>
 internal sealed class NmapReader
 {
-    private const string Vulners = "vulners";
+    private const string Vulners = "vulners", AvailabilityOnly = "AV:N/AC:L/Au:N/C:N/I:N/A:P";
 
     private static readonly Regex VulnersLine = new(@"^[ \t]*(CVE-\d+-\d+)[ \t]+([\d.]+)", RegexOptions.Multiline);
     private static readonly Regex VulnArgument = new(@"script[= ]\S{0,500}vuln");
+    private static readonly Regex DenialOfService = new(@"\b(DoS|denial.of.service)\b", RegexOptions.IgnoreCase);
 
     private readonly ScanReport _report = new("nmap");
     private readonly Dictionary<string, BitArray> _probed = new() { ["tcp"] = new(65_536), ["udp"] = new(65_536) };
@@ -153,6 +154,8 @@ internal sealed class NmapReader
         // For example: 10.0 (HIGH) (AV:N/AC:L/Au:N/C:C/I:C/A:C)
         var score = (Keyed(table, "scores")?.Elements().MaxBy(one => one.Attr("key"), StringComparer.Ordinal)?.Value ?? "").Split(' ');
         var vector = Array.Find(score, word => word.Mentions("AV:"))?.Trim('(', ')') ?? "";
+        // Without a vector, a finding counts as a way into the host.
+        if (vector == "" && DenialOfService.IsMatch($"{ValueOf(table, "state")} {ValueOf(table, "title")}")) vector = AvailabilityOnly;
         var ids = (Keyed(table, "ids")?.Elements() ?? []).Select(id => id.Value.Split(':')[^1]).Append(table.Attr("key"))
             .Select(id => id.Mentions("CVE-") ? id : $"CVE-{id}");
         _report.AddFinding(host, at, new($"nmap:{script}", ValueOf(table, "title"), vector, NumberOf(score[0])), ids, "");

@@ -83,7 +83,9 @@ internal static class RatingFile
             if (chance is not (>= 0 and <= 1)) throw Invalid($"'{Clean(cells[value], 40)}' is not a probability between 0 and 1");
             values[cve] = (int)Math.Round(chance.Value * RatingList.Scale);
             if (values.Count > EntriesMax) throw Invalid($"there are more than {EntriesMax:N0} entries");
-            if (isKev && value >= 0 && TimeOf(cells[value].Trim()) is { } added && !(latest > added)) latest = added;
+            if (!isKev || value < 0 || string.IsNullOrWhiteSpace(cells[value])) continue;
+            var added = TimeOf(cells[value].Trim()) ?? throw Invalid($"'{Clean(cells[value], 40)}' is not a date of the form 2026-01-31");
+            if (latest is null || added > latest) latest = added;
         }
 
         return latest;

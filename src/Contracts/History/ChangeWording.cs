@@ -26,6 +26,7 @@ public static class ChangeWording
         "intel.added" or "intel.updated" => $"indicator list {c["name"]} {c.Code["intel.".Length..]} (entries: {c["indicators"]}"
             + (c["more"] is null ? "" : " so far") + (c["expires"] is { } expires ? $", expires: {expires})" : ")"),
         "ledger.erased" => $"ledger entries erased: {c["entries"]}",
+        "scans.updated" when (c["hosts"], c["lists"], c["removed"]) is ("0", "0", "0") => "part of a scan import uploaded",
         "scans.updated" => $"scan inventory updated (hosts: {c["hosts"]}, rating lists: {c["lists"]}, removed: {c["removed"]})",
         "organization.set" => $"{c["id"]} belongs to {c["organization"] ?? "no organization"}",
         "approval.set" => $"approval rule for {c["kind"]}: admins: {c["admins"]}"

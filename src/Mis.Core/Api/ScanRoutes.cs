@@ -11,7 +11,8 @@ internal static class ScanRoutes
         api.MapQuery(ScanApi.Summary, (state, _) => new ScansResponse(state.Scans.Revision, state.Scans.Table.Bytes));
         api.MapJson(ScanApi.Records, async call =>
         {
-            var (version, records) = await api.Model.QueryAsync(state => (state.Scans.Revision, state.Scans.Table.Records), call.Cancel);
+            var (version, records) =
+                await api.Model.QueryAsync(state => Tuple.Create(state.Scans.Revision, state.Scans.Table.Records), call.Cancel);
             if (version != call.Request.Version) return null;
             var (page, next) = (new ArrayBufferWriter<byte>(), call.Request.From);
             while (next < records.Count && page.WrittenCount < ScanEdit.RecordBytesMax) page.Write(records[next++].Bytes.Span);

@@ -22,7 +22,7 @@ public sealed class MutantListTests
             .. ApprovalMutants.Mutants, .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
             .. AssetMutants.Mutants,
             .. PolicyMutants.Mutants,
-            .. IntelMutants.Mutants,
+            .. IntelMutants.Mutants, .. ScanMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
