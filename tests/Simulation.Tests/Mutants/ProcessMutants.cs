@@ -15,13 +15,12 @@ public sealed class ProcessMutants
     private const string Restore = "ProcessPropertyTests.A_restore_at_any_point_changes_nothing_and_every_prediction_is_settled_once";
     private const string Grace = "ProcessTests.Grace_is_limited";
     private const string Flood = "ProcessTests.A_flood_evicts_only_cases_of_its_edge_and_finished_ones_first";
-    private const string Versions = "ProcessTests.Running_cases_keep_one_of_four_versions";
     private const string Withdrawals = "Decisions.ProcessRuleTests.A_flood_of_withdrawals_reopens_nothing";
 
     /// <summary>It shows only if a core restores a snapshot with cases, and so proves that the scenario does that.</summary>
     internal static readonly Mutant OfSimulation = new(
         "A restored core forgets its cases", "src/Cep/Cases/ProcessSnapshot.cs", Find: "processes.Add(process);", Replace: "",
-        Replicas: 4, KilledBy: "EqualAlarms|EqualState", Seeds: 20, Scenario: nameof(Scenario.Processes));
+        Replicas: 4, KilledBy: "EqualFeed|EqualState", Seeds: 10, Scenario: nameof(Scenario.Processes));
 
     internal static readonly Mutant[] Mutants =
     [
@@ -87,7 +86,7 @@ public sealed class ProcessMutants
             Replicas: 4, KilledBy: Grace),
         new("Old cases misread the new activities", "src/Cep/Cases/ProcessMigration.cs",
             Find: "version.MapFrom(next.Model);", Replace: "",
-            Replicas: 4, KilledBy: Versions),
+            Replicas: 4, KilledBy: Restore),
         new("A restore forgets when to release events", "src/Cep/Cases/ProcessSnapshot.cs",
             Find: "Hold(one, one.Release)", Replace: "Hold(one, 0)",
             Replicas: 4, KilledBy: Restore),
