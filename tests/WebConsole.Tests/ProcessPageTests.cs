@@ -1,8 +1,9 @@
 using System.Text;
 using Massif.Admin;
-using Massif.Archive.Tests;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
+using Massif.Mis.Edge.Parsers;
 using Massif.WebConsole.Shared;
 using Microsoft.Playwright;
 
@@ -37,7 +38,12 @@ public sealed class ProcessPageTests() : AlarmPages()
         ILocator Section(string name) => ann.Page.GetByRole(AriaRole.Region, new() { Name = name, Exact = true });
     }
 
-    private void Send(params string[] messages) => Deliver(Samples.Batch(
-        DateTimeOffset.UtcNow.ToUnixTimeSeconds() * 1_000_000_000,
-        messages.Select(text => Encoding.UTF8.GetBytes($"<86>Dec  1 09:00:00 app-1 usermod[7]: {text}"))));
+    private void Send(params string[] messages)
+    {
+        var lines = Encoding.UTF8.GetBytes(string.Concat(messages.Select(text => $"<86>Dec  1 09:00:00 app-1 usermod[7]: {text}\n")));
+        using var log = new LogReader(new MemoryStream(lines), ParserSet.Standard.Translator, new());
+        var batch = new BatchBuilder();
+        while (log.Read()) batch.TryAdd(log.Draft);
+        Deliver(batch.Build());
+    }
 }

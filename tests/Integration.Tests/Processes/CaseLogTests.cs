@@ -35,7 +35,7 @@ public sealed class CaseLogTests : IDisposable
     }
 
     [Theory]
-    [InlineData("utf-8", Header + "1,Prüfen,2026-03-13T10:00+01:00,ann\n\n1,ASK,2026-01-02,ann\n")]
+    [InlineData("utf-8", Header + "1,Prüfen,2026-03-13T10:00+01:00,ann\n\n1,ASK,2026-01-02,ann\n2,ask,2026-02-01,bob")]
     [InlineData("latin1", "sep=;\r\nExport\r\nCase ID;Activity;Date;Time;User\r\n1;ask;1.3.2026;8:00;a\r\n1;Prüfen;13.03.2026;9:00;a\r\n")]
     [InlineData("utf-16", "case\ttask\ttime\tuser\n1\task\t3/12/26 9:00 PM\ta\n1\tPrüfen\t3/13/26 9:00 AM\ta")]
     [InlineData("utf-8", Header + "1,ask,12/03/2026,a\n1,Prüfen,13/03/2026 10:00,a", "--timezone", "+01:00")]
