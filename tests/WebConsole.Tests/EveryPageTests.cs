@@ -26,6 +26,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             ("/dashboards/authentication", Real), ("/entities/host?value=genuine", Real), ("/rules", "Connection to a known"),
             ("/attack", "Brute Force"), ($"/intel?value={Real}", "Listed in genuine"), ("/sources", "genuine"), ("/audit", "genuine"),
             ("/processes", "no unlocking with admin rights"),
+            ("/exposure", "genuine"),
         ];
         await using var browser = await TestBrowser.StartAsync();
         await using var open = await domain.Team.OpenAsync(browser, "ann", PersonRole.Analyst, "/account");
@@ -113,6 +114,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             var list = IntelClient.Plan(name, null, [new(IndicatorKey.Parse(Real), Indicator.Never)], null).Single();
             Decide(order, IntelEdit.DecisionKind, list.ToString());
             Decide(order, DecisionKind.Policy, new PolicyDecision(0, $"organization: {name}").ToString());
+            Decide(order, DecisionKind.Scans, ExposurePageTests.ScanOf(name));
             var dashboard = $"title: {name}\npanels: [{{title: Users, chart: bars, field: user.name}}]\n";
             Decide(order, WorkspaceEdit.DecisionKind, new WorkspaceEdit(WorkspaceItemType.Dashboard, name, 0, dashboard).ToString());
         }

@@ -20,7 +20,7 @@ public sealed record AttackStep(
 /// <param name="Score">The share of trials in which the attacker gains access; null if there is no known path and data is missing.</param>
 /// <param name="RootScore">The same for root access.</param>
 /// <param name="WorstScore">The score if every host without a vulnerability scan is vulnerable.</param>
-/// <param name="UnknownsNeeded">The fewest unknown vulnerabilities that open a path; null if no connections are known to lead there.</param>
+/// <param name="UnknownsNeeded">The fewest unknown vulnerabilities that open a path; null if no known connection leads there.</param>
 /// <param name="Steps">The best known path, or else the best through unassessed hosts; empty if there is neither.</param>
 public sealed record TargetExposure(
     NetworkHost Host, double? Score, double? RootScore, double WorstScore, int? UnknownsNeeded, IReadOnlyList<AttackStep> Steps)

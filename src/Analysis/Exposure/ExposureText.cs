@@ -7,7 +7,7 @@ public static class ExposureText
 {
     /// <summary>The explanation of an empty plan.</summary>
     public const string NoFixes =
-        "No set of fixes was found that lowers the risk. Either no path is known, or the paths use logins, trusts or too many alternatives.";
+        "No set of fixes was found that lowers the risk. No path is known, or the paths use logins, trusts or too many alternatives.";
 
     /// <summary>The explanation of an empty inventory.</summary>
     public const string NoScans = "No scan has been imported. Import one with: massif scan import FILE --from ZONE";

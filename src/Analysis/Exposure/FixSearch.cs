@@ -7,7 +7,7 @@ namespace Massif.Analysis.Exposure;
 /// </remarks>
 internal sealed class FixSearch(AttackGraph graph, int[] starts, IReadOnlyList<NetworkHost> targets, Draws draws, CancellationToken cancel)
 {
-    private const int Effort = 20_000_000; // Edges times mask words times candidates per set size.
+    private const int Effort = 12_000_000; // Edges times mask words times candidates per set size.
     private readonly Sampler _sampler = new(graph, starts, draws);
     private readonly double[] _costs = Array.ConvertAll(graph.Edges, PathTree.Difficulty);
     private readonly Dictionary<string, (int[] Fixes, double Risk)> _tried = [];
@@ -16,7 +16,7 @@ internal sealed class FixSearch(AttackGraph graph, int[] starts, IReadOnlyList<N
     public List<int> Find(int count)
     {
         var budget = Effort / (graph.Edges.Length + graph.Nodes + 1) / (draws.Trials / 64);
-        var (candidates, beam) = (Math.Clamp(budget, 8, 32), Math.Clamp(budget / 32, 1, 8));
+        var (candidates, beam) = (Math.Clamp(budget, 5, 32), Math.Clamp(budget / 32, 1, 8));
         Risk([]);
         for (var size = 0; size < count; size++)
         {

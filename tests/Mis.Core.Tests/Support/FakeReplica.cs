@@ -135,7 +135,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
             null when Order is null && typeof(T) == typeof(Receipt) => new Receipt("", 1, null),
             _ => null,
         };
-        return Task.FromResult((T?)own ?? result);
+        return Task.FromResult(own is null ? result : (T)own);
     }
 
     public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) =>
