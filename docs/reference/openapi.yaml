@@ -718,6 +718,25 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/processes:
+    get:
+      operationId: listProcesses
+      summary: Count the cases of each process
+      description: The counts change with every event. If no f + 1 responses are identical, a client should use the median
+        of each count over at least 2f + 1 cores.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ProcessesResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/alarms:
     get:
       operationId: listAlarms
@@ -933,6 +952,61 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/scans:
+    get:
+      operationId: getScans
+      summary: Get the version of the scan inventory
+      description: The inventory is empty at feature level 1.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ScansResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/scans/records:
+    get:
+      operationId: readScanRecords
+      summary: Get the records of the scan inventory
+      description: Returns about 512 KiB at a time, or 404 if the inventory has another version.
+      parameters:
+      - name: version
+        in: query
+        required: true
+        description: The version of the inventory.
+        schema:
+          type: integer
+          minimum: 0
+      - name: from
+        in: query
+        required: false
+        description: The `next` value of the previous page.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ScanPage'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/commands:
     get:
       operationId: getCommands
@@ -1140,6 +1214,24 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/assets:
+    get:
+      operationId: getAssets
+      summary: Get the assets and zones
+      description: The text is empty until assets are applied, which requires feature level 2.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AssetsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/workspace:
     get:
       operationId: getWorkspace
@@ -1154,6 +1246,24 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/WorkspaceResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/policy:
+    get:
+      operationId: getPolicy
+      summary: Get the response policy, its active contexts and their commands
+      description: There is no policy at feature level 1.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PolicyResponse'
         "403":
           $ref: '#/components/responses/Error'
         "503":
@@ -1404,6 +1514,29 @@ components:
         ended_by:
           type: string
           description: Who ended it early. Absent otherwise.
+    AlarmFinding:
+      type: object
+      description: What a process found in a case.
+      required: [kind, goal, activity, steps, withdrawn, came_true]
+      properties:
+        kind:
+          type: string
+          description: '`deviated`, `violated`, `inevitable`, `possible` or `due_soon`.'
+        goal:
+          type: string
+          description: Name of the goal; empty for a deviation.
+        activity:
+          type: string
+          description: The latest activity of the case.
+        steps:
+          type: integer
+          description: The fewest activities to the violation when it was predicted; 0 if that does not apply.
+        withdrawn:
+          type: boolean
+          description: Whether the prediction no longer holds.
+        came_true:
+          type: boolean
+          description: Whether the predicted violation occurred.
     AlarmNote:
       type: object
       description: An entry in the history of an alarm.
@@ -1499,6 +1632,9 @@ components:
         target:
           $ref: '#/components/schemas/AlarmTarget'
           description: The attacked machine, if the key names none. Absent if unknown, and at feature level 1.
+        process:
+          $ref: '#/components/schemas/AlarmFinding'
+          description: The finding, if the rule is a process.
     AlarmTarget:
       type: object
       description: The destination, or else the host, of the event that raised an alarm.
@@ -1632,6 +1768,17 @@ components:
         single_core_until:
           type: integer
           description: The position up to which only one core vouches for the events. Absent if there is none.
+    AssetsResponse:
+      type: object
+      description: The agreed assets.
+      required: [revision, text]
+      properties:
+        revision:
+          type: integer
+          description: The number of their last change in the history; 0 if there is none.
+        text:
+          type: string
+          description: 'The YAML text. A long one is `packed: ` and its Brotli-compressed bytes in Base64.'
     ChainReport:
       type: object
       description: The chained digest after one batch.
@@ -1692,11 +1839,11 @@ components:
           type: integer
           description: Number of its last change, counted across all commands.
         action:
-          enum: [deny, allow, undo, approve, set, query, policy, detail, collect]
-          description: 'What it does: deny, allow, set, query, detail or collect.'
+          enum: [deny, allow, undo, approve, set, query, policy, detail, collect, restrict, suspend]
+          description: 'What it does: deny, allow, set, query, detail, collect, restrict or suspend.'
         target:
           type: string
-          description: An address range, or the name of a setting, query, detail or collection.
+          description: An address range, a flow, or the name of an account, setting, query, detail or collection.
         state:
           enum: [proposed, simulated, sent, active, failed, refused, expired, undone, answered]
           description: Its state across all edges.
@@ -1737,6 +1884,9 @@ components:
         alarm:
           type: string
           description: The ID of the alarm that triggered it.
+        context:
+          type: string
+          description: The context of the response policy that issued it.
         steps:
           type: array
           items:
@@ -1784,6 +1934,61 @@ components:
           items:
             $ref: '#/components/schemas/CommandRecord'
           description: The commands, sorted by last change.
+    ContextCommand:
+      type: object
+      description: A command of a context.
+      required: [id, action, target, state]
+      properties:
+        id:
+          type: string
+          description: Its ID.
+        action:
+          enum: [deny, allow, undo, approve, set, query, policy, detail, collect, restrict, suspend]
+          description: '`restrict` or `suspend`.'
+        target:
+          type: string
+          description: The flow or account.
+        state:
+          enum: [proposed, simulated, sent, active, failed, refused, expired, undone, answered]
+          description: Its state across all edges.
+    ContextStatus:
+      type: object
+      description: An active context.
+      required: [name, state, by, since, alarms, commands]
+      properties:
+        name:
+          type: string
+          description: Its name in the policy.
+        subject:
+          type: string
+          description: The asset, address or account to which it is limited.
+        state:
+          enum: [simulated, proposed, sent, enforced, incomplete]
+          description: How it acts.
+        by:
+          type: string
+          description: The user who started it, `rule ID`, or `schedule`.
+        since:
+          type: string
+          format: date-time
+          description: When it started.
+        until:
+          type: string
+          format: date-time
+          description: When it ends. Absent if it has no end.
+        alarms:
+          type: array
+          items:
+            type: string
+          description: The IDs of the alarms that keep it active.
+        commands:
+          type: array
+          items:
+            $ref: '#/components/schemas/ContextCommand'
+          description: Its commands. Contexts can share one.
+        problem:
+          $ref: '#/components/schemas/Change'
+          description: Why it is incomplete.
     CoreFeatures:
       type: object
       description: The response of `GET /v1/features`. It describes one core and differs from core to core.
@@ -2526,6 +2731,75 @@ components:
         up:
           type: boolean
           description: Whether the link is established.
+    PolicyResponse:
+      type: object
+      description: The response policy and its current effect.
+      required: [version, revision, text, author, contexts, skipped]
+      properties:
+        version:
+          type: integer
+          description: A number that rises with every change of this response.
+        revision:
+          type: integer
+          description: The history number of the decision that applied the policy; 0 if there is no policy.
+        text:
+          type: string
+          description: The policy as YAML; empty if there is none.
+        author:
+          type: string
+          description: Who applied it.
+        contexts:
+          type: array
+          items:
+            $ref: '#/components/schemas/ContextStatus'
+          description: The active contexts, oldest first. Includes `always` if it prohibits something.
+        skipped:
+          type: array
+          items:
+            $ref: '#/components/schemas/SkippedAlarm'
+          description: For each context, a recent alarm that did not start it.
+    ProcessCounts:
+      type: object
+      description: The cases of a process since its rule was added.
+      required: [rule, started, running, finished, fitting, deviated, violated, expired, evicted]
+      properties:
+        rule:
+          type: string
+          description: ID of the rule.
+        started:
+          type: integer
+          description: All cases.
+        running:
+          type: integer
+          description: Unfinished cases that are being followed.
+        finished:
+          type: integer
+          description: Cases that are at an end of the model.
+        fitting:
+          type: integer
+          description: Finished cases without a deviation.
+        deviated:
+          type: integer
+          description: Cases with a deviation, finished or not.
+        violated:
+          type: integer
+          description: Cases that violated a goal.
+        expired:
+          type: integer
+          description: Cases that expired unfinished.
+        evicted:
+          type: integer
+          description: Cases that were evicted unfinished.
+    ProcessesResponse:
+      type: object
+      description: The processes among the rules.
+      required: [processes]
+      properties:
+        processes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ProcessCounts'
+          description: Their counts, in the order of the rules.
     ReasonReport:
       type: object
       description: A reason and its count.
@@ -2750,6 +3024,28 @@ components:
         version:
           type: integer
           description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
+    ScanPage:
+      type: object
+      description: A page of records.
+      required: [records]
+      properties:
+        records:
+          type: string
+          description: Their binary form (docs/internals/formats.md), in base64.
+        next:
+          type: integer
+          description: The start of the next page. Absent on the last one.
+    ScansResponse:
+      type: object
+      description: The state of the scan inventory.
+      required: [version, bytes]
+      properties:
+        version:
+          type: integer
+          description: The number of its last change in the history; 0 if there is none.
+        bytes:
+          type: integer
+          description: The size of its records.
     SearchResponse:
       type: object
       description: The result of a search. Which fields it has depends on `result`.
@@ -2791,6 +3087,24 @@ components:
           type: integer
           description: 'Present if only some values were counted: none of the others occurs more often than this. The listed
             counts are exact, but `different` is an estimate.'
+    SkippedAlarm:
+      type: object
+      description: An alarm that did not start a context, although the context names its rule.
+      required: [context, alarm, time, cause]
+      properties:
+        context:
+          type: string
+          description: The context.
+        alarm:
+          type: string
+          description: The ID of the alarm.
+        time:
+          type: string
+          format: date-time
+          description: Agreed time.
+        cause:
+          $ref: '#/components/schemas/Change'
+          description: Why.
     StateDigest:
       type: object
       description: The digest of the replicated state after a cut. Within an epoch, correct cores have one digest per chain.
