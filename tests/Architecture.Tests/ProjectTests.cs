@@ -61,9 +61,12 @@ public sealed class ProjectTests
     {
         var deterministic = Repository.Projects.Where(project => project.IsDeterministic).ToDictionary(project => project.Name);
         Assert.NotEmpty(deterministic);
-        // Replicated needs the bus's interfaces and the domain description. A second ban list keeps it away from their I/O.
+        // These two need the domain description. A second ban list keeps them away from the I/O of the projects that they reference.
+        string[] restricted = ["Analysis", "Replicated"];
+        var files = restricted.Select(name => File.ReadAllText(Path.Combine(deterministic[name].Directory, $"{name}.csproj")));
+        Assert.All(files, text => Assert.Contains("BannedSymbols.Replicated.txt", text, StringComparison.Ordinal));
         Assert.True(File.Exists(Path.Combine(deterministic["Replicated"].Directory, "BannedSymbols.Replicated.txt")));
-        Assert.All(deterministic.Values.Where(project => project.Name != "Replicated"), project =>
+        Assert.All(deterministic.Values.Where(project => !restricted.Contains(project.Name)), project =>
             Assert.All(project.References, reference => Assert.Contains(reference, deterministic.Keys)));
     }
 

@@ -16,7 +16,7 @@ internal sealed class ScanImportCommand
 
     private readonly Argument<string?> _file = new("FILE")
     {
-        Description = "nmap XML, Greenbone XML, .nessus, or Trivy JSON, optionally gzipped. Omit it to update only KEV and EPSS.",
+        Description = "Report in nmap XML, Greenbone XML, .nessus, or Trivy JSON, also gzipped. Omit it to update only KEV and EPSS.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 

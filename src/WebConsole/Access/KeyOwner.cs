@@ -26,7 +26,8 @@ internal sealed class KeyOwner(SigningKey? key) : Visitor
     public override bool MayOrder(CommandDeed deed) => Channels is null && key?.Role switch
     {
         OperatorRole.Admin => true,
-        OperatorRole.Analyst => deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query or CommandDeed.Restrict or CommandDeed.Suspend,
+        OperatorRole.Analyst =>
+            deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query or CommandDeed.Restrict or CommandDeed.Suspend,
         _ => false,
     };
 }
