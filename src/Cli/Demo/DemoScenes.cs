@@ -58,7 +58,7 @@ internal sealed class DemoScenes(DemoDomain domain, IDemoView view, DemoScenes.C
         await ShowAsync("process show account-lifecycle", until: "app-1 vendor");
         view.Print("\nOne loses its rights, so its prediction is withdrawn. The other is unlocked.");
         await SendAsync(lines[^2..]);
-        await ShowAsync("process show account-lifecycle", until: "Violation");
+        await ShowAsync("process show account-lifecycle", until: "Violation  "); // The whole cell, not "Violation possible".
     }
 
     private async Task ShowAsync(string command, string until = "")

@@ -75,8 +75,9 @@ public sealed partial class DemoCommandTests : IDisposable
         var result = await RunAsync("--no-faults", "--rate", "100000");
         Assert.True(result.Code == 0, result.Error);
         Assert.Matches(
-            @"(?s)exposure paths.*db-1.*response status.*restrict 10\.0\.1\.11 to 10\.0\.0\.5 tcp/5432.*process show.*Violation",
+            @"(?s)exposure paths.*db-1.*response status.*restrict 10\.0\.1\.11 to 10\.0\.0\.5 tcp/5432",
             result.Output);
+        Assert.Matches("(?s)dave +Violation possible.*is withdrawn.*vendor +Violation  ", result.Output);
     }
 
     [Fact]
