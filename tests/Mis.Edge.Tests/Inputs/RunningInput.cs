@@ -67,11 +67,13 @@ internal sealed class ForwardTime : TimeProvider
 {
     private long _ahead;
 
+    public TimeSpan ExtendsFrom { get; set; } = TimeSpan.FromSeconds(5);
+
     public override long GetTimestamp() => System.GetTimestamp() + Interlocked.Read(ref _ahead);
 
-    /// <summary>Makes limits of 5 s or more longer: a stop waits only so long for its position to reach a busy disk.</summary>
+    /// <summary>Extends long timeouts: a stop waits only so long for its position to reach a busy disk.</summary>
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-        base.CreateTimer(callback, state, dueTime >= TimeSpan.FromSeconds(5) ? Wait.Hang : dueTime, period);
+        base.CreateTimer(callback, state, dueTime >= ExtendsFrom ? Wait.Hang : dueTime, period);
 
     public void Forward(TimeSpan time) => Interlocked.Add(ref _ahead, (long)(time.TotalSeconds * TimestampFrequency));
 }

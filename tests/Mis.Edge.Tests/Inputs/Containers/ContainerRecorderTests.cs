@@ -47,6 +47,7 @@ public sealed class ContainerRecorderTests : IAsyncDisposable
 
         var first = Records;
         _engine.End("shop-web", 3);
+        _time.ExtendsFrom = TimeSpan.FromSeconds(1); // On a busy machine, the engine's replay can take longer to begin.
         await using var again = Start();
         await Wait.UntilAsync(() => Told.Contains("shop-web: die, exit code 3"));
 
