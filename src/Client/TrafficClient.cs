@@ -79,6 +79,28 @@ public static class TrafficClient
         }
     }
 
+    /// <summary>Returns the traffic, and also warns if the archives lack part of the period.</summary>
+    public static async Task<ObservedTraffic> ReadWithGapsAsync(
+        Func<SearchRequest, CancellationToken, Task<SearchAnswer>> search,
+        Func<SearchAnswer, CancellationToken, Task<IReadOnlyList<KeptSince>>> keptSince,
+        TrafficQuery query,
+        CancellationToken cancel)
+    {
+        var limits = new Dictionary<SearchScope, IReadOnlyList<KeptSince>>();
+        var traffic = await ReadAsync(SearchAsync, query, cancel);
+        var gaps = limits.Values.SelectMany(list => list).Where(limit => limit.Concerns(query.Since))
+            .Select(limit => limit.Sentence(time => FormattableString.Invariant($"{time:u}")));
+        return traffic with { Warnings = [.. traffic.Warnings.Union(gaps)] };
+
+        async Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken token)
+        {
+            var answer = await search(request, token);
+            var start = answer.Scope with { Last = 0 };
+            if (answer.Json is not null && !limits.ContainsKey(start)) limits.Add(start, await keptSince(answer, token));
+            return answer;
+        }
+    }
+
     private static string? OwnNetworks(IReadOnlyList<AssetNetwork> own)
     {
         var networks = AddressScope.Private.ToList();

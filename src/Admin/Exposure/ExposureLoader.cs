@@ -33,6 +33,6 @@ internal static class ExposureLoader
                 .. scans.Where(scan => scan.Address is not null).Select(scan => new AssetNetwork(scan.Address!.Value, 128)),
             ],
         };
-        return new(scans, assets, await TrafficClient.ReadAsync(cores.SearchAsync, query, cancel));
+        return new(scans, assets, await TrafficClient.ReadWithGapsAsync(cores.SearchAsync, cores.KeptSinceAsync, query, cancel));
     }
 }

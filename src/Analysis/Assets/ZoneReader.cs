@@ -9,7 +9,7 @@ namespace Massif.Analysis;
 internal static partial class ZoneReader
 {
     private const int MaxZones = 256, MaxNetworks = 1_000, MaxPorts = 256;
-    private const string NameForm = "1 to 63 letters, digits, hyphens or underscores";
+    private const string NameForm = "1 to 63 ASCII letters, digits, hyphens or underscores";
 
     public static List<Zone> Read(YamlMap root)
     {

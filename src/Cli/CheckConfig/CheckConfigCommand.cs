@@ -116,7 +116,7 @@ internal static partial class CheckConfigCommand
         "rules" => Check(path, CheckRuleSource),
         "probe" => CheckProbe(path),
         "parser" => CheckParser(path),
-        "assets" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
+        "assets" or "zones" or "trusts" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
         "organization" or "organisation" => Check(path, static (file, errors) => PolicyFile.Load(file, null, errors)),
         "listen" => CheckConsole(path),
         AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
@@ -192,6 +192,6 @@ internal static partial class CheckConfigCommand
         }
     }
 
-    [GeneratedRegex(@"^(nodes|rules|probe|parser|listen|send_to|assets|organi[sz]ation)\s*:(\s|$)")]
+    [GeneratedRegex(@"^(nodes|rules|probe|parser|listen|send_to|assets|zones|trusts|organi[sz]ation)\s*:(\s|$)")]
     private static partial Regex KindKey();
 }
