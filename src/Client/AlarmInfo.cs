@@ -41,6 +41,9 @@ public sealed record AlarmInfo
     /// <summary>Gets the finding, if the rule is a process.</summary>
     public ProcessFinding? Process { get; init; }
 
+    /// <summary>Gets whether the events were replayed from old log files.</summary>
+    public bool Replayed { get; init; }
+
     /// <summary>Gets the event time of the first event, RFC 3339.</summary>
     public required string First { get; init; }
 
@@ -84,6 +87,7 @@ public sealed record AlarmInfo
             Process = alarm.Process is { } found && ProcessFinding.KindOf(found.Kind) is { } kind
                 ? new(kind, found.Goal, found.Steps, found.Withdrawn, found.CameTrue, found.Activity)
                 : null,
+            Replayed = alarm.Replayed,
             First = alarm.First,
             Last = alarm.Last,
             Closes = alarm.Closes,

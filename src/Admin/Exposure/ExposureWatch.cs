@@ -57,7 +57,7 @@ internal sealed class ExposureWatch(HostPort edge, double minimum)
         if (!list.Answered || !work.Answered) throw new IOException("Fewer than f + 1 cores agree on the alarms. See: massif status");
         var now = DateTimeOffset.UtcNow;
         return model.HostsIn(list.Alarms
-            .Where(alarm => alarm is { Severity: "high" or "critical", Rule: not (PathRule or NextRule) }
+            .Where(alarm => alarm is { Severity: "high" or "critical", Rule: not (PathRule or NextRule), Replayed: false }
                 && DateTimeOffset.TryParse(alarm.Last, out var last) && now - last < AlarmAge
                 && work.StateOf(alarm.Id, now) is AlarmState.Open or AlarmState.Acknowledged)
             .OrderByDescending(alarm => alarm.Last, StringComparer.Ordinal)

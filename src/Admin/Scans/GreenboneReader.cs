@@ -14,7 +14,12 @@ internal sealed class GreenboneReader
     {
         ReadReport(xml);
         if (!_hasResults) throw new FormatException("it has no <results>; export the Greenbone report as XML with details");
-        foreach (var host in _report.Hosts) host.IsAssessed = !_isDiscovery;
+        foreach (var host in _report.Hosts)
+        {
+            if (_isDiscovery) _report.MarkDiscovery(host);
+            else host.IsAssessed = true;
+        }
+
         return _report;
     }
 

@@ -35,7 +35,7 @@ internal sealed class NessusReader
         host.Time = TimeOf(Tag("HOST_END_TIMESTAMP")) ?? TimeOf(Tag("HOST_END"));
         if (Tag("HOST_START") + Tag("HOST_START_TIMESTAMP") != "" && Tag("HOST_END") + Tag("HOST_END_TIMESTAMP") == "")
             host.SkipReason ??= ReportedHost.Unfinished;
-        if (Tag("policy-used").Mentions("discovery")) host.IsAssessed = false;
+        if (Tag("policy-used").Mentions("discovery")) _report.MarkDiscovery(host);
 
         string Tag(string key) => tags.GetValueOrDefault(key, "");
 
@@ -61,6 +61,7 @@ internal sealed class NessusReader
         var version = Array.Find(CvssVersions, one => item.Element($"{one}_vector") is not null)
             ?? Array.Find(CvssVersions, one => item.Element($"{one}_base_score") is not null);
         var (vector, score) = (item.Child($"{version}_vector"), NumberOf(item.Child($"{version}_base_score")));
+        if (vector == "") score ??= ScoreOf(item.Attr("severity"));
         var cves = item.Elements("cve").Select(cve => cve.Value).Prepend(item.Child("cvss_score_source"));
         _report.AddFinding(host, at, new($"nessus:{plugin}", title, vector, score), cves, FixOf(item.Child("solution"), title));
     }

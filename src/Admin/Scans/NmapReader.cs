@@ -10,15 +10,19 @@ namespace Massif.Admin;
 internal sealed class NmapReader
 {
     private const string Vulners = "vulners", AvailabilityOnly = "AV:N/AC:L/Au:N/C:N/I:N/A:P";
+    private const string DisclosureOnly = "AV:N/AC:M/Au:N/C:P/I:N/A:N";
 
     private static readonly Regex VulnersLine = new(@"^[ \t]*(CVE-\d+-\d+)[ \t]+([\d.]+)", RegexOptions.Multiline);
     private static readonly Regex VulnArgument = new(@"script[= ]\S{0,500}vuln");
     private static readonly Regex DenialOfService = new(@"\b(DoS|denial.of.service)\b", RegexOptions.IgnoreCase);
+    private static readonly Regex Disclosure = new(@"\b(MitM|Diffie-Hellman|information leak)\b", RegexOptions.IgnoreCase);
 
     private readonly ScanReport _report = new("nmap");
     private readonly Dictionary<string, BitArray> _probed = new() { ["tcp"] = new(65_536), ["udp"] = new(65_536) };
     private readonly HashSet<ReportedHost> _unchecked = [];
-    private bool _hasResults;
+
+    // The checks that gave an answer, by the title of their findings. Those of vulners have none.
+    private readonly HashSet<(ReportedHost Host, (string, int) At, string Title)> _answers = [];
 
     public ScanReport Read(ScanXml xml)
     {
@@ -32,13 +36,15 @@ internal sealed class NmapReader
             else if (name == "runstats") finished = ReadTotals(xml.Load());
         }
 
-        if (finished is null || finished.Attr("exit") == "error")
-            throw new FormatException($"the scan was aborted: {FirstOf(Clean(finished.Attr("errormsg")), "it has no <runstats>")}");
-        // Without internet access, vulners prints nothing, just as for a clean host. Only some output shows that checks ran.
-        var isRequested = VulnArgument.IsMatch(arguments);
-        if (isRequested && !_hasResults)
-            _report.Warnings.Add("no vulnerability script reported anything, so this counts as a port scan and earlier findings stay");
-        foreach (var host in _report.Hosts.Except(_unchecked)) host.IsAssessed |= isRequested && _hasResults;
+        if (finished.Attr("exit") == "error")
+            throw new FormatException($"the scan was aborted: {FirstOf(Clean(finished.Attr("errormsg")), "nmap reported an error")}");
+        if (finished is null) _report.Warnings.Add("the report does not say that the scan finished, so hosts may be missing");
+        foreach (var host in _unchecked) host.IsAssessed = false;
+        // Without internet access, vulners prints nothing, just as for a clean host.
+        if (VulnArgument.IsMatch(arguments) && _report.Hosts.Any(host => host is { IsAssessed: false, Findings.Count: 0 }))
+            _report.Warnings.Add("hosts without a conclusive script result count as port scans, and their earlier findings stay");
+        _report.Covers = (protocol, port) => _probed.GetValueOrDefault(protocol)?[port] == true;
+        _report.Rechecks = (scan, old) => _answers.Contains((_report.Host(scan.Host), (old.Protocol, old.Port), old.Vulnerability.Title));
         return _report;
     }
 
@@ -56,7 +62,6 @@ internal sealed class NmapReader
 
     private void ReadRange(string protocol, string ranges)
     {
-        _report.Covers = (name, port) => _probed.GetValueOrDefault(name)?[port] == true;
         if (!_probed.TryGetValue(protocol, out var probed)) return;
         foreach (var range in ranges.Split(',').Select(range => range.Split('-')))
             for (var (port, last) = (PortOf(range[0]), PortOf(range[^1])); port <= last; port++) probed[port] = true;
@@ -83,10 +88,8 @@ internal sealed class NmapReader
         foreach (var script in element.Elements("hostscript").Elements("script"))
         {
             var isSmb = script.Attr("id").Split('-')[0] is "smb" or "smb2" or "samba" && host.Ports.ContainsKey(("tcp", 445));
-            ReadScript(host, ("tcp", isSmb ? 445 : 0), script, "");
+            ReadScript(host, isSmb ? ("tcp", 445) : ("", 0), script, "");
         }
-
-        if (host.Ports.Count == 0) _unchecked.Add(host);
     }
 
     private void ReadPort(ReportedHost host, XElement port)
@@ -94,10 +97,12 @@ internal sealed class NmapReader
         var (state, service) = (port.Element("state").Attr("state"), port.Element("service"));
         var at = (Protocol: port.Attr("protocol"), Port: PortOf(port.Attr("portid")));
         var product = service.Attr("product") == "" ? "" : $"{service.Attr("product")} {service.Attr("version")}";
+        ReadRange(at.Protocol, $"{at.Port}");
         if (state == "open" && at.Port == 0) _report.Skip("invalid port numbers");
         else if (state == "open") _report.AddPort(host, at.Protocol, at.Port, FirstOf(product, service.Attr("name")));
         else if (state == "open|filtered") _report.Skip("ports that may be open or filtered");
-        foreach (var script in port.Elements("script")) ReadScript(host, at, script, product == "" ? "" : $"Upgrade {product}");
+        var fix = UpgradeOf(service.Attr("product"), service.Attr("version"));
+        foreach (var script in port.Elements("script")) ReadScript(host, at, script, fix);
     }
 
     private void ReadScript(ReportedHost host, (string, int) at, XElement script, string fix)
@@ -107,16 +112,15 @@ internal sealed class NmapReader
         if (output.TrimStart().StartsWith("ERROR", StringComparison.Ordinal))
         {
             _report.Skip("scripts that failed");
+            _unchecked.Add(host);
             if (id == Vulners) host.SkipReason = ReportedHost.Unfinished;
         }
         else if (id == Vulners)
         {
-            _hasResults = true;
             ReadVulners(host, at, script, fix);
         }
         else if (verdicts.ToList() is [_, ..] tables)
         {
-            _hasResults = true;
             foreach (var table in tables) ReadVerdict(host, at, table, id);
         }
         else if (output.Contains("VULNERABLE", StringComparison.Ordinal) || output.Mentions("CVE-"))
@@ -133,6 +137,7 @@ internal sealed class NmapReader
             : VulnersLine.Matches(script.Attr("output")).Select(line => (Id: line.Groups[1].Value, Score: line.Groups[2].Value));
         foreach (var (id, score) in entries.Where(entry => entry.Id != ""))
         {
+            _answers.Add((host, at, ""));
             if (RatingList.NumberOf(id) is null) _report.Skip("vulners references that are not CVEs");
             else _report.AddFinding(host, at, new(id, "", "", NumberOf(score)), [id], fix);
         }
@@ -142,7 +147,8 @@ internal sealed class NmapReader
 
     private void ReadVerdict(ReportedHost host, (string, int) at, XElement table, string script)
     {
-        var state = ValueOf(table, "state").Split(' ')[0];
+        var (state, title) = (ValueOf(table, "state").Split(' ')[0], Clean(FirstOf(ValueOf(table, "title"), script), ScanReport.TitleMax));
+        if (state is "VULNERABLE" or "LIKELY" or "NOT") _answers.Add((host, at, title));
         if (state is not ("VULNERABLE" or "LIKELY"))
         {
             _report.Skip(state == "NOT" ? "checks that found nothing" : "checks that were inconclusive");
@@ -155,9 +161,10 @@ internal sealed class NmapReader
         var score = (Keyed(table, "scores")?.Elements().MaxBy(one => one.Attr("key"), StringComparer.Ordinal)?.Value ?? "").Split(' ');
         var vector = Array.Find(score, word => word.Mentions("AV:"))?.Trim('(', ')') ?? "";
         // Without a vector, a finding counts as a way into the host.
-        if (vector == "" && DenialOfService.IsMatch($"{ValueOf(table, "state")} {ValueOf(table, "title")}")) vector = AvailabilityOnly;
+        if (vector == "" && DenialOfService.IsMatch($"{ValueOf(table, "state")} {title}")) vector = AvailabilityOnly;
+        if (vector == "" && Disclosure.IsMatch(title)) vector = DisclosureOnly;
         var ids = (Keyed(table, "ids")?.Elements() ?? []).Select(id => id.Value.Split(':')[^1]).Append(table.Attr("key"))
             .Select(id => id.Mentions("CVE-") ? id : $"CVE-{id}");
-        _report.AddFinding(host, at, new($"nmap:{script}", ValueOf(table, "title"), vector, NumberOf(score[0])), ids, "");
+        _report.AddFinding(host, at, new($"nmap:{script}", title, vector, NumberOf(score[0])), ids, "");
     }
 }

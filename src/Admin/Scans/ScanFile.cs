@@ -5,14 +5,19 @@ internal static class ScanFile
 {
     /// <summary>Reads a file.</summary>
     /// <exception cref="FormatException">It is unreadable, damaged, incomplete or too large.</exception>
-    public static ScanReport Read(string path, string zone, string? host = null) => ScanInput.Read(path, input => Read(input, zone, host));
+    public static ScanReport Read(string path, string zone, string? host = null, string? target = null, bool isPortScan = false) =>
+        ScanInput.Read(path, input => Read(input, zone, host, target, isPortScan));
 
     /// <summary>Reads the report of a scan from a zone. <paramref name="host"/> names its only host.</summary>
-    public static ScanReport Read(ScanInput input, string zone, string? host = null)
+    public static ScanReport Read(ScanInput input, string zone, string? host = null, string? target = null, bool isPortScan = false)
     {
         if (RatingFile.Detect(input) is { } list) throw new FormatException($"it is a rating list, not a scan; pass it after --{list}");
-        var report = input.Head[0] switch { '<' => ReadXml(input, host), '{' or '[' => TrivyReader.Read(input, host), _ => null }
+        var report = input.Head[0] switch { '<' => ReadXml(input, host), '{' or '[' => TrivyReader.Read(input, host, target), _ => null }
             ?? throw new FormatException("it is not nmap XML (-oX), Greenbone XML, a .nessus file, or Trivy JSON (--format json)");
+        if (target is not null && (host is null || report.Scanner != "trivy"))
+            throw new FormatException("--target requires a Trivy report and --host");
+        if (isPortScan && report.Scanner == "trivy") throw new FormatException("it has no ports, so --ports-only cannot be used");
+        if (isPortScan) report.KeepOnlyPorts();
         report.Finish(zone, input.Modified);
         return report;
     }

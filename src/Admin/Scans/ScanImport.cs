@@ -8,7 +8,8 @@ using Massif.Domain;
 namespace Massif.Admin;
 
 /// <summary>What an import did with each host scan and rating list, in the order in which they were given.</summary>
-internal sealed record ScanOutcomes(IReadOnlyList<ScanOutcome> Hosts, IReadOnlyList<ScanOutcome> Lists);
+internal sealed record ScanOutcomes(
+    IReadOnlyList<ScanOutcome> Hosts, IReadOnlyList<ScanOutcome> Lists, IReadOnlyList<(string Host, string Id)> Removed, int Kept);
 
 /// <summary>Changes the scan inventory of a domain.</summary>
 /// <remarks>After a <see cref="FormatException"/>, nothing was changed. A <see cref="ScansUnavailableException"/> says what was.</remarks>
@@ -40,9 +41,9 @@ internal static class ScanImport
             var table = (await ScanClient.ReadAsync(cores, cancel)).Table;
             foreach (var list in lists) CheckLength(list, table.ReadRatings(list.Name));
             var plan = new ScanPlan(table);
-            ScanOutcome[] hosts = [.. report?.Scans.Select(scan => plan.Add(scan, report.Covers)) ?? []];
+            ScanOutcome[] hosts = [.. report?.Scans.Select(scan => plan.Add(scan, report.Covers, report.Rechecks)) ?? []];
             ScanOutcome[] ratings = [.. lists.Select(list => plan.Add(list))];
-            first ??= new(hosts, ratings);
+            first ??= new(hosts, ratings, plan.Removed, plan.Kept);
             var edits = plan.ToEdits();
             if (isDryRun || await SubmitAsync(session, cores, edits, cancel)) return first;
         }

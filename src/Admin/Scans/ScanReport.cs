@@ -10,6 +10,8 @@ internal sealed class ScanReport(string scanner)
     /// <summary>The maximum number of findings and ports.</summary>
     public const int ItemsMax = 2_000_000;
 
+    public const int TitleMax = 160;
+
     private const int CvesMax = 10_000;
 
     private readonly Dictionary<string, ReportedHost> _hosts = [];
@@ -33,6 +35,9 @@ internal sealed class ScanReport(string scanner)
 
     /// <summary>Gets or sets the test for whether a protocol and port were probed; null if the report does not say.</summary>
     public Func<string, int, bool>? Covers { get; set; }
+
+    /// <summary>Gets or sets the test for whether the check behind an earlier finding answered; null if the report does not say.</summary>
+    public Func<HostScan, Analysis.Inventory.Finding, bool>? Rechecks { get; set; }
 
     public string SkippedText => string.Join("; ", Skipped.Select(pair => $"{pair.Key}: {pair.Value:N0}"));
 
@@ -70,7 +75,7 @@ internal sealed class ScanReport(string scanner)
         Skip($"CVE IDs beyond {CvesMax:N0} in one finding", ids.Count - CvesMax);
         if (flaw.Cvss is not (null or (>= 0 and <= 10))) Skip("invalid CVSS scores");
         flaw = new(
-            ids.FirstOrDefault() ?? ScanText.Clean(flaw.Id), ScanText.Clean(flaw.Title, 160), ScanText.Clean(flaw.Vector),
+            ids.FirstOrDefault() ?? ScanText.Clean(flaw.Id), ScanText.Clean(flaw.Title, TitleMax), ScanText.Clean(flaw.Vector),
             flaw.Cvss is >= 0 and <= 10 ? flaw.Cvss : null)
         {
             OtherCves = string.Join(' ', ids.Take(1..CvesMax)),
@@ -86,6 +91,24 @@ internal sealed class ScanReport(string scanner)
         if (flaw.Id == "") Skip("findings without an ID");
         else if (!host.Findings.Add(new(shared.Flaw, at.Protocol, at.Port, shared.Fix))) Skip("duplicate findings");
         else if (++_items > ItemsMax || _textLength > ScanTable.BytesMax) throw TooMuch();
+    }
+
+    /// <summary>Treats a host as port-scanned because of the name of a task or policy, unless it has findings.</summary>
+    public void MarkDiscovery(ReportedHost host)
+    {
+        host.IsAssessed = false;
+        Warnings.Add("the task or policy has 'discovery' in its name, so hosts without findings count as port scans");
+    }
+
+    /// <summary>Discards everything but the open ports.</summary>
+    public void KeepOnlyPorts()
+    {
+        foreach (var host in Hosts)
+        {
+            Skip("findings because of --ports-only", host.Findings.Count);
+            host.Findings.Clear();
+            host.IsAssessed = false;
+        }
     }
 
     /// <summary>Turns the hosts into scans.</summary>
@@ -111,6 +134,8 @@ internal sealed class ScanReport(string scanner)
 
         if (Scans.Count == 0)
             throw new FormatException("it has no completely scanned host" + (Skipped.Count > 0 ? $" ({SkippedText})" : ""));
+        if (scanner is "greenbone" or "nessus" && Scans.Exists(scan => scan.IsAssessed) && _definitions.Count == 0)
+            Warnings.Add("the report has no findings, so its hosts count as clean; a scan without vulnerability checks needs --ports-only");
     }
 
     private static FormatException TooMuch() => new("it has more hosts or findings than the inventory can hold");

@@ -49,6 +49,13 @@ internal static class ScanText
         return isValid && time > DateTimeOffset.UnixEpoch ? time : null;
     }
 
+    /// <summary>Returns the lowest CVSS score of a severity of Trivy or Nessus.</summary>
+    public static double? ScoreOf(string? severity) =>
+        severity switch { "CRITICAL" or "4" => 9, "HIGH" or "3" => 7, "MEDIUM" or "2" => 4, "LOW" or "1" => 0.1, _ => null };
+
+    public static string UpgradeOf(string? product, string? version) =>
+        string.IsNullOrEmpty(product) ? "" : string.IsNullOrEmpty(version) ? $"Upgrade {product}" : $"Upgrade {product} from {version}";
+
     /// <summary>Findings with equal fixes are fixed together, so a solution that names no product and version gets the title.</summary>
     public static string FixOf(string solution, string title)
     {

@@ -7,18 +7,17 @@ namespace Massif.Admin;
 internal static class TrivyReader
 {
     /// <summary>Returns null if the JSON is something else.</summary>
-    public static ScanReport? Read(ScanInput input, string? hostName)
+    public static ScanReport? Read(ScanInput input, string? hostName, string? target)
     {
         var file = input.Head[0] == '[' ? new(input.ReadJson<LimitedArray<Result>>()) : input.ReadJson<Document>();
         if (file.ClusterName is not null) throw new FormatException("it is a report of trivy k8s; scan each image with trivy image");
         if (file.SchemaVersion is null && file.Results?.Any(result => result.Target is not null) != true) return null;
         if (file.SchemaVersion > 2) throw new FormatException($"Trivy's schema version {file.SchemaVersion} is not supported");
         var (report, artifact) = (new ScanReport("trivy") { Time = TimeOf(file.CreatedAt) }, Clean(file.ArtifactName));
-        if (hostName is null && artifact is [] or ['.' or '/', ..])
+        if (hostName is null && (artifact is [] or ['.' or '/', ..] || file.ArtifactType is not (null or "container_image")))
             throw new FormatException("the report names no host or image; name the host with --host");
         var host = report.Host(hostName ?? artifact);
-        // The images of a host are kept side by side, and a new tag replaces the old one.
-        if (hostName is not null) host.Target = WithoutTag(artifact.Split('@')[0]);
+        if (hostName is not null) host.Target = target ?? TargetOf(file, artifact, hostName);
         foreach (var result in file.Results ?? [])
         {
             host.IsAssessed |= result.Class is null or "os-pkgs" or "lang-pkgs" || result.Vulnerabilities?.Count > 0;
@@ -32,8 +31,18 @@ internal static class TrivyReader
             }
         }
 
-        if (!host.IsAssessed) host.SkipReason = "targets in which no packages were checked";
-        return report;
+        return host.IsAssessed
+            ? report
+            : throw new FormatException("it does not show that Trivy checked any packages; scan with --scanners vuln --list-all-pkgs");
+    }
+
+    // Only the root file system is the host as a whole. Its images are kept side by side, and a new tag replaces the old one.
+    private static string TargetOf(Document file, string artifact, string host)
+    {
+        var isRoot = file.ArtifactType == "filesystem" && (artifact == "/" || artifact.Equals(host, StringComparison.OrdinalIgnoreCase));
+        if (isRoot && file.Results?.Any(result => result.Class == "os-pkgs") == true) return "";
+        var name = FirstOf(artifact, Clean(file.Results?.FirstOrDefault()?.Target).Split(" (")[0]);
+        return FirstOf(WithoutTag(name.Split('@')[0]), "unnamed");
     }
 
     private static string WithoutTag(string image) => image.LastIndexOf(':') is var at && at > image.LastIndexOf('/') ? image[..at] : image;
@@ -46,16 +55,17 @@ internal static class TrivyReader
             .Concat(sources.Select(one => (Vector: one.V40Vector, Score: one.V40Score)))
             .Concat(sources.Select(one => (Vector: one.V2Vector, Score: one.V2Score)))
             .OrderBy(one => (one.Vector is null, one.Score is null)).FirstOrDefault();
+        if (string.IsNullOrEmpty(vector)) score ??= ScoreOf(entry.Severity);
         var (id, package) = (entry.VulnerabilityId ?? "", $"{entry.PkgName} {entry.InstalledVersion}");
         var (title, fix) = string.IsNullOrEmpty(entry.FixedVersion)
             ? ($"{package} (no fix)", "")
-            : ($"{entry.PkgName} before {entry.FixedVersion}", $"Upgrade {package}");
+            : ($"{entry.PkgName} before {entry.FixedVersion}", UpgradeOf(entry.PkgName, entry.InstalledVersion));
         report.AddFinding(host, ("", 0), new(id, $"{title}: {entry.Title}".TrimEnd(':', ' '), vector ?? "", score), [id], fix);
     }
 
     private sealed record Document(
         LimitedArray<Result>? Results, int? SchemaVersion = null, string? CreatedAt = null, string? ArtifactName = null,
-        string? ClusterName = null);
+        string? ClusterName = null, string? ArtifactType = null);
 
     private sealed record Result(
         string? Target, string? Class, LimitedArray<Entry>? Vulnerabilities, LimitedArray<Ignored>? Misconfigurations,
@@ -63,7 +73,7 @@ internal static class TrivyReader
 
     private sealed record Entry(
         string? VulnerabilityId, string? PkgName, string? InstalledVersion, string? FixedVersion, string? Status, string? Title,
-        string? SeveritySource, Dictionary<string, Scores?>? Cvss);
+        string? Severity, string? SeveritySource, Dictionary<string, Scores?>? Cvss);
 
     private sealed record Scores(string? V2Vector, double? V2Score, string? V3Vector, double? V3Score, string? V40Vector, double? V40Score);
 

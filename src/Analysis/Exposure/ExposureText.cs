@@ -24,7 +24,8 @@ public static class ExposureText
     /// <summary>Describes a target's score, and what limits its meaning.</summary>
     public static string Verdict(TargetExposure target)
     {
-        var gap = target.Host.IsAssessed ? null : target.Host.Scans.Count > 0 ? "only its ports were scanned" : "not scanned";
+        var gap = target.Host.IsAssessed ? null : target.Host.AssessedAt is not null ? "only partly scanned"
+            : target.Host.Scans.Count > 0 ? "only its ports were scanned" : "not scanned";
         return target.Score switch
         {
             null when gap is not null && target.Steps.Count > 0 => $"unknown: {gap}, and connections lead to it",

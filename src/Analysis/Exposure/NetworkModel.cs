@@ -71,9 +71,9 @@ public sealed class NetworkModel
     public IEnumerable<string> Warnings(DateTimeOffset now)
     {
         if (Scans.Count == 0) yield return ExposureText.NoScans;
-        if (Name(host => !host.IsAssessed) is { } unknown) yield return $"Unknown, because no vulnerability scan covers them: {unknown}.";
+        if (Name(host => !host.IsAssessed) is { } unknown) yield return $"No vulnerability scan covers: {unknown}.";
         if (Name(host => now - host.AssessedAt > TimeSpan.FromDays(StaleDays)) is { } stale)
-            yield return $"Last scanned more than {StaleDays} days ago: {stale}.";
+            yield return $"Results use scans older than {StaleDays} days for: {stale}.";
         foreach (var warning in Traffic.Warnings) yield return warning;
 
         string? Name(Func<NetworkHost, bool> test) =>

@@ -25,14 +25,31 @@ public sealed class ScanPlan(ScanTable table)
     private readonly Dictionary<(Vulnerability, string), ulong> _definitions = [];
     private readonly Dictionary<ulong, ScanRecord> _unsent = [];
     private readonly List<ScanRecord> _records = [];
+    private readonly List<(string, string)> _removed = [];
+
+    /// <summary>Gets the stored findings that the added scans remove.</summary>
+    public IReadOnlyList<(string Host, string Id)> Removed => _removed;
+
+    /// <summary>Gets the number of stored findings that stay because the added scans did not check them.</summary>
+    public int Kept { get; private set; }
 
     /// <summary>Adds or replaces the scan of a host.</summary>
     /// <param name="scan">The scan.</param>
     /// <param name="covers">Tells whether a protocol and port were probed; earlier results for others are kept. Null for all.</param>
+    /// <param name="rechecks">With <paramref name="covers"/>: tells whether the check behind an earlier finding answered again.</param>
     /// <exception cref="FormatException">The scan does not fit into a decision.</exception>
-    public ScanOutcome Add(HostScan scan, Func<string, int, bool>? covers = null)
+    public ScanOutcome Add(HostScan scan, Func<string, int, bool>? covers = null, Func<HostScan, Finding, bool>? rechecks = null)
     {
-        var entry = HostCodec.Write(covers is null ? scan : KeepUncovered(scan, covers), Define);
+        var earlier = table.Previous(scan with { IsAssessed = true })?.Findings ?? [];
+        var merged = covers is null ? scan : KeepUncovered(scan, covers, rechecks);
+        var entry = HostCodec.Write(merged, Define);
+        if (!table.IsOutdated(entry))
+        {
+            Kept += scan.IsAssessed ? merged.Findings.Count - scan.Findings.Count : earlier.Count;
+            var remaining = (scan.IsAssessed ? merged.Findings : earlier).Select(KeyOf).ToHashSet();
+            _removed.AddRange(earlier.Where(old => !remaining.Contains(KeyOf(old))).Select(old => (scan.Host, old.Vulnerability.Id)));
+        }
+
         return entry.Bytes.Length <= ScanEdit.RecordBytesMax
             ? Add(entry)
             : throw new FormatException(
@@ -69,6 +86,8 @@ public sealed class ScanPlan(ScanTable table)
         return table.With(_records, keepsUnused: edits.Count > 1)?.CheckSize() is { } full ? throw new FormatException(full) : edits;
     }
 
+    private static (string, string, int) KeyOf(Finding finding) => (finding.Vulnerability.Id, finding.Protocol, finding.Port);
+
     private ScanOutcome Add(ScanRecord entry)
     {
         var before = table.Find(entry.Key!);
@@ -80,17 +99,20 @@ public sealed class ScanPlan(ScanTable table)
         return before is null ? ScanOutcome.Added : ScanOutcome.Replaced;
     }
 
-    private HostScan KeepUncovered(HostScan scan, Func<string, int, bool> covers)
+    private HostScan KeepUncovered(HostScan scan, Func<string, int, bool> covers, Func<HostScan, Finding, bool>? rechecks)
     {
         var (same, other) = (table.Previous(scan), table.Previous(scan with { IsAssessed = !scan.IsAssessed }));
         var latest = new[] { same, other }.Where(one => one?.Time <= scan.Time).MaxBy(one => one!.Time);
         var ports = latest?.Ports.Where(port => !covers(port.Protocol, port.Number)) ?? [];
-        var findings = same?.Findings.Where(finding => finding.Port != 0 && !covers(finding.Protocol, finding.Port)) ?? [];
+        var findings = same?.Findings.Where(finding => !IsClosed(finding) && rechecks?.Invoke(scan, finding) != true) ?? [];
         return scan with
         {
             Ports = [.. scan.Ports.UnionBy(ports, port => (port.Protocol, port.Number))],
             Findings = [.. scan.Findings.Union(findings)],
         };
+
+        bool IsClosed(Finding old) => old.Port != 0 && covers(old.Protocol, old.Port)
+            && !scan.Ports.Any(port => (port.Protocol, port.Number) == (old.Protocol, old.Port));
     }
 
     private ulong Define(Finding finding)

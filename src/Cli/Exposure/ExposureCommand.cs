@@ -44,8 +44,9 @@ internal static class ExposureCommand
         var command = new Command("fixes", "Show the fixes that together remove the most risk.") { json, count };
         return ExposureSession.Bind(command, async (run, cancel) =>
         {
-            var plan = (await run.AnalyzeAsync(cancel)).Fixes(run.Parse.GetValue(count) ?? ExposureAnalysis.FixesDefault, cancel);
-            if (plan.Count == 0) run.Session.Say(ExposureText.NoFixes);
+            var analysis = await run.AnalyzeAsync(cancel);
+            var plan = analysis.Fixes(run.Parse.GetValue(count) ?? ExposureAnalysis.FixesDefault, cancel);
+            if (plan.Count == 0 && analysis.Model.Scans.Count > 0) run.Session.Say(ExposureText.NoFixes);
             ViewOf(run, json, count).Fixes(plan);
             return ExitCodes.Ok;
         }).WithExamples("massif exposure fixes");

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Analysis.Exposure;
 using Massif.Analysis.Inventory;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -32,6 +33,17 @@ internal sealed class ScanImportCommand
         HelpName = "NAME",
     };
 
+    private readonly Option<string> _target = new("--target")
+    {
+        Description = "For Trivy with --host, a name for what was scanned. The report replaces only the one with the same name.",
+        HelpName = "NAME",
+    };
+
+    private readonly Option<bool> _portsOnly = new("--ports-only")
+    {
+        Description = "Import only the open ports, and keep earlier findings. Use it for scans without vulnerability checks.",
+    };
+
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
         Description = "Only read and summarize the files. With --domain, also show what would change.",
@@ -42,7 +54,7 @@ internal sealed class ScanImportCommand
     {
         var command = new Command("import", "Import the report of a vulnerability or port scanner, or update KEV and EPSS.")
         {
-            _file, _from, _kev, _epss, _host, _dryRun, _json, _domain,
+            _file, _from, _kev, _epss, _host, _target, _portsOnly, _dryRun, _json, _domain,
         };
         command.SetAction((parse, cancel) => ScanCommand.ReportErrorsAsync(parse, () => RunAsync(parse, cancel), "Nothing was changed."));
         return command.WithExamples(
@@ -55,14 +67,22 @@ internal sealed class ScanImportCommand
     {
         if (report is not null)
         {
+            var scanner = report.Scanner == "nmap" ? report.Scanner : char.ToUpperInvariant(report.Scanner[0]) + report.Scanner[1..];
             output.WriteLine(
-                $"Read the {summary.Scanner} report from {summary.From} "
+                $"Read the {scanner} report from {summary.From} "
                 + $"(hosts: {summary.Hosts:N0}, open ports: {summary.Ports:N0}, findings: {summary.Findings:N0}).");
             foreach (var (reason, count) in report.Skipped) output.WriteLine($"Skipped {reason}: {count:N0}");
             if (summary.Unassessed > 0)
                 output.WriteLine($"Hosts with only a port scan, which changes no findings: {summary.Unassessed:N0}");
             if (summary.Added is not null)
-                output.WriteLine($"Hosts added: {summary.Added:N0}, replaced: {summary.Replaced:N0}, unchanged: {summary.Unchanged:N0}");
+                output.WriteLine($"Scans added: {summary.Added:N0}, replaced: {summary.Replaced:N0}, unchanged: {summary.Unchanged:N0}");
+            if (summary.RemovedFindings is [_, ..] removed)
+            {
+                var examples = ExposureText.Some([.. removed.Select(one => $"{one.Id} on {one.Host}")]);
+                output.WriteLine(Output.Printable($"Earlier findings removed: {removed.Length:N0} ({examples})"));
+            }
+
+            if (summary.KeptFindings > 0) output.WriteLine($"Earlier findings kept without a new check: {summary.KeptFindings:N0}");
             if (summary.Outdated > 0) output.WriteLine($"Hosts ignored because the inventory has a newer scan: {summary.Outdated:N0}");
         }
 
@@ -100,11 +120,19 @@ internal sealed class ScanImportCommand
     private ScanReport? ReadReport(ParseResult parse)
     {
         var (zone, host) = (parse.GetValue(_from)?.ToLowerInvariant(), parse.GetValue(_host));
+        var (target, isPortScan) = (parse.GetValue(_target), parse.GetValue(_portsOnly));
         if (parse.GetValue(_file) is not { } path)
-            return (zone ?? host) is null ? null : throw new FormatException("--from and --host apply to a report, but FILE is missing");
+        {
+            return (zone ?? host ?? target) is null && !isPortScan
+                ? null
+                : throw new FormatException("--from, --host, --target and --ports-only apply to a report, but FILE is missing");
+        }
+
         if (zone is null) throw new FormatException("--from is required: name the zone in which the scanner ran, such as internet");
         if (zone == "" || zone != ScanText.Clean(zone, 63)) throw new FormatException("--from must be a name of 1 to 63 characters");
-        return ScanFile.Read(path, zone, host);
+        if (target is not null && (target == "" || target != ScanText.Clean(target)))
+            throw new FormatException("--target must be a name of 1 to 255 characters");
+        return ScanFile.Read(path, zone, host, target, isPortScan);
     }
 
     private void Print(ParseResult parse, ScanReport? report, List<RatingList> lists, ScanOutcomes? outcomes)
@@ -115,7 +143,7 @@ internal sealed class ScanImportCommand
             scans.Sum(scan => scan.Findings.Count), scans.Count(scan => !scan.IsAssessed), report?.Skipped ?? [],
             Count(ScanOutcome.Added), Count(ScanOutcome.Replaced), Count(ScanOutcome.Unchanged), Count(ScanOutcome.Outdated),
             [.. lists.Select((list, i) => new ListSummary(list.Name, $"{list.Date:yyyy-MM-dd}", list.Values.Count, outcomes?.Lists[i]))],
-            parse.GetValue(_dryRun));
+            parse.GetValue(_dryRun), outcomes?.Removed.Select(one => new RemovedFinding(one.Host, one.Id)).ToArray(), outcomes?.Kept);
         if (parse.GetValue(_json)) terminal.Output.WriteLine(Output.Json(parse, ApiJson.Write(summary)));
         else PrintText(terminal.Output, report, summary);
         foreach (var warning in report?.Warnings ?? []) terminal.Error.WriteLine($"Warning: {warning}.");
@@ -125,7 +153,10 @@ internal sealed class ScanImportCommand
 
     private sealed record Summary(
         string? Scanner, string? From, int Hosts, int Ports, int Findings, int Unassessed, SortedDictionary<string, int> Skipped,
-        int? Added, int? Replaced, int? Unchanged, int? Outdated, ListSummary[] Ratings, bool DryRun);
+        int? Added, int? Replaced, int? Unchanged, int? Outdated, ListSummary[] Ratings, bool DryRun,
+        RemovedFinding[]? RemovedFindings, int? KeptFindings);
+
+    private sealed record RemovedFinding(string Host, string Id);
 
     private sealed record ListSummary(string Name, string Date, int Entries, ScanOutcome? Outcome);
 }

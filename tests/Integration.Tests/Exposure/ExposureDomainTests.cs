@@ -34,23 +34,29 @@ public sealed class ExposureDomainTests
         await RunAsync(1, "exposure paths --below 0.75");
         await RunAsync(2, "exposure from nowhere");
 
-        await Senders.SendAsync(it.Listener("syslog-tcp"),
-        [
-            "<38>1 - db-1 sshd 7 - - Accepted publickey for deploy from 10.0.1.11 port 40000 ssh2",
-            .. Enumerable.Repeat("<38>1 - web-1 sshd 7 - - Failed password for root from 203.0.113.9 port 40000 ssh2", 6),
-        ]);
+        await Senders.SendAsync(
+            it.Listener("syslog-tcp"), ["<38>1 - db-1 sshd 7 - - Accepted publickey for deploy from 10.0.1.11 port 40000 ssh2"]);
+        await GuessAsync("replay", $"{DateTime.UtcNow.AddHours(-1):s}Z", "203.0.113.8");
         await ShowsAsync("exposure from web-1", "web-1.example -> db-1 as user");
-        await ShowsAsync("alarm ls --json", "203.0.113.9");
         Assert.Contains("unknown", await RunAsync(1, "exposure whatif --fix web-1 --below 0.9 --json"), StringComparison.Ordinal);
 
         Assert.True(HostPort.TryParse($"{it.Listener("syslog-tcp")}", out var edge));
         var watch = new ExposureWatch(edge, 0.1);
         var model = await ExposureLoader.LoadAsync(it.Client, Massif.Cep.Assets.None, ExposureLoader.Period, default);
         var analysis = new ExposureAnalysis(model, new());
-        Assert.Equal(3, (await watch.RunAsync(it.Client, analysis, default)).Sent.Count);
+        Assert.Equal(2, (await watch.RunAsync(it.Client, analysis, default)).Sent.Count); // A replayed alarm predicts nothing.
+        await GuessAsync("syslog-tcp", "-", "203.0.113.9");
+        Assert.Single((await watch.RunAsync(it.Client, analysis, default)).Sent);
         await ShowsAsync("alarm ls --json", "exposure-path");
         await ShowsAsync("alarm ls --json", "exposure-next");
         Assert.Empty((await watch.RunAsync(it.Client, analysis, default)).Sent);
+
+        async Task GuessAsync(string listener, string time, string source)
+        {
+            var line = $"<38>1 {time} web-1 sshd 7 - - Failed password for root from {source} port 40000 ssh2";
+            await Senders.SendAsync(it.Listener(listener), [.. Enumerable.Repeat(line, 6)]);
+            await ShowsAsync("alarm ls --json", source);
+        }
 
         Task ShowsAsync(string command, string text) =>
             Wait.UntilAsync(async () => (await RunAsync(null, command)).Contains(text, StringComparison.Ordinal), () => text);

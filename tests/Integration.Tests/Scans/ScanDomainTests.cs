@@ -14,8 +14,10 @@ public sealed class ScanDomainTests
         await it.StartHereAsync(it.Cores);
         await it.ReadyAsync(it.Cores);
         var (nmap, greenbone) = (Sample("nmap-internet.xml"), Sample("greenbone-dmz.xml"));
-        await ExpectAsync(0, "added: 3", "scan", "import", nmap, "--from", "anywhere", "--dry-run");
+        await ExpectAsync(0, "Scans added: 3", "scan", "import", nmap, "--from", "anywhere", "--dry-run");
         await ExpectAsync(0, "There are no scans", "scan", "list");
+        var (_, plan, notes) = await Task.Run(() => CommandLineTests.Run(["exposure", "fixes", "--domain", it.Home]));
+        Assert.DoesNotContain("No set of fixes", plan + notes, StringComparison.Ordinal);
 
         // Enough for several decisions and pages.
         await File.WriteAllLinesAsync(it.At("epss"), ["cve,epss", .. Enumerable.Range(0, 120_000).Select(i => $"CVE-2022-{i:0000},0.5")]);
@@ -30,6 +32,12 @@ public sealed class ScanDomainTests
             ExpectAsync(0, "added: 3", "scan", "import", greenbone, "--from", "DMZ"));
         await ExpectAsync(0, "unchanged: 3", "scan", "import", greenbone, "--from", "dmz");
         await ExpectAsync(0, "\"kev\":true,\"epss\":0.5", "scan", "show", "db-1", "--json");
+        var patched = (await File.ReadAllTextAsync(greenbone)).Replace("CVE-2022-0543", "CVE-2022-0001", StringComparison.Ordinal);
+        await File.WriteAllTextAsync(it.At("patched"), patched);
+        string[] trial = ["scan", "import", it.At("patched"), "--from", "dmz", "--dry-run"];
+        await ExpectAsync(0, "Read the Greenbone report", trial);
+        await ExpectAsync(0, "removed: 1 (CVE-2022-0543 on 10.0.0.5)", trial);
+        await ExpectAsync(0, "\"removed_findings\":[],\"kept_findings\":4", [.. trial, "--ports-only", "--json"]);
         await ExpectAsync(2, "Name a host", "scan", "remove");
         await ExpectAsync(0, "Removed scans: 2", "scan", "remove", "web-1", "--before", "1d");
         await ExpectAsync(2, "unknown", "scan", "show", "web-1");

@@ -32,9 +32,9 @@ public sealed class ScanFileTests : IDisposable
     }
 
     [Fact]
-    public void Nmap_hosts_are_assessed_only_if_a_script_reported_something()
+    public void Nmap_hosts_are_assessed_only_on_their_own_script_results()
     {
-        Assert.Equal([(true, 1), (true, 0), (true, 0)], Read(Sample(Nmap)).Scans.Select(scan => (scan.IsAssessed, scan.Findings.Count)));
+        Assert.Equal([(true, 1), (false, 0), (false, 0)], Read(Sample(Nmap)).Scans.Select(scan => (scan.IsAssessed, scan.Findings.Count)));
         var silent = Read(Sample(Nmap, "id=\"vulners\"", "id=\"banner\""));
         Assert.All(silent.Scans, scan => Assert.False(scan.IsAssessed));
         Assert.Single(silent.Warnings);
@@ -83,7 +83,7 @@ public sealed class ScanFileTests : IDisposable
         var report = ScanFile.Read(Gzip([.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(Trivy)]), "dmz", "web-1");
         var scan = report.Scans.Single();
         Assert.Equal(("web-1", "hub:5000/shop", "2025-06-02 08:00:00Z"), (scan.Host, scan.Target, $"{scan.Time:u}"));
-        Assert.Equal(new(new("CVE-2024-0001", "zlib before 2: A B", "AV:N", 9.8), "", 0, "Upgrade zlib 1"), scan.Findings.Single());
+        Assert.Equal(new(new("CVE-2024-0001", "zlib before 2: A B", "AV:N", 9.8), "", 0, "Upgrade zlib from 1"), scan.Findings.Single());
         Assert.Equal("findings marked as not affected: 1; secrets: 1", report.SkippedText);
     }
 
