@@ -88,7 +88,7 @@ internal sealed class NetAutomaton
 
         foreach (var target in targets) _next.Add(target is null ? NotAllowed : (short)sets.Add(Closure(graph, target, budget)));
         var hasEnded = Array.TrueForAll(targets, target => target is null);
-        _states.Add((isFinal || hasEnded, hasEnded));
+        _states.Add((isFinal, hasEnded));
     }
 
     // A deviation skips the fewest activities; among equally short ways it takes the one with the earliest activities.

@@ -73,7 +73,7 @@ internal sealed class ProcessOracle(ProcessDefinition process)
         }
     }
 
-    private bool CanEnd(string state) => AllowedIn(state).Length == 0 || state.Split(' ').Any(marking => process.Net.End.Count > 0
+    private bool CanEnd(string state) => state.Split(' ').Any(marking => process.Net.End.Count > 0
         ? marking == string.Concat(process.Net.End)
         : !process.Net.Transitions.Any(one => After(marking, one.Activity).Any()));
 

@@ -11,6 +11,15 @@ public sealed class ProcessTests
         new ProcessGoal("g", ProcessGoalKind.Responds, "b", "a") { Within = TimeSpan.FromSeconds(100), Warn = TimeSpan.FromSeconds(20) });
 
     [Fact]
+    public void A_deadlock_is_not_an_end()
+    {
+        var net = new PetriNet(["0"], ["2"], Net("a:0>1 x:1>2 b:1>3").Net.Transitions);
+        var rig = new ProcessRig(RuleOf(new(net) { Goals = Choice.Goals, Grace = TimeSpan.Zero }));
+        Assert.Equal("inevitable g, withdrawn inevitable g", rig.Send("ab"));
+        Assert.Equal(new("process", 1, 0, 0, 0, 0, 0, 0), rig.Engine.Processes[0]);
+    }
+
+    [Fact]
     public void A_prediction_is_withdrawn_or_comes_true()
     {
         var rig = new ProcessRig(RuleOf(Choice));
