@@ -28,6 +28,10 @@ internal sealed class ChainWalk(NftRuleset ruleset, NftMatches matches, FlowAlge
         return _rules;
     }
 
+    // A listing omits the match that the type of a reject implies.
+    private static FlowBounds Rejectable(JsonElement reject) => FlowBounds.Exactly(
+        NftMatches.WithHeader(reject.Text("type") switch { "icmp" => "ip", "icmpv6" => "ip6", "tcp reset" => "tcp", _ => "" }));
+
     private void Walk(NftChain chain, FlowBounds scope, int depth)
     {
         if (depth > DepthMax) throw new FormatException($"the jumps to {chain.Table} {chain.Name} form a loop or are nested too deeply");
@@ -97,7 +101,7 @@ internal sealed class ChainWalk(NftRuleset ruleset, NftMatches matches, FlowAlge
         {
             "continue" => [],
             "accept" or "drop" or "return" or "jump" or "goto" => [new(condition, statement.Kind, statement.Value.Text("target"))],
-            "reject" or "xt REJECT" => [new(condition, "drop", "")],
+            "reject" or "xt REJECT" => [new(algebra.And(condition, Rejectable(statement.Value)), "drop", "")],
             var other => [new(algebra.And(NftMatches.Unknown($"the statement \"{other}\""), condition), "accept", "")],
         };
 

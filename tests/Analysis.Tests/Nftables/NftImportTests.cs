@@ -100,6 +100,18 @@ public sealed class NftImportTests
     public void Other_input_is_rejected(string text, string cause) =>
         Assert.Matches(cause, Assert.Throws<FormatException>(() => Read(text)).Message);
 
+    [Theory]
+    [InlineData("icmp", "10.9.9.9")]
+    [InlineData("icmpv6", "fd00::9")]
+    [InlineData("icmpx", "10.9.9.9 fd00::9")]
+    public void A_reject_applies_to_the_family_of_its_type(string type, string targets)
+    {
+        _host = [Range("10.9.9.9"), Range("fd00::9")];
+        var chain = Chain("c", "input", false, $"{Match("tcp", "dport", "25")},{{'reject':{{'type':'{type}'}}}}");
+        var flows = FlowsOf(Import(chain.Replace("'ip'", "'inet'", StringComparison.Ordinal)));
+        Assert.Equal(targets, string.Join(' ', flows.Select(flow => flow.To).Distinct()));
+    }
+
     [Fact]
     public void A_loop_is_rejected() =>
         Assert.Matches("loop", Assert.Throws<FormatException>(() => Import(Chain("c", "input", true, "{'jump':{'target':'c'}}"))).Message);
