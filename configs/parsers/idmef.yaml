@@ -23,6 +23,7 @@ messages:
       source_port: source.port
       source_host: source.domain
       source_user: source.user.name
+      spoofed_source: labels.spoofed_source
       target_ip: destination.ip
       target_port: destination.port
       target_host: destination.domain

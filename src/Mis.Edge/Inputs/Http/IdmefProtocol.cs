@@ -40,8 +40,14 @@ internal sealed class IdmefProtocol : IHttpProtocol
         }
         catch (Exception error) when (error is FormatException or XmlException or JsonException or NotSupportedException)
         {
-            var cause = error is XmlException or JsonException ? "the document is malformed or truncated: " : "";
-            var text = $"Invalid IDMEF: {cause}{EventText.Printable(error.Message[..Math.Min(error.Message.Length, ErrorMax)])}";
+            var cause = error switch
+            {
+                XmlException when error.Message.Contains("Unexpected end of file", StringComparison.Ordinal) => "the XML is truncated",
+                XmlException => $"the XML is malformed or truncated: {error.Message}",
+                JsonException => $"the JSON is malformed or truncated: {error.Message}",
+                _ => error.Message,
+            };
+            var text = $"Invalid IDMEF: {EventText.Printable(cause[..Math.Min(cause.Length, ErrorMax)])}";
             throw new RefusedRequestException(error is NotSupportedException ? Refusal.NotSupported(text) : Refusal.Malformed(text));
         }
     }

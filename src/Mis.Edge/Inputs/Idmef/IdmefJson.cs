@@ -33,7 +33,7 @@ internal static class IdmefJson
                 ?? Text(message, "Description") ?? "Other.Uncategorised",
             Description = Text(message, "Description"),
             Severity = Text(message, "Priority") ?? Text(message, "Severity"),
-            Time = Text(message, "StartTime") ?? Text(message, "CreateTime"),
+            Time = Texts(message, "StartTime").Concat(Texts(message, "CreateTime")).Min(IdmefMessage.ParseTime), // A forecast starts later.
             Analyzer = Text(analyzer, "Name"),
             AnalyzerHost = Text(analyzer, "Hostname"),
             Sources = [.. Find(message, "Source").Select(ReadEndpoint).Distinct()],

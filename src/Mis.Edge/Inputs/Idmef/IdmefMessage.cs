@@ -9,7 +9,7 @@ using Massif.Get.Records;
 namespace Massif.Mis.Edge.Inputs.Idmef;
 
 /// <summary>The source or target of an alert.</summary>
-internal readonly record struct IdmefEndpoint(string? Address, string? Host, string? Port, string? User);
+internal readonly record struct IdmefEndpoint(string? Address, string? Host, string? Port, string? User, bool IsSpoofed = false);
 
 /// <summary>An alert or heartbeat of either IDMEF version.</summary>
 /// <param name="Original">The message as XML or JSON.</param>
@@ -31,7 +31,7 @@ internal sealed record IdmefMessage(string Original, string Kind)
 
     public string? Completion { get; init; }
 
-    public string? Time { get; init; }
+    public DateTimeOffset? Time { get; init; }
 
     public string? Analyzer { get; init; }
 
@@ -40,6 +40,10 @@ internal sealed record IdmefMessage(string Original, string Kind)
     public IReadOnlyList<IdmefEndpoint> Sources { get; init; } = [];
 
     public IReadOnlyList<IdmefEndpoint> Targets { get; init; } = [];
+
+    /// <summary>Parses a timestamp; null if it is missing or invalid.</summary>
+    public static DateTimeOffset? ParseTime(string? text) =>
+        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
 
     /// <summary>Returns a record per source and target. It stores the original, and the parser <c>idmef</c> reads a flat summary.</summary>
     public IEnumerable<SentRecord> ToRecords()
@@ -53,13 +57,12 @@ internal sealed record IdmefMessage(string Original, string Kind)
             "INFO" => ("info", 6),
             _ => (default(string), default(int?)),
         };
-        var hasTime = DateTimeOffset.TryParse(Time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
         var facts = new MessageFacts
         {
             App = App,
             Host = Encoding.UTF8.GetBytes(Cut(AnalyzerHost ?? "")),
             Severity = code,
-            Time = hasTime && time.Year is > 1970 and < 2262 ? (time - DateTimeOffset.UnixEpoch).Ticks * 100 : null,
+            Time = Time is { Year: > 1970 and < 2262 } time ? (time - DateTimeOffset.UnixEpoch).Ticks * 100 : null,
         };
         var pairs = Sources.DefaultIfEmpty().SelectMany(_ => Targets.DefaultIfEmpty(), (source, target) => (source, target));
         return pairs.Take(PairsMax).Select(one => new SentRecord(original, facts with { Text = Summarize(one.source, one.target, word) }));
@@ -75,7 +78,9 @@ internal sealed record IdmefMessage(string Original, string Kind)
         json.WriteStartObject();
         Add("kind", Kind);
         Add("classification", Classification);
-        AddEndpoint("source", source);
+        // A response to a forged source would hit a bystander.
+        AddEndpoint("source", source.IsSpoofed ? source with { Address = null, Host = null } : source);
+        if (source.IsSpoofed) Add("spoofed_source", source.Address ?? source.Host);
         AddEndpoint("target", target);
         Add("user", source.User ?? target.User);
         Add("severity", severity);

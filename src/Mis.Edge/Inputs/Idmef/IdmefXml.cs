@@ -80,7 +80,7 @@ internal static class IdmefXml
             Description = Text(message, "Assessment", "Impact"),
             Severity = Attribute(message, "severity", "Assessment", "Impact"),
             Completion = Attribute(message, "completion", "Assessment", "Impact"),
-            Time = Text(message, "DetectTime") ?? Text(message, "CreateTime"),
+            Time = IdmefMessage.ParseTime(Text(message, "DetectTime") ?? Text(message, "CreateTime")),
             Analyzer = Attribute(message, "name", "Analyzer") ?? Attribute(message, "analyzerid", "Analyzer"),
             AnalyzerHost = Text(message, "Analyzer", "Node", "name"),
             Sources = [.. Find(message, "Source").Select(ReadEndpoint).Distinct()],
@@ -93,7 +93,8 @@ internal static class IdmefXml
         Text(endpoint, "Node", "name"),
         Text(endpoint, "Service", "port"),
         First(Find(endpoint, "User", "UserId")
-            .Where(id => Attribute(id, "type") is not ("current-group" or "group-privs" or "other-privs")).Select(id => Text(id, "name"))));
+            .Where(id => Attribute(id, "type") is not ("current-group" or "group-privs" or "other-privs")).Select(id => Text(id, "name"))),
+        IsSpoofed: Attribute(endpoint, "spoofed") == "yes");
 
     private static string? ReadAddress(XElement address)
     {

@@ -62,7 +62,7 @@ public sealed class IdmefTests
     [Theory]
     [InlineData("<!DOCTYPE a [<!ENTITY b 'c'>]><IDMEF-Message/>", 400, "entities are not allowed")]
     [InlineData("<IDMEF-Message>&b;</IDMEF-Message>", 400, "undeclared entity")]
-    [InlineData("<IDMEF-Message><Heartbeat/><Ale", 400, "truncated")]
+    [InlineData("<IDMEF-Message><Heartbeat/><Ale", 400, "the XML is truncated")]
     [InlineData("{\"Version\":", 400, "truncated")]
     [InlineData("<html/>", 400, "root element is html")]
     [InlineData("<IDMEF-Message><Alert/></IDMEF-Message>", 400, "no Classification")]
@@ -85,10 +85,29 @@ public sealed class IdmefTests
         Bad_input_is_rejected_with_its_cause(
             $"<IDMEF-Message>{string.Concat(Enumerable.Repeat(part, count))}</IDMEF-Message>", status, cause);
 
-    private static List<string> Read(byte[] body, string? type = null) =>
+    [Theory]
+    [InlineData("yes", "|203.0.113.7")]
+    [InlineData("unknown", "203.0.113.7|")]
+    public void A_spoofed_address_is_only_a_label(string spoofed, string expected)
+    {
+        var body = Encoding.UTF8.GetBytes(Xml.Replace("<i:Source>", $"<i:Source spoofed='{spoofed}'>", StringComparison.Ordinal));
+        Assert.Equal(expected, Read(body, fields: ["source.ip", "labels.spoofed_source"])[0]);
+    }
+
+    [Theory]
+    [InlineData("2023-11-14T21:05:00-01:00", "2023-11-14T22:00")]
+    [InlineData("2023-11-14T22:55:00+01:00", "2023-11-14T21:55")]
+    public void An_event_is_not_later_than_its_message(string start, string expected)
+    {
+        var body = $$"""{"Version":"2.D.V08","Analyzer":{},"CreateTime":"2023-11-14T22:00:00Z","StartTime":"{{start}}"}""";
+        Assert.StartsWith(expected, Read(Encoding.UTF8.GetBytes(body))[0], StringComparison.Ordinal);
+    }
+
+    private static List<string> Read(byte[] body, string? type = null, string[]? fields = null) =>
     [
         .. from record in Protocols.Of("/v1/idmef")!.Read(new DefaultHttpContext { Request = { ContentType = type } }.Request, body)
            let parsed = new TestPipeline("pipeline: []") { Known = record.Facts }.Take(Encoding.UTF8.GetString(record.Message.Span))!.Value
-           select string.Join('|', Fields.Select(name => parsed.TryGetProperty(name, out var value) ? value.ToString() : "")),
+           select string.Join(
+               '|', (fields ?? Fields).Select(name => parsed.TryGetProperty(name, out var value) ? value.ToString() : "")),
     ];
 }
