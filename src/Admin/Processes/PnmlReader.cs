@@ -45,9 +45,15 @@ internal sealed class PnmlReader
             || tool.Children("property").Any(one => one.Get("key") == "invisible" && one.Value.Trim() == "true"));
         // WoPeD saves a combined join and split as equally named transitions before and after a hidden place.
         if (isSilent || from.Exists(_hidden.Contains)) return "";
-        return name.LastIndexOf('+') is > 0 and var plus
-            ? name[plus..].ToUpperInvariant() switch { "+COMPLETE" => name[..plus], "+START" => "", _ => name }
-            : name;
+        var plus = name.LastIndexOf('+');
+        // Of the standard life cycle of XES, only the completion is read from logs.
+        return plus <= 0 ? name : name[(plus + 1)..].ToUpperInvariant() switch
+        {
+            "COMPLETE" or "COMPLETED" => name[..plus],
+            "SCHEDULE" or "ASSIGN" or "REASSIGN" or "START" or "SUSPEND" or "RESUME" or "WITHDRAW" or "AUTOSKIP" or "MANUALSKIP"
+                or "ATE_ABORT" or "PI_ABORT" or "UNKNOWN" => "",
+            _ => name,
+        };
     }
 
     private PetriNet NetOf(XElement net)

@@ -36,7 +36,7 @@ internal static class ProcessFile
     }
 
     /// <summary>Creates a reader that neither expands entities nor resolves references.</summary>
-    public static XmlReader OpenXml(TextReader text) => XmlReader.Create(text, Settings);
+    public static XmlReader OpenXml(TextReader text) => XmlReader.Create(XmlGuard.Checked(text), Settings);
 
     /// <summary>Moves to the next node, within a limit on nesting.</summary>
     public static bool Next(XmlReader xml) =>

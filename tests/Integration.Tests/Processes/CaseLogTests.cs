@@ -31,7 +31,7 @@ public sealed class CaseLogTests : IDisposable
         var manual = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "docs", "detect", "process-files.md"));
         Assert.Contains($"```text\n{result.Output}```", manual, StringComparison.Ordinal);
         result = await CommandLineTests.Run("rules", "backtest", "account-lifecycle", "--input", $"{shop}/account.log");
-        Assert.Matches("no unlocking with admin rights +1 +2 +1 +1 +app-1 vendor", result.Output);
+        Assert.Matches(@"no unlocking with admin rights \(sudo\) +1 +2 +1 +1 +app-1 vendor", result.Output);
     }
 
     [Theory]

@@ -33,6 +33,8 @@ public sealed class ModelFileTests : IDisposable
         "<toolspecific><subprocess>true</subprocess></toolspecific></transition><page id='b'><net><place id='q'/><place id='r'/>"
         + "<transition id='c'/><arc source='q' target='c'/><arc source='c' target='r'/></net></page>",
         "p prüfen q; q c r; r")]
+    [InlineData("<!--b-->", "<name><text>b+schedule</text></name>", "p prüfen q; q  r; r")]
+    [InlineData("<!--b-->", "<name><text>b+c</text></name>", "p prüfen q; q b+c r; r")]
     public void PNML_is_read_with_the_extensions_of_tools(string from, string to, string expected)
     {
         File.WriteAllText(_directory["net"], Pnml.Replace(from, to, StringComparison.Ordinal), Encoding.Latin1);
@@ -48,7 +50,8 @@ public sealed class ModelFileTests : IDisposable
     [InlineData("<!--net-->", "<arc source='b' target='q'/>", "unbounded: place 'r'")]
     [InlineData("<!--net-->", "<arc source='a' target='b'/>", "must connect a place and a transition")]
     [InlineData("ref=\"q\"", "ref='alias'", "cycle of references")]
-    [InlineData("SYSTEM \"pnml.dtd\">\n<pnml", "[<!ENTITY e 'x'>]><pnml a='&e;'", "undeclared entity 'e'")]
+    [InlineData("SYSTEM \"pnml.dtd\">\n<pnml", "[<!ENTITY e 'x'>]><pnml a='&e;'", "declares XML entities")]
+    [InlineData("SYSTEM \"pnml.dtd\"", "[<!ENTITY e 'x'>]", "declares XML entities")]
     [InlineData("</pnml>", "", "invalid XML")]
     public Task Invalid_PNML_is_rejected(string from, string to, string expected) =>
         AssertRejectedAsync(Pnml.Replace(from, to, StringComparison.Ordinal), expected);
