@@ -61,13 +61,13 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
     {
         // Whoever can change the domain can remove any rule, and a recovery can install any state.
         "domain" or "recovery" => Strongest(Kinds),
-        // The reaction of a detection rule issues commands.
-        "rules" => Strongest(["rules", "commands"]),
+        // The reaction of a detection rule issues commands, and its alarms start contexts.
+        "rules" => Strongest(["rules", "contexts", "commands"]),
         // A list decides what a rule matches.
-        "intel" => Strongest(["intel", "commands"]),
-        // A response policy issues commands, and the assets decide which addresses it means.
-        "policy" or "contexts" => Strongest([kind, "commands"]),
-        "assets" => Strongest(["assets", "policy", "commands"]),
+        "intel" => Strongest(["intel", "contexts", "commands"]),
+        // A response policy starts contexts and issues commands, and the assets decide which addresses it means.
+        "policy" or "contexts" => Strongest([kind, "contexts", "commands"]),
+        "assets" => Strongest(["assets", "policy", "contexts", "commands"]),
         var name => Strongest([name]),
     };
 

@@ -96,7 +96,8 @@ public sealed class ContextTrial(ResponsePolicy policy, Assets assets, TrialSour
         var raised = list.Alarms
             .Where(alarm => rules.Contains(alarm.Rule) && DateTimeOffset.Parse(alarm.Last, CultureInfo.InvariantCulture) >= since)
             .ToLookup(alarm => alarm.Rule);
-        return [.. rules.Select(rule => new TrialAlarms(rule, raised[rule].Count(), raised[rule].Count(Matches)))];
+        return rules.ConvertAll(rule => new TrialAlarms(
+            rule, raised[rule].Count(), raised[rule].Count(Matches), raised[rule].Count(alarm => alarm.Replayed && Matches(alarm))));
 
         bool Matches(AlarmInfo alarm)
         {

@@ -45,10 +45,11 @@ public sealed record ConnectionHit(string Source, string Destination, string? Pr
 /// <summary>Logins of one account. The source is null for local ones.</summary>
 public sealed record LoginHit(string User, string? Source, string Host, string Service, long Count);
 
-/// <summary>How many alarms a rule raised in the period, and how many of them meet the conditions of the context.</summary>
-public sealed record TrialAlarms(string Rule, int Raised, int Matching)
+/// <summary>How many alarms a rule raised in the period, how many of them match the context, and how many of those were replayed.</summary>
+public sealed record TrialAlarms(string Rule, int Raised, int Matching, int Replayed = 0)
 {
     /// <summary>Returns the numbers in a sentence.</summary>
     public string Summarize() => $"The rule {Rule} raised {TrialResult.CountOf(Raised, "alarm")} in this period"
-        + (Raised == 0 ? "." : Invariant($", of which {Matching:N0} would have triggered this context."));
+        + (Raised == 0 ? "" : Invariant($", of which {Matching:N0} would have triggered this context"))
+        + (Replayed == 0 ? "." : Invariant($" ({Replayed:N0} from replayed logs)."));
 }

@@ -7,12 +7,23 @@ namespace Massif.Analysis.Policies;
 /// <summary>Checks a policy against the domain in which it is to run.</summary>
 public static class PolicyLimits
 {
-    /// <summary>Adds errors for unknown edges, and for contexts that would cut off a node. Returns whether there are none.</summary>
-    public static bool Check(string name, ResponsePolicy policy, DomainDescription domain, ConfigErrors errors)
+    /// <summary>Returns a warning if the cores would reject the commands of a context; otherwise null.</summary>
+    public static string? WarningOf(ResponsePolicy policy, ActiveContext context, DomainDescription domain, CommandPolicy commands)
     {
         ArgumentNullException.ThrowIfNull(policy);
-        ArgumentNullException.ThrowIfNull(domain);
-        ArgumentNullException.ThrowIfNull(errors);
+        ArgumentNullException.ThrowIfNull(context);
+        var about = policy.FindContext(context.Name)?.About;
+        var effect = policy.EffectOf(context with { Subject = context.Subject is { } text ? about?.FindSubject(text) : null });
+        var cause = effect.Flows.Select(flow => Restrictions.CauseOf(CommandDeed.Restrict, flow.ToString(), domain, commands))
+            .Concat(effect.Accounts.Select(account => Restrictions.CauseOf(CommandDeed.Suspend, account, domain, commands)))
+            .FirstOrDefault(found => found is not null);
+        var scope = about is not null && context.Subject is null ? " for some or all subjects" : "";
+        return cause is null ? null : $"the context '{context.Name}' cannot take effect{scope}: {ChangeWording.Of(cause)}";
+    }
+
+    /// <summary>Adds errors for unknown edges, and for contexts that would cut off a node. Returns whether there are none.</summary>
+    internal static bool Check(string name, ResponsePolicy policy, DomainDescription domain, ConfigErrors errors)
+    {
         var (before, budget, services) = (errors.Count, new WorkBudget(), ServicesOf(domain).ToList());
         foreach (var edge in policy.Edges.Where(id => domain.Find(id) is not { Role: NodeRole.Edge }))
             errors.Add(name, 0, "edges", $"the domain has no edge {edge}");
@@ -24,9 +35,13 @@ public static class PolicyLimits
                 from service in services.TakeWhile(_ => budget.Spend(set.Cost))
                 let cut = set.Intersect(IsAimedAt(set.To, service.Set.To) ? service.Set : service.Set with { From = nodes })
                 where cut is not null
-                select $"the context {context.Name} would cut off {service.Node} ({cut.Sample()}); "
-                    + "exclude the node with 'except', or permit this with a higher priority";
-            if (cases.FirstOrDefault() is { } error) errors.Add(name, context.Line, "", error);
+                select (service.Node, Cut: cut);
+            if (cases.FirstOrDefault() is not ({ } node, { } lost)) continue;
+            var rule = policy.Rules.Where(one => !one.IsPermission && one.Context == context.Name)
+                .Where(one => one.ToSets().Exists(set => set.Intersect(lost) is not null)).MaxBy(one => one.Priority)!;
+            var (_, address, port) = lost.Sample();
+            errors.Add(name, rule.Line, "rules", $"would cut off {node} ({address} {port}) from '{rule.Role.Name}' in the context "
+                + $"'{context.Name}'; exclude the node with 'except', or permit this with a higher priority");
         }
 
         if (budget.IsExhausted) errors.Add(name, 0, "", PolicyReader.TooComplex);

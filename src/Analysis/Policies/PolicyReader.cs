@@ -4,6 +4,7 @@ using Massif.Analysis.Rori;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Analysis.Policies;
 
@@ -25,13 +26,14 @@ public static class PolicyReader
 
     private static readonly Regex TitleForm = new(@"^.{1,64}\z");
 
-    /// <summary>Reads a policy, and checks it for conflicts and size. Returns null after adding errors.</summary>
-    public static ResponsePolicy? Parse(string name, string text, Assets assets, ConfigErrors errors)
+    /// <summary>Reads a policy, and checks it for conflicts, for size and against a domain. Returns null after adding errors.</summary>
+    public static ResponsePolicy? Parse(string name, string text, Assets assets, ConfigErrors errors, DomainDescription? domain = null)
     {
         ArgumentNullException.ThrowIfNull(errors);
         var (before, budget) = (errors.Count, new WorkBudget());
         var policy = Read(name, text, assets, errors, budget);
-        if (policy is not null && errors.Count == before) Check(name, policy, errors, budget);
+        if (policy is not null && errors.Count == before && (domain is null || PolicyLimits.Check(name, policy, domain, errors)))
+            Check(name, policy, errors, budget);
         if (budget.IsExhausted) errors.Add(name, 0, "", TooComplex);
         return errors.Count == before ? policy : null;
     }
@@ -65,6 +67,8 @@ public static class PolicyReader
 
     private static void Check(string name, ResponsePolicy policy, ConfigErrors errors, WorkBudget budget)
     {
+        foreach (var rule in policy.Rules.Where(rule => rule is { IsPermission: false, Role.Set.IsEmpty: false, View.Set.IsEmpty: false }))
+            if (WhyIneffective(rule) is { } cause) errors.Add(name, rule.Line, "rules", $"has no effect: {cause}");
         foreach (var conflict in PolicyConflict.Find(policy, budget).Take(MaxConflicts))
             errors.Add(name, conflict.Prohibition.Line, "rules", conflict.ToString());
         foreach (var context in policy.Contexts.Prepend(new(ResponsePolicy.Always, 0)))
@@ -137,12 +141,19 @@ public static class PolicyReader
             map.Error("activity", isLogin ? "login requires a role with accounts" : "must be login for a role with accounts");
         else if (isLogin && view.Name != ResponsePolicy.Any) map.Error("view", "must be omitted: an account is suspended everywhere");
         else if (view.Accounts.Count > 0) map.Error("view", $"{view.Name} has accounts, but a view needs addresses");
-        else if (verb == "prohibit" && !role.Set.IsEmpty && !view.Set.IsEmpty && !CanBlock(role, view))
-            map.Error(map, "has no effect: the role and view need addresses of one family other than loopback, link-local or multicast");
         return new(map.Line, verb == "permit", role, activity, view, context, priority);
     }
 
-    private static bool CanBlock(PolicyGroup role, PolicyGroup view) => role.Families.Intersect(view.Families).Any();
+    private static string? WhyIneffective(PolicyRule rule)
+    {
+        if (Array.Find([rule.Role, rule.View], group => group.Families.Count == 0) is { } special)
+        {
+            return $"{special.Name} has only loopback, link-local or multicast addresses, "
+                + "which are never blocked because that could cut off the cores";
+        }
+
+        return rule.Role.Families.Intersect(rule.View.Families).Any() ? null : "one end has only IPv4 addresses, and the other only IPv6";
+    }
 
     private static PolicyThreat ReadThreat(YamlMap map, OrderedDictionary<string, PolicyContext> contexts)
     {

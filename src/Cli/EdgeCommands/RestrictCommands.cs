@@ -56,6 +56,15 @@ internal static class RestrictCommands
         return null;
     }
 
+    /// <summary>Returns why the cores would reject a request; null if they would not, or if their policy is unknown.</summary>
+    private static async Task<string?> RefusalAsync(DomainSession session, CommandRequest request, CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        if (await CommandChoice.AllAsync(client, session.Say, cancel) is not { Policy: var policy }) return null;
+        return request.Targets.Select(target => Restrictions.CauseOf(request.Deed, target, session.Domain, policy))
+            .OfType<Change>().Select(cause => ChangeWording.Of(cause)).FirstOrDefault();
+    }
+
     private static Command Complete(Command command, Func<ParseResult, CommandRequest?> read)
     {
         var (edges, length, domain) = (BlockCommands.EdgeOption(), BlockCommands.LengthOption(), OperatorAccess.DomainOption());
@@ -75,7 +84,8 @@ internal static class RestrictCommands
             if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var refusal = session.Domain.FeatureLevel < FeatureLevels.Level2
                 ? Restrictions.NeedsUpgrade
-                : OperatorAddresses.RefusalOf(request.Flows, Environment.GetEnvironmentVariable("SSH_CONNECTION"));
+                : OperatorAddresses.RefusalOf(request.Flows, Environment.GetEnvironmentVariable("SSH_CONNECTION"))
+                    ?? await RefusalAsync(session, request, cancel);
             if (refusal is not null)
             {
                 session.Say($"Rejected; nothing was changed: {refusal}");

@@ -79,7 +79,10 @@ internal static class ContextCommands
         if (code != ExitCodes.Ok) return code;
         if (!request.Start)
         {
-            session.Say($"Ended {request.Context}. To see whether the edges have lifted its commands, run: massif command ls");
+            var states = domain.Current.Contexts.Where(one => one.Name == request.Context).Select(one => one.State).Distinct().ToList();
+            session.Say($"Ended {request.Context}. " + (states is [ContextState.Simulated]
+                ? "Its commands were only simulated."
+                : "To see whether the edges have lifted its commands, run: massif command ls"));
             return code;
         }
 
@@ -102,6 +105,7 @@ internal static class ContextCommands
             + (context.Until is { } until ? $", until {until:u}" : ""));
         foreach (var alarm in context.Alarms) Line($"  alarm {alarm}");
         foreach (var one in context.Commands) Line($"  {one.Id}  {YamlMap.Word(one.State),-9}  {YamlMap.Word(one.Action)} {one.Target}");
+        if (context is { State: ContextState.Simulated, AwaitsApproval: true }) Line("  If enforced, it would await approval.");
         if (context.Problem is { } problem) Line($"  Problem: {ChangeWording.Of(problem)}");
         if (context.Commands.Where(one => one.State == CommandStage.Proposed).Select(one => one.Id).ToList() is [_, ..] proposed)
             Line($"  To approve: massif command approve {string.Join(' ', proposed)}");

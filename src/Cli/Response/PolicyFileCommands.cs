@@ -74,11 +74,12 @@ internal static class PolicyFileCommands
     {
         var (errors, assets) = (new ConfigErrors(), await domain.ReadAssetsAsync(cancel));
         if (YamlDocument.ReadText(path, errors)?.ReplaceLineEndings("\n") is { } text
-            && PolicyReader.Parse(path, text, assets, errors) is { } policy
-            && PolicyLimits.Check(path, policy, domain.Session.Domain, errors))
+            && PolicyReader.Parse(path, text, assets, errors, domain.Session.Domain) is { } policy)
         {
             var rules = await RuleChange.PresentAsync(domain.Session, cancel);
             Print(parse, policy, rules is null ? null : RuleFile.Parse("rules", rules, new()));
+            var contexts = policy.Contexts.Select(context => context.Name).Prepend(ResponsePolicy.Always);
+            await domain.WarnAsync(policy, contexts.Select(name => new ActiveContext(name)), cancel);
             return (text, policy);
         }
 

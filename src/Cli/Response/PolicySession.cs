@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Analysis.Policies;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
@@ -30,6 +31,19 @@ internal sealed record PolicySession(DomainSession Session, VotingClient Cores, 
 
     /// <summary>Returns the assets against which the cores resolve a policy.</summary>
     public async Task<Assets> ReadAssetsAsync(CancellationToken cancel) => await AssetClient.ReadAsync(Cores, cancel) ?? Assets.None;
+
+    /// <summary>Warns about the contexts whose commands the current command policy rejects.</summary>
+    public async Task WarnAsync(ResponsePolicy policy, IEnumerable<ActiveContext> contexts, CancellationToken cancel)
+    {
+        if (await Cores.GetCommandsAsync(null, cancel) is not { Answered: true, Policy: var commands })
+        {
+            Session.Say(Session.Client.WhyUnknown("the command policy"));
+            return;
+        }
+
+        foreach (var warning in contexts.Select(one => PolicyLimits.WarningOf(policy, one, Session.Domain, commands)).OfType<string>())
+            Session.Say(Output.Printable($"Warning: {warning}."));
+    }
 
     /// <summary>Prints an error, and returns the exit code.</summary>
     public int Fail(string error)

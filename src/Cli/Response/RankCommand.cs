@@ -29,6 +29,8 @@ internal static class RankCommand
             if (YamlDocument.Load(parse.GetValue(file)!, errors) is not { } root
                 || Read(root, parse.GetValue(threat)) is not { } model || !errors.None)
                 return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
+            if (!parse.GetValue(json))
+                parse.InvocationConfiguration.Output.WriteLine($"With ale {Format(model.Ale)} and aiv {Format(model.Aiv)}:");
             Print(parse, new(model), parse.GetValue(pairs) ? RoriRanking.RankPairs(model) : [], parse.GetValue(json));
             return ExitCodes.Ok;
         });

@@ -37,8 +37,8 @@ internal static class TryCommand
                 return domain.Fail("The domain has no response policy. To try a file, add: --policy FILE");
             var assets = await DomainAssets.ReadAsync(domain.Cores, domain.Session.Home, cancel);
             if ((path is null ? domain.Current.Text : YamlDocument.ReadText(path, errors)) is not { } text
-                || PolicyReader.Parse(path ?? "policy", text, assets, errors) is not { } policy
-                || (path is not null && !PolicyLimits.Check(path, policy, domain.Session.Domain, errors)))
+                || PolicyReader.Parse(path ?? "policy", text, assets, errors, path is null ? null : domain.Session.Domain)
+                    is not { } policy)
                 return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
 
             var trial = new ContextTrial(policy, assets, TrialSources.Of(domain.Cores));
@@ -53,6 +53,7 @@ internal static class TryCommand
             if (parse.GetValue(json)) Output.PrintJson(parse, JsonSerializer.SerializeToElement(result, JsonOptions));
             else Print(parse, result);
             foreach (var warning in result.Warnings) domain.Session.Say(Output.Printable($"Warning: {warning}"));
+            await domain.WarnAsync(policy, [new(parse.GetValue(name)!, parse.GetValue(subject))], cancel);
             return result.Failed ? ExitCodes.Failed : ExitCodes.Ok;
         }).WithExamples("massif response try web-taken", "massif response try account-taken alice --policy policy.yaml --since 30d");
     }

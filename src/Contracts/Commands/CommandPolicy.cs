@@ -40,6 +40,9 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
     /// <summary>Gets whether <see cref="NeverAccounts"/> differs from the default, which requires feature level 2.</summary>
     public bool NamesAccounts => NeverAccounts is not [AccountName.Root];
 
+    /// <summary>Gets whether its text had <c>never_accounts</c>, which older cores reject whatever its value.</summary>
+    internal bool HasAccountsKey { get; private init; }
+
     /// <summary>Returns whether a request waits until somebody else approves it.</summary>
     public bool NeedsSecondPerson(CommandRequest request)
     {
@@ -67,6 +70,7 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
         CommandRequest.ReadRanges(root, "never", 0))
     {
         NeverAccounts = root.Has("never_accounts") ? AccountName.ReadList(root, "never_accounts", 0) : Default.NeverAccounts,
+        HasAccountsKey = root.Has("never_accounts"),
     };
 
     /// <summary>Describes the policy, in lines for people.</summary>

@@ -91,7 +91,8 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         Addresses.Select(one => one.ToString()).Concat(Flows.Select(one => one.ToString())).Concat(Accounts);
 
     /// <summary>Gets whether it is about flows or accounts, which requires feature level 2.</summary>
-    public bool NamesFlowsOrAccounts => Deed is CommandDeed.Restrict or CommandDeed.Suspend || Policy is { NamesAccounts: true };
+    public bool NamesFlowsOrAccounts =>
+        Deed is CommandDeed.Restrict or CommandDeed.Suspend || Policy is { NamesAccounts: true } or { HasAccountsKey: true };
 
     /// <summary>Gets the ids of the edges; empty for all of them.</summary>
     public IReadOnlyList<string> Edges { get; init; } = [];

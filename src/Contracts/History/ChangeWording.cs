@@ -68,7 +68,7 @@ public static class ChangeWording
         "commands.more" => $"and {c["count"]} more commands",
         "commands.rejected" => $"commands of context {c["context"]} rejected: {Of(ReleasedWording.CauseOf(c))}{Alarm(c)}",
         "policy.never_suspend" => c["accounts"] is { } accounts ? $"never suspended: {accounts}" : "the policy exempts no account",
-        "cause.context" => $"context {c["context"]}",
+        "cause.context" => $"context {c["context"]}" + (c["until"] is { } end ? $" until {end}" : ""),
         "cause.flow_too_large" => $"{c["flow"]} is too large: one end must be at most a /24 of IPv4 or a /48 of IPv6",
         "cause.flow_special" => $"{c["flow"]}: loopback, link-local, multicast and reserved addresses are never blocked",
         "cause.flow_to_node" => $"{c["flow"]} would cut off {c["node"]}",

@@ -61,9 +61,10 @@ public enum ContextState : byte
 /// <param name="Alarms">The IDs of the alarms that keep it active.</param>
 /// <param name="Commands">Its commands. Contexts can share one.</param>
 /// <param name="Problem">Why it is incomplete.</param>
+/// <param name="AwaitsApproval">Whether it awaits approval, or would if it were not simulated.</param>
 public sealed record ContextStatus(
     string Name, string? Subject, ContextState State, string By, DateTimeOffset Since, DateTimeOffset? Until,
-    IReadOnlyList<string> Alarms, IReadOnlyList<ContextCommand> Commands, Change? Problem);
+    IReadOnlyList<string> Alarms, IReadOnlyList<ContextCommand> Commands, Change? Problem, bool AwaitsApproval = false);
 
 /// <summary>A command of a context.</summary>
 /// <param name="Id">Its ID.</param>

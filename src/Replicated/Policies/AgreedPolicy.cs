@@ -95,7 +95,7 @@ public sealed class AgreedPolicy : IOrderedApplication
     internal ResponsePolicy? Read(string text, Assets assets, ConfigErrors errors)
     {
         var all = new ConfigErrors();
-        if (PolicyReader.Parse(Name, text, assets, all) is { } policy && PolicyLimits.Check(Name, policy, _domain, all)) return policy;
+        if (PolicyReader.Parse(Name, text, assets, all, _domain) is { } policy) return policy;
         errors.AddRange(all.Items.Take(3));
         return null;
     }
@@ -128,7 +128,8 @@ public sealed class AgreedPolicy : IOrderedApplication
     private void Update(Compiled compiled)
     {
         compiled.Contexts.Update();
-        compiled.Commands.NoteApprovals(compiled.Plan(_state.Contexts));
+        if (_domain.Approvals.For(DecisionKind.Contexts) == _domain.Approvals.For(DecisionKind.Commands))
+            compiled.Commands.NoteApprovals(compiled.Plan(_state.Contexts));
         var plans = compiled.Plan(_state.Contexts);
         _state.Due = new[] { compiled.Commands.Update(plans), compiled.Contexts.NextChange }.Min();
         _state.Seen = Inputs;
@@ -151,13 +152,13 @@ public sealed class AgreedPolicy : IOrderedApplication
     /// <summary>A policy with the assets against which it was resolved.</summary>
     private sealed record Compiled(Assets Assets, ResponsePolicy Policy, ContextSwitcher Contexts, PolicyCommands Commands)
     {
-        private List<(RunningContext, bool)> _planned = [];
+        private List<(RunningContext, bool, string?)> _planned = [];
         private List<ContextPlan> _plans = [];
 
         /// <summary>Returns the plans, which are computed again only if the contexts have changed.</summary>
         public List<ContextPlan> Plan(List<RunningContext> contexts)
         {
-            var inputs = contexts.ConvertAll(running => (running, running.AwaitsApproval));
+            var inputs = contexts.ConvertAll(running => (running, running.AwaitsApproval, running.Rule));
             if (!inputs.SequenceEqual(_planned)) (_planned, _plans) = (inputs, ContextPlan.Of(Policy, contexts));
             return _plans;
         }

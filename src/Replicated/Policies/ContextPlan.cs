@@ -13,6 +13,8 @@ internal sealed record ContextPlan(RunningContext Running, ContextState Mode, IR
     /// <summary>The maximum number of commands of all contexts. It leaves room to renew them all.</summary>
     public const int MaxCommands = Restrictions.FlowsMax / 4;
 
+    public Activation Activation { get; } = new(Running.Key, Running.Since);
+
     /// <summary>Plans all contexts. Those that log lines can start come last, so that they cannot displace the others.</summary>
     public static List<ContextPlan> Of(ResponsePolicy policy, IReadOnlyList<RunningContext> contexts)
     {

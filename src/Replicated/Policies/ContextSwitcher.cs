@@ -23,7 +23,7 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
 
     public void OnAlarm(Alarm alarm, bool isReplayed)
     {
-        if (!Triggers.Uses(alarm.RuleId)) return;
+        if (!Triggers.Uses(alarm.RuleId) || alarm.Process is { CameTrue: true }) return;
         var id = alarm.Id.ToString();
         if (alarm.Process is { IsWithdrawn: true })
         {
@@ -53,7 +53,14 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
     {
         if (policy.CheckStart(request.Context, request.Subject) is { } error) return error;
         if (!request.Start) return Select(request).Count == 0 ? $"the context {request.Context} is not active" : null;
-        if (Find(KeyOf(request)) is not null) return isTrusted ? null : "it has already been started; only an operator can change it";
+        if (Find(KeyOf(request)) is { } running)
+        {
+            if (!isTrusted) return "it has already been started; only an operator can change it";
+            if (running.Rule is null || request.Seconds is null) return null;
+        }
+
+        var longest = policy.FindContext(request.Context)!.Duration;
+        if (!isTrusted && DurationOf(request) > longest) return $"an analyst can propose it for at most {CommandRequest.Shown(longest)}";
         return state.Contexts.Count(one => one is { Rule: null, IsScheduled: false } && one.AwaitsApproval != isTrusted) >= MaxActive
             ? $"users have already started {MaxActive} contexts; end some first"
             : null;
@@ -76,6 +83,7 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
             var running = Find(KeyOf(request)) ?? Add(new() { Key = KeyOf(request), Since = state.Now, By = by });
             (running.By, running.Until) = (by, state.Now + DurationOf(request));
             (running.AwaitsApproval, running.Reissues) = (!isTrusted, isTrusted);
+            if (request.Seconds is not null) running.Rule = null;
             if (!isTrusted) Record("context.proposed", running.Key);
             return;
         }
@@ -106,7 +114,9 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
 
     private void Trigger(PolicyContext context, ActiveContext key, string alarm, bool isReplayed)
     {
-        if (Find(key, isReplayed) is { } running)
+        var running = Find(key, isReplayed);
+        var replacesProposal = running is { AwaitsApproval: true, Rule: null } && !context.NeedsApproval;
+        if (running is not null && !replacesProposal)
         {
             Join(running, context, alarm);
             return;
@@ -124,6 +134,7 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
             return;
         }
 
+        if (running is not null) state.Contexts.Remove(running);
         state.Starts.Add(new(key.Name, isReplayed, state.Now));
         Add(new()
         {

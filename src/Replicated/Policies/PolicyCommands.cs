@@ -27,19 +27,9 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
     /// <summary>Ends, issues and renews commands. Returns when that is next necessary.</summary>
     public DateTimeOffset? Update(List<ContextPlan> plans)
     {
-        var required = plans.Where(plan => plan.Mode != ContextState.Proposed).SelectMany(plan => plan.Keys).ToHashSet();
-        var proposed = plans.Where(plan => plan.Mode == ContextState.Proposed).SelectMany(plan => plan.Keys).ToHashSet();
-        foreach (var issued in _issued.Values.ToList())
-        {
-            var command = Refresh(issued);
-            if (required.Contains(issued.Key) && IsInForce(command)) issued.IsProposal = false;
-            if (required.Contains(issued.Key) || (issued.IsProposal && proposed.Contains(issued.Key))) continue;
-            Withdraw(issued.Id, issued.Previous);
-            issued.IsHeld = command is not { IsOpen: true } && !issued.IsProposal && !issued.Key.IsSimulated && issued.Until > state.Now;
-            if (!issued.IsHeld || _issued.Count > 2 * ContextPlan.MaxCommands) _issued.Remove(issued.Key);
-        }
-
+        EndObsolete(plans);
         foreach (var plan in plans) Issue(plan);
+        EndObsolete(plans); // Those that have just been replaced.
         state.Commands = [.. _issued.Values];
         return plans.Min(plan => plan.Running.RetryAt ?? plan.Keys.Min(key => DueAt(plan, key)));
     }
@@ -56,6 +46,7 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
     {
         var running = plan.Running;
         var commands = IssuedFor(plan).Select(issued => book.Find(issued.Id)).OfType<CommandRecord>().ToList();
+        if (plan.Mode == ContextState.Enforced) commands.AddRange(KeptFor(plan));
         var problem = running.Problem ?? IssuedFor(plan).Select(ProblemOf).FirstOrDefault(found => found is not null);
         var stage = problem is not null ? ContextState.Incomplete
             : plan.Mode != ContextState.Enforced ? plan.Mode
@@ -64,13 +55,54 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
             : ContextState.Enforced;
         return new(
             running.Key.Name, running.Key.Subject, stage, running.By, running.Since, running.Until, [.. running.Alarms],
-            commands.ConvertAll(command => new ContextCommand(command.Id, command.Action, command.Target, command.State)), problem);
+            commands.ConvertAll(command => new ContextCommand(command.Id, command.Action, command.Target, command.State)), problem,
+            running.AwaitsApproval);
     }
 
     private static bool IsInForce(CommandRecord? command) => command is { IsOpen: true, State: not CommandStage.Proposed };
 
     private static string? UndoneBy(CommandRecord command) => command.State != CommandStage.Undone ? null : command.Steps
         .FirstOrDefault(step => step.Did == YamlMap.Word(CommandStage.Undone) && command.Edges.All(place => place.Id != step.By))?.By;
+
+    /// <summary>Ends the commands that no context needs any longer.</summary>
+    private void EndObsolete(List<ContextPlan> plans)
+    {
+        ILookup<CommandKey, Activation> Users(bool isProposed) => plans.Where(plan => (plan.Mode == ContextState.Proposed) == isProposed)
+            .SelectMany(plan => plan.Keys, (plan, key) => (plan, key)).ToLookup(one => one.key, one => one.plan.Activation);
+        var (required, proposed) = (Users(isProposed: false), Users(isProposed: true));
+        var gaps = plans.Where(plan => plan.Mode == ContextState.Enforced).ToDictionary(plan => plan.Activation, GapOf);
+        foreach (var issued in _issued.Values.ToList())
+        {
+            var command = Refresh(issued);
+            if (required.Contains(issued.Key))
+            {
+                if (IsInForce(command)) issued.IsProposal = false;
+                if (!issued.IsProposal) issued.Owners = [.. required[issued.Key]];
+                continue;
+            }
+
+            if (issued.IsProposal && proposed[issued.Key].Any(issued.Owners.Contains)) continue;
+            if (InForce(issued).Any() && issued.Owners.Exists(owner => gaps.GetValueOrDefault(owner)?.Invoke(issued.Key) == true)) continue;
+            Withdraw(issued.Id, issued.Previous);
+            issued.IsHeld = command is not { IsOpen: true } && !issued.IsProposal && !issued.Key.IsSimulated && issued.Until > state.Now;
+            if (!issued.IsHeld || _issued.Count > 2 * ContextPlan.MaxCommands) _issued.Remove(issued.Key);
+        }
+    }
+
+    /// <summary>Returns a test for whether a command blocks something for which a context still lacks a command in force.</summary>
+    private Predicate<CommandKey> GapOf(ContextPlan plan)
+    {
+        var missing = plan.Keys.Where(key => !_issued.TryGetValue(key, out var one) || (one.UndoneBy is null && !InForce(one).Any()))
+            .Select(key => Flow.Parse(key.Target, out _)).OfType<Flow>().ToList();
+        return key => plan.IsTooLarge || (Flow.TryParse(key.Target, out var flow) && missing.Exists(flow.Overlaps));
+    }
+
+    /// <summary>Returns the earlier commands of a context that stay until their replacements are in force.</summary>
+    private IEnumerable<CommandRecord> KeptFor(ContextPlan plan) =>
+        _issued.Values.Where(issued => issued.Owners.Contains(plan.Activation)).Except(IssuedFor(plan)).SelectMany(InForce);
+
+    private IEnumerable<CommandRecord> InForce(IssuedCommand issued) =>
+        new[] { issued.Id, issued.Previous }.OfType<string>().Select(book.Find).OfType<CommandRecord>().Where(IsInForce);
 
     /// <summary>Copies what the book knows about a command, and ends its predecessor once that is no longer needed.</summary>
     private CommandRecord? Refresh(IssuedCommand issued)
@@ -84,9 +116,9 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
 
     private bool IsApproved(ContextPlan plan)
     {
-        var open = IssuedFor(plan).Where(issued => issued.IsProposal).Select(issued => book.Find(issued.Id))
-            .Where(command => command is { IsOpen: true }).ToList();
-        return plan.Running.Problem is null && open.Count > 0 && open.TrueForAll(IsInForce);
+        var open = IssuedFor(plan).Where(issued => issued.IsProposal && book.Find(issued.Id) is { IsOpen: true }).ToList();
+        return plan.Running.Problem is null && plan.Keys.All(_issued.ContainsKey)
+            && open.Exists(issued => issued.Owners.Contains(plan.Activation)) && open.TrueForAll(issued => IsInForce(book.Find(issued.Id)));
     }
 
     /// <summary>Issues all commands of a context that are due, or none of them.</summary>
@@ -110,6 +142,7 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
             Withdraw(Array.FindAll(earlier, one => one != previous));
             var (until, isProposal) = (book.Find(id)?.Until ?? order.Until, plan.Mode == ContextState.Proposed);
             _issued[key] = new() { Key = key, Id = id, Previous = previous, Until = until, IsProposal = isProposal };
+            _issued[key].Owners.Add(plan.Activation);
         }
     }
 
@@ -142,6 +175,9 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
             Accounts = [.. keys.Where(key => key.Action == CommandDeed.Suspend).Select(key => key.Target)],
             Edges = policy.Edges,
             Alarm = running.Alarms.FirstOrDefault(),
+            Cause = mode == OrderMode.NeedsApproval && remaining > policy.Lease
+                ? Change.Of("cause.context", ("context", running.Key.Name), ("until", FormattableString.Invariant($"{running.Until:u}")))
+                : null,
             TotalLength = remaining,
         };
     }

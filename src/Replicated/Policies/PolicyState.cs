@@ -39,6 +39,9 @@ internal sealed record DismissedAlarm(string Context, string Alarm);
 
 internal sealed record RecentStart(string Context, bool IsReplayed, DateTimeOffset Time);
 
+/// <summary>One activation of a context.</summary>
+internal sealed record Activation(ActiveContext Key, DateTimeOffset Since);
+
 /// <summary>An active context.</summary>
 internal sealed class RunningContext
 {
@@ -50,8 +53,8 @@ internal sealed class RunningContext
 
     public DateTimeOffset? Until { get; set; }
 
-    /// <summary>Gets the detection rule that started it.</summary>
-    public string? Rule { get; init; }
+    /// <summary>Gets or sets the detection rule that started it; null once an operator has set its duration.</summary>
+    public string? Rule { get; set; }
 
     /// <summary>Gets the alarms that keep it active, if a rule started it.</summary>
     public List<string> Alarms { get; init; } = [];
@@ -87,6 +90,9 @@ internal sealed class IssuedCommand
 
     /// <summary>Gets or sets whether it was issued for a context that still awaits approval.</summary>
     public bool IsProposal { get; set; }
+
+    /// <summary>Gets or sets the context that proposed it, or else the contexts that last required it.</summary>
+    public List<Activation> Owners { get; set; } = [];
 
     /// <summary>Gets or sets whether it ended early and has outlived its contexts. It is then remembered until its end time.</summary>
     public bool IsHeld { get; set; }

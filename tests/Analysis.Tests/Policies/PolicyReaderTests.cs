@@ -70,7 +70,7 @@ public sealed class PolicyReaderTests
     [InlineData("[Web]", "[]", "has no members")]
     [InlineData("assets: [Web]", "accounts: [alice]", "must be login")]
     [InlineData("assets: [Web]", "accounts: [-rf]", "an account name")]
-    [InlineData("assets: [Web]", "addresses: [127.0.0.1]", "has no effect")]
+    [InlineData("assets: [Web]", "addresses: [127.0.0.1]", "could cut off the cores")]
     [InlineData("assets: [Web]", "addresses: ['fd00::1']", "has no effect")]
     [InlineData("10.0.9.0/24", "10.0.9.1/24", "host bits")]
     [InlineData("tcp/5432", "5432", "tcp/5432")]

@@ -12,6 +12,14 @@ public sealed class RankCommandTests : IDisposable
 
     public void Dispose() => File.Delete(_file);
 
+    [Fact]
+    public async Task It_shows_how_it_read_the_amounts()
+    {
+        await File.WriteAllTextAsync(_file, $"{{{Model.Replace("80000", "80.000", StringComparison.Ordinal)}}}");
+        var (_, output, _) = await CommandLineTests.Run(["response", "rank", _file]);
+        Assert.StartsWith("With ale 80 and aiv 60,000:", output, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(Model, "--json", 0, "block 61.84, limit 56.10")]
     [InlineData(Model, "--json --combinations", 0, "limit + block 80.42, block 61.84, limit 56.10")]

@@ -121,13 +121,21 @@ internal sealed class PolicyRig
         Cut(_ => { });
     }
 
+    /// <summary>Starts the next epoch with other approval rules.</summary>
+    public void Require(ApprovalRules approvals)
+    {
+        _domain = Describe(_domain.FeatureLevel, _domain.Epoch + 1, approvals);
+        Test = Copy();
+        Cut(_ => { });
+    }
+
     private static RuleSet Compile()
     {
         var errors = new ConfigErrors();
         return RuleFile.Parse("rules", Rules, errors) ?? throw new FormatException(string.Join('\n', errors.Items));
     }
 
-    private static DomainDescription Describe(int level, uint epoch)
+    private static DomainDescription Describe(int level, uint epoch, ApprovalRules? approvals = null)
     {
         static DomainNode Node(int index, string id, NodeRole role, params HostPort[] addresses) =>
             new(new((ushort)index), id, role, addresses, null, default, NodePublicKeys.None);
@@ -135,6 +143,7 @@ internal sealed class PolicyRig
         DomainNode[] nodes = [Node(0, "core1", NodeRole.Core, new HostPort("10.0.7.1", 7000)), .. edges];
         return new("test", 0, 0, 0, epoch, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
         {
+            Approvals = approvals ?? ApprovalRules.None,
             Operators =
                 [new("ann", OperatorRole.Admin, null!), new("bob", OperatorRole.Admin, null!), new("gus", OperatorRole.Analyst, null!)],
         };

@@ -297,6 +297,105 @@ public sealed class PolicyTests
         Assert.Equal(RejectionCodes.Unsupported, _rig.Decide(DecisionKind.Policy, new PolicyDecision(0, "organization: x"))?.Code);
     }
 
+    [Fact]
+    public void Level_1_rejects_never_accounts_even_with_the_default_value()
+    {
+        _rig = new(FeatureLevels.Level1);
+        Assert.NotNull(_rig.Decide(DecisionKind.Commands, "do: policy\nnever_accounts: [root]\n"));
+        Assert.Null(_rig.Decide(DecisionKind.Commands, "do: policy\n"));
+    }
+
+    [Fact]
+    public void An_approved_command_approves_only_the_context_that_proposed_it()
+    {
+        Apply(Taken, "about: web", Prohibit + ", {prohibit: staff, activity: login, context: a}");
+        Assert.Null(_rig.Switch(new("a", true, Web), "gus"));
+        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Context.Commands[0].Id));
+        Assert.Null(_rig.Switch(new("b", true, Web), "gus"));
+        Assert.All(_rig.Contexts, context => Assert.Equal(ContextState.Proposed, context.State));
+        Assert.Null(_rig.Switch(new("a", false)));
+        Assert.Empty(_rig.Blocked());
+        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Command));
+        Assert.Equal(ContextState.Sent, _rig.Context.State);
+    }
+
+    [Fact]
+    public void A_proposal_is_no_longer_than_the_policy_says_and_names_its_end()
+    {
+        Apply(Taken, settings: "mode: enforced\nlease: 2m");
+        Assert.Contains("at most 10 min", _rig.Switch(new("a", true, Web, 601), "gus")?.Message, StringComparison.Ordinal);
+        Assert.Null(_rig.Switch(new("a", true, Web, 600), "gus"));
+        Assert.Equal($"context a until {_rig.Context.Until:u}", ChangeWording.Of(_rig.State.Commands.Find(_rig.Command)!.Cause!));
+    }
+
+    [Fact]
+    public void The_approval_rule_for_contexts_cannot_be_bypassed()
+    {
+        Apply(Taken + ", approval: true");
+        var rules = new ApprovalRules(new Dictionary<string, ApprovalRule> { ["contexts"] = new(2, 0) });
+        _rig.Require(rules);
+        _rig.Send("taken", Web);
+        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Command));
+        Assert.Equal(ContextState.Proposed, _rig.Context.State);
+        Assert.All(["rules", "intel", "policy", "assets"], kind => Assert.Equal(2, rules.For(kind)?.Admins));
+    }
+
+    [Fact]
+    public void A_split_flow_stays_blocked_until_its_parts_are_in_force_or_its_context_ends()
+    {
+        Apply(Taken, "about: web", Permit);
+        Assert.Null(_rig.Switch(new("a", true)));
+        var whole = _rig.Command;
+        SetCommandPolicy(new([CommandClass.Network], []));
+        Assert.Null(_rig.Switch(new("b", true, Web)));
+        Assert.Equal(["10.0.1.0/24 to 10.0.0.5 tcp/5432"], _rig.Blocked());
+        Assert.Equal(whole, _rig.Contexts[0].Commands[^1].Id);
+        foreach (var part in _rig.Contexts[0].Commands.SkipLast(1)) Assert.Null(_rig.Order(CommandDeed.Approve, part.Id, "bob"));
+        Assert.False(_rig.State.Commands.Find(whole)!.IsOpen);
+        Assert.Null(_rig.Switch(new("b", false)));
+        Assert.Equal(8, _rig.Blocked().Count);
+        Assert.Null(_rig.Switch(new("a", false)));
+        AssertNothing();
+    }
+
+    [Fact]
+    public void An_alarm_replaces_a_proposal_within_the_limits_of_alarms()
+    {
+        Apply("prediction: deploy, about: web, approval: false, limit: 1");
+        foreach (var subject in new[] { Web, "10.0.1.12" })
+        {
+            Assert.Null(_rig.Switch(new("a", true, subject), "gus"));
+            _rig.Send("build", subject);
+        }
+
+        Assert.Equal([Sql], _rig.Blocked());
+        _rig.Send("review", Web);
+        Assert.Equal((ContextState.Proposed, 0), (_rig.Context.State, _rig.Blocked().Count));
+    }
+
+    [Theory]
+    [InlineData(null, 0)]
+    [InlineData(600L, 1)]
+    public void A_context_outlives_its_alarm_only_if_an_operator_set_its_duration(long? seconds, int blocked)
+    {
+        Apply("prediction: deploy, about: web");
+        _rig.Send("build", Web);
+        Assert.Null(_rig.Switch(new("a", true, Web, seconds)));
+        _rig.Send("review", Web);
+        Assert.Equal(blocked, _rig.Blocked().Count);
+    }
+
+    [Fact]
+    public void A_prediction_that_comes_true_does_not_start_its_context_again()
+    {
+        Apply("prediction: deploy, about: web, for: 10s");
+        _rig.Send("build", Web);
+        Assert.Single(_rig.Contexts);
+        _rig.Wait(20);
+        _rig.Send("ship", Web);
+        AssertNothing();
+    }
+
     private static string Text(string a, string b, string rules, string settings) => $$$"""
         organization: test
         roles: {web: {addresses: [10.0.1.0/24]}, staff: {accounts: [alice]}, core: {addresses: [10.0.7.1]}}

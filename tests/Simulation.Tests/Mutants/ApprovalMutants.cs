@@ -22,7 +22,7 @@ public sealed class ApprovalMutants
             $"{Counts} organizations ann+al needs_approval"),
         Of("One administrator removes a rule", Rules, "Strongest(Kinds)", "Strongest([\"domain\"])",
             "The_current_rule_judges_its_own_change_and_a_recovery"),
-        Of("A reaction bypasses the rule for commands", Rules, "[\"rules\", \"commands\"]", "[\"rules\"]",
+        Of("A reaction bypasses the rule for commands", Rules, "[\"rules\", \"contexts\", \"commands\"]", "[\"rules\"]",
             $"{Covers} commands rules needs_approval"),
         Of("A decision without an expiry needs no approval", Signatures, "Check([proposer])", "null",
             $"{Covers} users people needs_approval"),

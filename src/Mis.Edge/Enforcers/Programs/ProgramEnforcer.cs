@@ -32,6 +32,7 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     private readonly Dictionary<RunTarget, (ProgramRun Run, Task<string> Problem)> _going = [];
     private readonly CancellationTokenSource _stop = new();
     private Dictionary<RunTarget, ProgramRun>? _runs; // Null before the first call.
+    private List<ProgramRun> _stranded = []; // Stored runs that the configuration has no arguments to end.
 
     public IReadOnlyCollection<string> Unfinished { get; private set; } = [];
 
@@ -73,6 +74,7 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         var ended = _runs.Values.Where(run => !_going.ContainsKey(run.Target)).ToList();
         var wrong = ended.Where(run => run.Problem.Length > 0).ToList();
         _blocks.Value = ended.Count - wrong.Count;
+        wrong.AddRange(_stranded);
         return [.. wrong.SelectMany(run => Sharing(run.Command).Select(command => new EnforcerFailure(command, ReasonOf(run))))];
     }
 
@@ -90,10 +92,12 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     {
         var now = time.GetUtcNow();
         var current = wanted.Where(one => one.Until > now).ToDictionary(one => one.Run.Target);
+        // A directory may ignore case, so resuming "alice" could also resume "Alice".
+        var suspended = current.Keys.Select(target => target.Account).OfType<string>().ToHashSet(StringComparer.OrdinalIgnoreCase);
         // Ends come first, because lifting a block must not wait for others.
         // Also if the beginning did not work or its outcome is unknown: the program may have blocked something.
         var ends = runs.Values
-            .Where(run => !current.ContainsKey(run.Target))
+            .Where(run => run.Target.Account is { } account ? !suspended.Contains(account) : !current.ContainsKey(run.Target))
             .Where(run => !run.IsEnd || (_repeats.TryGetValue(run.Target, out var repeat) && repeat.Next <= now))
             .Select(run => (run with { IsEnd = true }, now));
         // If a new command prolongs a block, the program runs for the new one, and the block does not end in between.
@@ -116,7 +120,18 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     private Dictionary<RunTarget, ProgramRun> Read()
     {
         // The arguments for a kind of target may have been removed from the configuration.
-        var runs = _files.Read().Where(one => options.ArgumentsOf(one.Value).Count > 0).ToDictionary();
+        var runs = _files.Read();
+        _stranded = [];
+        foreach (var run in runs.Values.Where(run => options.ArgumentsOf(run).Count == 0).ToList())
+        {
+            var key = run.Target.Account is null ? "unblock" : "resume";
+            var problem = $"it cannot be lifted until '{key}' is configured again";
+            runs.Remove(run.Target);
+            _stranded.Add(run with { Problem = problem });
+            _failures.Add();
+            LogFailure(context.Logger, options.Name, key, run.Target, run.Command, problem);
+        }
+
         foreach (var run in runs.Values.Where(run => run.IsEnd)) PlanRepeat(run.Target);
         return runs;
     }

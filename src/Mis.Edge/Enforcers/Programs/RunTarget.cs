@@ -16,7 +16,8 @@ internal readonly record struct RunTarget(AddressRange Range, string? Account = 
     }
 
     /// <summary>Returns whether runs for the two targets must keep their order.</summary>
-    public bool Overlaps(RunTarget other) => Account == other.Account && Range.Overlaps(other.Range);
+    public bool Overlaps(RunTarget other) =>
+        string.Equals(Account, other.Account, StringComparison.OrdinalIgnoreCase) && Range.Overlaps(other.Range);
 
     /// <inheritdoc />
     public override string ToString() => Account is null ? Range.ToString() : AccountPrefix + Account;

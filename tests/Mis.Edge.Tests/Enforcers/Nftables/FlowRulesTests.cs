@@ -39,21 +39,39 @@ public sealed class FlowRulesTests : IDisposable
     }
 
     [ToolFact("nft", asRoot: true)]
-    public async Task Established_connections_are_cut_in_both_directions_until_the_kernel_expires_the_flow()
+    public async Task Established_connections_are_cut_in_both_directions()
     {
-        foreach (var port in new[] { 5432, 5433 }) // The first connection predates connection tracking, and the second is tracked.
+        foreach (var port in new[] { 5432, 5434 }) // The first connections predate connection tracking, and the others are tracked.
         {
-            var (client, server) = await OpenAsync(Client, Server, port);
-            var list = List($"{Client} to {Server} tcp/{port}", $"{Neighbor} to {Server} any");
-            await ApplyAsync(list);
-            Assert.False(await PassesAsync(server, client));
-            Assert.False(await PassesAsync(client, server));
-            var until = DateTimeOffset.UtcNow.AddSeconds(1);
-            await ApplyAsync(list with { Flows = [list.Flows[0] with { Until = until }, list.Flows[1]] });
-            await Wait.UntilAsync(() => client.Available + server.Available > 0);
-            Assert.True(DateTimeOffset.UtcNow >= until.AddMilliseconds(-20)); // The kernel counts in ticks.
-            Assert.False(await ConnectsAsync(Neighbor, Server, 22));
+            var (up, down) = (await OpenAsync(Client, Server, port), await OpenAsync(Client, Server, port + 1));
+            await ApplyAsync(List($"{Client} to {Server} tcp/{port}-{port + 1}"));
+            foreach (var (sender, receiver) in new[] { (down.Server, down.Client), (up.Client, up.Server) })
+            {
+                Assert.False(await PassesAsync(sender, receiver));
+                sender.Close(0); // A reset, so that no retransmission counts as a later drop.
+            }
         }
+    }
+
+    [ToolFact("nft", asRoot: true)]
+    public async Task The_kernel_expires_a_flow()
+    {
+        var list = List($"{Client} to {Server} tcp/5432", $"{Neighbor} to {Server} any");
+        var wasBlocked = false;
+        for (var seconds = 1; !wasBlocked; seconds *= 2) // Under load, a short flow can expire before the first probe.
+        {
+            var until = DateTimeOffset.UtcNow.AddSeconds(seconds);
+            await ApplyAsync(list with { Flows = [list.Flows[0] with { Until = until }, list.Flows[1]] });
+            while (!await ConnectsAsync(Client, Server, 5432))
+            {
+                wasBlocked = true;
+                Assert.True(DateTimeOffset.UtcNow < until + Wait.Hang, "the flow did not expire");
+            }
+
+            Assert.True(DateTimeOffset.UtcNow >= until.AddMilliseconds(-20)); // The kernel counts in ticks.
+        }
+
+        Assert.False(await ConnectsAsync(Neighbor, Server, 22));
     }
 
     [ToolFact("nft", asRoot: true)]
@@ -175,6 +193,7 @@ public sealed class FlowRulesTests : IDisposable
         var before = _network.Dropped();
         var connect = client.ConnectAsync(IPAddress.Parse(to), port);
         await Wait.UntilAsync(() => connect.IsCompleted || _network.Dropped() > before);
+        Assert.Null(connect.Exception); // A refused connection was not dropped.
         return connect.IsCompletedSuccessfully;
     }
 

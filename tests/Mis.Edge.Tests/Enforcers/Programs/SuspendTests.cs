@@ -40,6 +40,26 @@ public sealed class SuspendTests : IDisposable
         Assert.Equal(["lock ghost", "add 192.0.2.7"], Runs);
     }
 
+    [Fact]
+    public async Task An_account_is_not_resumed_while_it_is_suspended_in_another_case()
+    {
+        await ApplyAsync(Suspends, Account("alice", 1), Account("Alice", 2));
+        await ApplyAsync(Suspends, Account("Alice", 2));
+        Assert.DoesNotContain("unlock alice", Runs);
+        await ApplyAsync(Suspends);
+        Assert.Equal(["unlock Alice", "unlock alice"], Runs.Skip(2).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_suspension_that_the_configuration_cannot_end_is_reported_until_it_can()
+    {
+        await ApplyAsync(Suspends, Account("alice", 1));
+        Assert.Equal(["1"], (await ApplyAsync(Blocks, Account("alice", 1))).Failures.Keys);
+        Assert.Equal(["1"], (await ApplyAsync(Blocks)).Failures.Keys);
+        Assert.Empty((await ApplyAsync(Blocks + Suspends)).Failures);
+        Assert.Equal("unlock alice", Runs[^1]);
+    }
+
     [Theory]
     [InlineData("suspend: [lock]", "resume")]
     [InlineData("suspend: ['{address}']\nresume: [unlock]", "{address}")]
