@@ -433,7 +433,7 @@ internal sealed class DemoRun : IDisposable
             Log = view.Say,
         };
         var console = await ConsoleServer.StartAsync(options, cancel);
-        view.Say($"Console: {console.SignInAddress}");
+        view.Pin($"Console: {console.SignInAddress}");
         return console;
     }
 

@@ -99,6 +99,9 @@ internal interface IDemoView : IDisposable
     /// <summary>Prints lines unchanged, where they stay readable.</summary>
     void Print(string text);
 
+    /// <summary>Shows a line that must stay visible.</summary>
+    void Pin(string text) => Say(text);
+
     /// <summary>Shows the current state; called about twice a second.</summary>
     void Show(DemoSnapshot snapshot);
 }

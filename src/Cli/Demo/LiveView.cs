@@ -12,9 +12,12 @@ internal sealed class LiveView : IDemoView
     private const int RowsForFrames = 38;
     private const int ColumnsForFrames = 100;
     private const int WordsShown = 4;
+    private const string EraseBelow = "\e[J"; // Printed text starts where the tables were.
 
     private readonly IAnsiConsole _console;
     private readonly Queue<string> _words = [];
+    private readonly List<IRenderable> _pinned = [];
+    private readonly Lock _drawing = new(); // A write can deadlock with a concurrent refresh of the live display.
     private readonly ManualResetEventSlim _end = new();
     private readonly Task _live;
     private LiveDisplayContext? _context;
@@ -55,13 +58,19 @@ internal sealed class LiveView : IDemoView
     }
 
     /// <inheritdoc />
-    public void Print(string text) => _console.Write(new Text(text + "\n"));
+    public void Print(string text)
+    {
+        lock (_drawing) _console.Write(new Rows(new ControlCode(EraseBelow), new Text(text)));
+    }
+
+    /// <inheritdoc />
+    public void Pin(string text) => _pinned.Add(new Text(text));
 
     /// <inheritdoc />
     public void Show(DemoSnapshot snapshot)
     {
         _isShown = true;
-        _context?.UpdateTarget(Draw(snapshot));
+        lock (_drawing) _context?.UpdateTarget(Draw(snapshot));
     }
 
     /// <inheritdoc />
@@ -78,7 +87,7 @@ internal sealed class LiveView : IDemoView
     {
         var before = new List<IRenderable>(Headline(snapshot)) { new Columns(Nodes(snapshot), Paths(snapshot)) { Expand = false } };
         if (snapshot.Faults.Count > 0) before.Add(Faults(snapshot));
-        List<IRenderable> after = [Firewall(snapshot), .. Words(), Invitation(snapshot)];
+        List<IRenderable> after = [Firewall(snapshot), .. Words(), .. _pinned, Invitation(snapshot)];
         Rows With(int alarms) => new([.. before, Alarms(snapshot, alarms), .. after]);
 
         var shown = AlarmsShown;
