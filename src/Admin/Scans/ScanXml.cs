@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
 
@@ -9,14 +8,12 @@ internal sealed class ScanXml : IDisposable
 {
     private const int DepthMax = 64, NodesMax = 2_000_000;
 
-    private static readonly Regex InternalSubset = new(@"\A(<[?!]|[^<])*<!DOCTYPE[^>\[]*\[\s*[^\]\s]");
-
     private readonly BoundedStream _stream;
     private readonly XmlReader _reader;
 
     public ScanXml(ScanInput input)
     {
-        if (InternalSubset.IsMatch(input.Head)) throw new FormatException("it declares XML entities or a DTD, which is not allowed");
+        XmlGuard.Check(input.Head);
         _stream = input.Open();
         _stream.BeginItem();
         // Banners bring invalid bytes and control characters into real reports.
