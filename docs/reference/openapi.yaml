@@ -1954,7 +1954,7 @@ components:
     ContextStatus:
       type: object
       description: An active context.
-      required: [name, state, by, since, alarms, commands]
+      required: [name, state, by, since, alarms, commands, awaits_approval]
       properties:
         name:
           type: string
@@ -1989,6 +1989,9 @@ components:
         problem:
           $ref: '#/components/schemas/Change'
           description: Why it is incomplete.
+        awaits_approval:
+          type: boolean
+          description: Whether it awaits approval, or would if it were not simulated.
     CoreFeatures:
       type: object
       description: The response of `GET /v1/features`. It describes one core and differs from core to core.
