@@ -39,12 +39,15 @@ public static class TrafficClient
     public const string Logins = "event.action == login and event.outcome == success and exists user.name and not tags has same_attempt";
 
     private const int MaxNetworksLength = 1_500; // The list occurs twice in a condition of at most 4,096 characters.
-    private const string FlowColumns =
-        "destination_ip AS target, destination_port AS port, lower(json_extract_string(labels, '$.transport')) AS protocol";
+    private static readonly CountedTable FlowTable =
+        new("massif_connections", "destination_ip AS target, destination_port AS port, transport AS protocol", "target, port, protocol");
 
     // Windows logon types 2 and 10 are the console and Remote Desktop.
-    private const string LoginColumns = "lower(host_name) AS target, user_name AS account, event_dataset AS service, "
-        + "event_dataset IN ('sshd', 'dropbear', 'login') OR json_extract_string(labels, '$.logon_type') IN ('2', '10') AS shell";
+    private static readonly CountedTable LoginTable = new(
+        "events",
+        "lower(host_name) AS target, user_name AS account, event_dataset AS service, "
+            + "event_dataset IN ('sshd', 'dropbear', 'login') OR json_extract_string(labels, '$.logon_type') IN ('2', '10') AS shell",
+        "target, account, service, shell");
 
     /// <summary>Returns the traffic. A search that fails or exceeds a limit adds a warning.</summary>
     public static async Task<ObservedTraffic> ReadAsync(
@@ -54,23 +57,23 @@ public static class TrafficClient
         var (own, warnings) = (query.MergesPublic ? OwnNetworks(query.Own) : null, new List<string>());
         var hours = query.Hours is null ? null : HoursFilter(query.Hours);
         var connections = And(And(Connections, query.FlowsWhere), own is null ? null : $"destination.ip in {own}");
-        var flows = await CountAsync("connections", connections, FlowColumns);
-        var logins = await CountAsync("logins", And(Logins, query.LoginsWhere), LoginColumns);
+        var flows = await CountAsync("connections", connections, FlowTable);
+        var logins = await CountAsync("logins", And(Logins, query.LoginsWhere), LoginTable);
         flows.RemoveAll(row => Text(row, "protocol") is not ("tcp" or "udp" or ""));
         return new(
             [.. Sum(flows, ReadFlow).Select(one => one.Key with { Count = one.Value })],
             [.. Sum(logins, ReadLogin).Select(one => one.Key with { Count = one.Value })],
             [.. warnings.Distinct()]);
 
-        async Task<List<JsonElement>> CountAsync(string what, string where, string columns)
+        async Task<List<CountedRow>> CountAsync(string what, string where, CountedTable table)
         {
             var external = $"exists source.ip and not source.ip in {own}";
             (string Source, string? Where)[] parts =
                 own is null ? [("source_ip", null)] : [("source_ip", $"not ({external})"), ("min(source_ip)", external)];
-            var rows = new List<JsonElement>();
+            var rows = new List<CountedRow>();
             foreach (var part in parts)
             {
-                var count = new GroupedCount(search, And(where, part.Where), $"{part.Source} AS client, {columns}") { Filter = hours };
+                var count = new GroupedCount(search, And(where, part.Where), table) { Client = part.Source, Filter = hours };
                 if (await count.ReadAsync(query.Since, null, cancel) is { } error) warnings.Add($"Some {what} are missing: {error}");
                 rows.AddRange(count.Rows);
             }
@@ -119,17 +122,18 @@ public static class TrafficClient
 
     private static string And(string first, string? second) => second is null ? first : $"{first} and ({second})";
 
-    private static IEnumerable<KeyValuePair<T, long>> Sum<T>(List<JsonElement> rows, Func<JsonElement, T> read)
-        where T : notnull => rows.AggregateBy(read, 0L, (sum, row) => sum + row.GetProperty("n").GetInt64());
+    private static IEnumerable<KeyValuePair<T, long>> Sum<T>(List<CountedRow> rows, Func<CountedRow, T> read)
+        where T : notnull => rows.AggregateBy(read, 0L, (sum, row) => sum + row.Count);
 
-    private static ObservedFlow ReadFlow(JsonElement row) => new(
-        Address(row, "client")!.Value, Address(row, "target")!.Value, Text(row, "protocol"), row.GetProperty("port").GetInt32(), 0);
+    private static ObservedFlow ReadFlow(CountedRow row) => new(
+        Address(row.Client)!.Value, Address(Text(row, "target"))!.Value, Text(row, "protocol"), row.Group.GetProperty("port").GetInt32(), 0);
 
-    private static ObservedLogin ReadLogin(JsonElement row) => new(
-        Address(row, "client"), Text(row, "target"), Text(row, "account"), Text(row, "service"),
-        row.TryGetProperty("shell", out var shell) && shell.ValueKind == JsonValueKind.True, 0);
+    private static ObservedLogin ReadLogin(CountedRow row) => new(
+        Address(row.Client), Text(row, "target"), Text(row, "account"), Text(row, "service"),
+        row.Group.TryGetProperty("shell", out var shell) && shell.ValueKind == JsonValueKind.True, 0);
 
-    private static string Text(JsonElement row, string name) => row.TryGetProperty(name, out var value) ? value.GetString() ?? "" : "";
+    private static string Text(CountedRow row, string name) =>
+        row.Group.TryGetProperty(name, out var value) ? value.GetString() ?? "" : "";
 
-    private static IpAddress? Address(JsonElement row, string name) => IpAddress.TryParse(Text(row, name), out var found) ? found : null;
+    private static IpAddress? Address(string text) => IpAddress.TryParse(text, out var found) ? found : null;
 }

@@ -25,7 +25,7 @@ public sealed class TrafficClientTests
     public async Task A_period_that_is_too_large_is_split_or_reported(int maxDays, long count, int warnings)
     {
         var now = DateTimeOffset.UtcNow;
-        var page = JsonElement.Parse("""{"rows":[{"n":1,"client":"10.0.0.1","target":"10.0.0.2","port":22}],"more":false}""");
+        var page = JsonElement.Parse("""{"rows":[{"counts":"1","clients":"10.0.0.1","target":"10.0.0.2","port":22}],"more":false}""");
         var traffic = await TrafficClient.ReadAsync(
             (request, _) => Task.FromResult<SearchAnswer>((request.Until ?? now) - request.Since > TimeSpan.FromDays(maxDays)
                 ? new(null, new(1, 9), [], TooLarge)

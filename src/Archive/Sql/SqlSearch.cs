@@ -41,7 +41,9 @@ internal static partial class SqlSearch
                 SET lock_configuration = true;
                 """);
             var columns = ColumnsIn(question.Sql, SqlGuard.Check(database, question.Sql), featureLevel);
-            Load(database, new(blocks, question), columns, cancel);
+            if (featureLevel > 1 && question.Sql.Contains(ConnectionWriter.Table, StringComparison.OrdinalIgnoreCase))
+                LoadConnections(database, new(blocks, question), columns.Exists(column => column.Name == EventColumn.Time), cancel);
+            else Load(database, new(blocks, question), columns, cancel);
             question.Turn?.Release();
             Ask(json, database, question, isFull, cancel);
         }
@@ -63,8 +65,7 @@ internal static partial class SqlSearch
 
     private static void Load(DuckDBConnection database, BlockScan scan, List<EventColumn> columns, CancellationToken cancel)
     {
-        Do(database, $"CREATE TABLE events ({string.Join(", ", columns.Select(column => $"{column.Name} {column.SqlType}"))})");
-        using var rows = new ColumnWriter(database.NativeConnection, "events", columns);
+        using var rows = CreateTable(database, "events", columns);
         var writer = new EventWriter(rows, columns);
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
@@ -74,6 +75,27 @@ internal static partial class SqlSearch
 
         foreach (var block in scan.Blocks) scan.Read(block, Take, cancel);
         rows.End();
+    }
+
+    private static void LoadConnections(DuckDBConnection database, BlockScan scan, bool hasTime, CancellationToken cancel)
+    {
+        using var rows = CreateTable(database, ConnectionWriter.Table, ConnectionWriter.Columns);
+        var writer = new ConnectionWriter(rows, hasTime);
+        bool Take(in EventView view, in PlacedBatch batch, int index)
+        {
+            writer.Write(view);
+            return true;
+        }
+
+        foreach (var block in scan.Blocks) scan.Read(block, Take, cancel);
+        writer.Flush();
+        rows.End();
+    }
+
+    private static ColumnWriter CreateTable(DuckDBConnection database, string name, List<EventColumn> columns)
+    {
+        Do(database, $"CREATE TABLE {name} ({string.Join(", ", columns.Select(column => $"{column.Name} {column.SqlType}"))})");
+        return new(database.NativeConnection, name, columns);
     }
 
     private static void Ask(

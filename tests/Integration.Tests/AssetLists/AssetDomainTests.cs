@@ -27,7 +27,8 @@ public sealed class AssetDomainTests
 
         await Senders.SendAsync(it.Listener("syslog-tcp"),
         [
-            .. Enumerable.Range(0, 10_500).Select(i => Packet("ALLOW", $"10.1.{i >> 8}.{i & 255}", "10.0.0.5", 5432)),
+            .. Enumerable.Range(0, 10_500).Select(i => Packet("ALLOW", "10.0.0.5", $"10.1.{i >> 8}.{i & 255}", 5432)), // Two pages.
+            .. Enumerable.Repeat(Packet("ALLOW", "10.0.0.4", "10.1.0.7", 5432), 3),
             Packet("BLOCK", "10.2.0.1", "10.0.0.5", 23),
             Packet("ALLOW", "10.2.0.1", "203.0.113.1", 80),
             Packet("ALLOW", "203.0.113.7", "192.0.2.1", 443),
@@ -39,6 +40,7 @@ public sealed class AssetDomainTests
         var traffic = await TrafficClient.ReadAsync(it.Client.SearchAsync, query, default);
         Assert.Empty(traffic.Warnings);
         Assert.Equal(10_500, traffic.Flows.Count(flow => flow is { Protocol: "tcp", Port: 5432, Count: 1 }));
+        Assert.Equal("10.0.0.4", Assert.Single(traffic.Flows, flow => flow.Count == 3).Source.ToString());
         var merged = Assert.Single(traffic.Flows, flow => flow.Port != 5432);
         Assert.Equal("203.0.113.7 192.0.2.1 443 2", $"{merged.Source} {merged.Destination} {merged.Port} {merged.Count}");
         var login = Assert.Single(traffic.Logins);
