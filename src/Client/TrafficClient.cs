@@ -126,7 +126,8 @@ public static class TrafficClient
         where T : notnull => rows.AggregateBy(read, 0L, (sum, row) => sum + row.Count);
 
     private static ObservedFlow ReadFlow(CountedRow row) => new(
-        Address(row.Client)!.Value, Address(Text(row, "target"))!.Value, Text(row, "protocol"), row.Group.GetProperty("port").GetInt32(), 0);
+        Address(row.Client)!.Value, Address(Text(row, "target"))!.Value,
+        Text(row, "protocol"), row.Group.GetProperty("port").GetInt32(), 0);
 
     private static ObservedLogin ReadLogin(CountedRow row) => new(
         Address(row.Client), Text(row, "target"), Text(row, "account"), Text(row, "service"),
