@@ -54,10 +54,10 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
         Assert.Equal(1, await rows.Locator("button").CountAsync()); // The alarm names no account, so it must not offer to suspend all.
         await ann.Page.GetByText("What changes the ranking").ClickAsync();
         await ann.Page.GetByText("is 22,500 instead of 45,000").WaitForAsync();
-        await ClickAsync(rows, "Propose");
+        await PressAsync(rows, "Propose");
         await rows.GetByText("restrict 10.0.1.11 to 10.0.0.5 tcp/5432").WaitForAsync();
         await ann.CheckBothAsync("countermeasures");
-        await ClickAsync(rows, "Confirm");
+        await PressAsync(rows, "Confirm");
         await rows.GetByText("awaiting approval").WaitForAsync();
         await rows.GetByRole(AriaRole.Link, new() { Name = "Try" }).ClickAsync();
         await ann.Page.GetByText("at least 2 connections").WaitForAsync();
@@ -69,11 +69,11 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
         await using var otto = await domain.OpenAsync("otto", PersonRole.Operator, "/response");
         var active = otto.Page.GetByRole(AriaRole.Region, new() { Name = "Active contexts" });
         await otto.Page.GetByText("<b>finance</b>").WaitForAsync();
-        await ClickAsync(active, "Approve", "Confirm");
+        await PressAsync(active, "Approve", "Confirm");
         await active.GetByText("active, not confirmed").WaitForAsync();
         await active.GetByText("sent, not confirmed yet").WaitForAsync();
         await otto.CheckBothAsync("response policy");
-        await ClickAsync(active, "End", "Confirm");
+        await PressAsync(active, "End", "Confirm");
         await active.GetByText("No context is active").WaitForAsync();
     }
 
@@ -87,7 +87,7 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
         await open.Page.GetByLabel("Password").FillAsync(TestTeam.Password); // A change of channels ends the session.
         await open.Page.WaitForLoadStateAsync();
         await open.Page.GetByLabel("Name").FillAsync("vera");
-        await ClickAsync(open.Page.Locator("body"), "Sign in");
+        await PressAsync(open.Page.Locator("body"), "Sign in");
         await open.Page.GetByText("requires access to all channels").WaitForAsync();
         await open.Page.GotoAsync(new Uri(domain.Team.Console.Address, await IncidentPathAsync()).ToString());
         await open.Page.GetByText("Rules and recommended actions").WaitForAsync();
@@ -100,9 +100,10 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
         return new(PolicyReader.Parse("policy", ResponseFixture.PolicyText, assets, new())!, assets, sources);
     }
 
-    private static async Task ClickAsync(ILocator parent, params string[] buttons)
+    // A click can miss a button that moves when the rows above it load.
+    private static async Task PressAsync(ILocator parent, params string[] buttons)
     {
-        foreach (var name in buttons) await parent.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        foreach (var name in buttons) await parent.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).PressAsync("Enter");
     }
 
     private async Task<string> IncidentPathAsync()
