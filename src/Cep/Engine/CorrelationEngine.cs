@@ -294,8 +294,6 @@ public sealed class CorrelationEngine
             var item = new Occurrence(time, origin, stream.LastSeq, match.Index, match.Count, match.Value);
             Take(table, matches.KeyOf(match), match.KeyHash, item, output);
         }
-
-        CountAlarms(output);
     }
 
     private void Follow(StreamProgress stream, in RuleMatch match, ReadOnlySpan<byte> key, long time, ICorrelationOutput output)
