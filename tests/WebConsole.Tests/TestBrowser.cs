@@ -24,6 +24,11 @@ internal sealed class TestBrowser : IAsyncDisposable
         var context = await _browser.NewContextAsync(new() { ViewportSize = size, ColorScheme = colours });
         _contexts.Enqueue(context);
         context.SetDefaultTimeout((float)Wait.Hang.TotalMilliseconds);
+        // Playwright checks only where the mouse button goes down. If data arrives and moves the control before the button goes up,
+        // the click is silently lost, unless the control has captured the pointer.
+        await context.AddInitScriptAsync(
+            "addEventListener('pointerdown', e => e.target.closest('a, button, summary, label, fluent-button') "
+            + "&& e.target.setPointerCapture(e.pointerId), true)");
         return new(context, await context.NewPageAsync());
     }
 
