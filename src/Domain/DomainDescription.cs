@@ -128,6 +128,15 @@ public sealed record DomainNode(
     /// <summary>Gets the organization that runs it; null if it names none.</summary>
     public string? Organization { get; init; }
 
+    /// <summary>Gets the physical machine that it runs on; null if it names none.</summary>
+    public string? Host { get; init; }
+
+    /// <summary>Gets the site, such as a data center, that it runs in; null if it names none.</summary>
+    public string? Site { get; init; }
+
+    /// <summary>Gets the keys of its warden; null if it has none.</summary>
+    public WardenKeys? Warden { get; init; }
+
     /// <inheritdoc />
     public override string ToString() => Id;
 }
@@ -211,6 +220,12 @@ public sealed class DomainDescription
 
     /// <summary>Gets which decisions need several signatures.</summary>
     public ApprovalRules Approvals { get; init; } = ApprovalRules.None;
+
+    /// <summary>Gets the schedule on which wardens renew cores; null if they do so only on request.</summary>
+    public RecoverySchedule? Recovery { get; init; }
+
+    /// <summary>Gets which releases wardens may start; null if the description allows none.</summary>
+    public ReleasePolicy? Releases { get; init; }
 
     /// <summary>Gets whether this is a demonstration, in which relays may misbehave on request.</summary>
     public bool Demo { get; }

@@ -29,6 +29,9 @@ internal static partial class DomainReader
     [GeneratedRegex(@"^[a-z]([a-z0-9-]{0,38}[a-z0-9])?\z")]
     public static partial Regex Name();
 
+    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,99}\z")]
+    private static partial Regex PlaceName();
+
     [GeneratedRegex(@"^[ -~]{1,200}\z")]
     private static partial Regex Note();
 
@@ -56,6 +59,8 @@ internal static partial class DomainReader
         var nodes = Nodes(map, level);
         var nodesAreFine = errors.Count == beforeNodes;
         var protocol = Protocol(map);
+        var recovery = RecoverySchedule.Read(Level2Map(map, "recovery", level));
+        var releases = ReleasePolicy.Read(Level2Map(map, "releases", level));
         map.End();
 
         // If one of two values is already wrong, a check of their relation would only report the same mistake again.
@@ -78,6 +83,8 @@ internal static partial class DomainReader
                 RestartNotes = notes,
                 Operators = operators,
                 Approvals = approvals,
+                Recovery = recovery,
+                Releases = releases,
             };
     }
 
@@ -128,6 +135,21 @@ internal static partial class DomainReader
         return null;
     }
 
+    private static bool AllowsLevel2(YamlMap map, string key, int level)
+    {
+        if (level < FeatureLevels.Level2) map.Refuse(key, "requires feature level 2; run: massif domain upgrade");
+        return level >= FeatureLevels.Level2;
+    }
+
+    private static YamlMap? Level2Map(YamlMap map, string key, int level) =>
+        AllowsLevel2(map, key, level) ? map.Map(key, required: false) : null;
+
+    private static string? Place(YamlMap map, string key, int level) =>
+        AllowsLevel2(map, key, level) && map.Text(key, "", PlaceName(), "up to 100 letters, digits, dots, hyphens and underscores")
+            is { Length: > 0 } name
+            ? name.ToLowerInvariant()
+            : null;
+
     private static string[] ChannelNames(YamlMap map)
     {
         if (!map.Has("channels")) return [];
@@ -177,6 +199,13 @@ internal static partial class DomainReader
                 TakeKey("signature_key", node.EndToEndKeys.Signature);
             }
 
+            if (node.Warden is { PublicKey.Length: > 0 } warden)
+            {
+                TakeKey("warden", Convert.ToBase64String(warden.PublicKey.Span));
+                TakeKey("warden", warden.EndToEndKeys.Agreement);
+                TakeKey("warden", warden.EndToEndKeys.Signature);
+            }
+
             foreach (var address in node.Addresses) Take(taken, item, "addresses", address, node.Id);
             if (node.ApiAddress is { } api) Take(taken, item, "api", api, node.Id);
             nodes.Add(node);
@@ -206,16 +235,27 @@ internal static partial class DomainReader
         var addresses = item.Values("addresses", Address, AddressForm, min: listens ? 1 : 0, max: 8);
         if (role is not (NodeRole.Core or null)) item.Refuse("api", "only a core has an API");
         var api = item.Value("api", Address, AddressForm, required: role == NodeRole.Core);
+        var (host, site) = (Place(item, "host", level), Place(item, "site", level));
+        var warden = Level2Map(item, "warden", level) is { } section ? KeysAndEnd(section) : null;
+        var (publicKey, endToEnd) = KeysAndEnd(item);
+        return new(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey, endToEnd)
+        {
+            Since = since,
+            Organization = organization,
+            Host = host,
+            Site = site,
+            Warden = warden,
+        };
+    }
+
+    private static WardenKeys KeysAndEnd(YamlMap item)
+    {
         var publicKey = item.Value("public_key", TlsKey, "the public key of a P-256 certificate: SubjectPublicKeyInfo in base64");
         var agreement = item.Value("agreement_key", AgreementKey, "an X25519 public key: SubjectPublicKeyInfo in base64");
         var signature = item.Value("signature_key", SignatureKey, "an Ed25519 public key: SubjectPublicKeyInfo in base64");
         item.End();
         // Null values here were reported as errors, and a description with errors is not used.
-        return new(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey ?? [], new(agreement!, signature!))
-        {
-            Since = since,
-            Organization = organization,
-        };
+        return new(publicKey ?? [], new(agreement!, signature!));
     }
 
     private static ProtocolConstants Protocol(YamlMap map)
@@ -327,7 +367,7 @@ internal static partial class DomainReader
     private static Digest? StateHash(string text) =>
         text.Length == 2 * Digest.Length && text.All(char.IsAsciiHexDigitLower) ? Digest.Read(Convert.FromHexString(text)) : null;
 
-    private static PublicKey? SignatureKey(string text) => EndToEndKey(SignatureAlgorithm.Ed25519, text);
+    public static PublicKey? SignatureKey(string text) => EndToEndKey(SignatureAlgorithm.Ed25519, text);
 
     private static PublicKey? EndToEndKey(Algorithm algorithm, string text)
     {

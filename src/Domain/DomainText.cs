@@ -29,6 +29,8 @@ public static class DomainText
             foreach (var note in domain.RestartNotes) text.Add($"  - {YamlText.Value(note)}");
         }
 
+        if (domain.Recovery is { } recovery) text.Add($"recovery: {recovery}   # wardens renew each core once per period");
+        if (domain.Releases is { } releases) text.Add($"releases: {releases}   # what wardens may start");
         if (domain.Demo) text.Add($"demo: true      # relays may misbehave on request; never use this in a real domain");
         text.Add($"");
         text.Add($"# paths: one = the best path; copies = a copy over each of 2t + 1 node-disjoint paths.");
@@ -98,13 +100,20 @@ public static class DomainText
             if (node.Since > 1) text.Add($"    since: {node.Since}");
             if (node.Role == NodeRole.Retired) continue;
             if (node.Organization is { } organization) text.Add($"    organization: {YamlText.Value(organization)}");
+            if (node.Host is { } host) text.Add($"    host: {YamlText.Value(host)}");
+            if (node.Site is { } site) text.Add($"    site: {YamlText.Value(site)}");
             if (node.Addresses.Count > 0) text.Add($"    addresses: [{string.Join(", ", node.Addresses.Select(a => $"\"{a}\""))}]");
             if (node.ApiAddress is { } api) text.Add($"    api: \"{api}\"");
             text.Add($"    public_key: {Convert.ToBase64String(node.PublicKey.Span)}");
             text.Add($"    agreement_key: {Base64(node.EndToEndKeys.Agreement)}");
             text.Add($"    signature_key: {Base64(node.EndToEndKeys.Signature)}");
+            if (node.Warden is not { } warden) continue;
+            text.Add($"    warden:");
+            text.Add($"      public_key: {Convert.ToBase64String(warden.PublicKey.Span)}");
+            text.Add($"      agreement_key: {Base64(warden.EndToEndKeys.Agreement)}");
+            text.Add($"      signature_key: {Base64(warden.EndToEndKeys.Signature)}");
         }
     }
 
-    private static string Base64(PublicKey key) => Convert.ToBase64String(key.Export(KeyBlobFormat.PkixPublicKey));
+    internal static string Base64(PublicKey key) => Convert.ToBase64String(key.Export(KeyBlobFormat.PkixPublicKey));
 }

@@ -31,7 +31,23 @@ public static class DomainDifference
         Number("t", before.PathFaults, after.PathFaults);
         foreach (var constant in ProtocolConstants.All) Number(constant.Key, constant.Get(before.Protocol), constant.Get(after.Protocol));
         changes.AddRange(OfChannels(before.Channels, after.Channels));
+        Setting("recovery", before.Recovery?.ToString(), after.Recovery?.ToString());
+        Setting("releases", before.Releases?.ToString(), after.Releases?.ToString());
+        foreach (var node in after.Members)
+        {
+            var known = before.Find(node.Id);
+            Setting($"host of {node.Id}", known?.Host, node.Host);
+            Setting($"site of {node.Id}", known?.Site, node.Site);
+            if (known?.Warden != node.Warden)
+                Setting($"warden of {node.Id}", known?.Warden is null ? null : "old keys", node.Warden is null ? null : "new keys");
+        }
+
         return changes;
+
+        void Setting(string key, string? from, string? to)
+        {
+            if (from != to) changes.Add(Change.Of("domain.setting_changed", ("key", key), ("from", from ?? "none"), ("to", to ?? "none")));
+        }
 
         void Number(string key, int from, int to)
         {

@@ -53,7 +53,7 @@ public static class DomainEdit
         }).ToList();
         return Next(
             present, nodes, wanted.Quorums.Faults, wanted.Quorums.Recovering, wanted.PathFaults, wanted.Channels, wanted.Protocol,
-            wanted.Operators, approvals: wanted.Approvals);
+            wanted.Operators, policies: wanted);
     }
 
     /// <summary>Returns the next description, which differs only in its feature level.</summary>
@@ -127,7 +127,7 @@ public static class DomainEdit
         string? restartedBy = null,
         IReadOnlyList<string>? notes = null,
         int? level = null,
-        ApprovalRules? approvals = null) =>
+        DomainDescription? policies = null) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
             level ?? present.FeatureLevel)
@@ -137,6 +137,8 @@ public static class DomainEdit
             RestartedBy = restartedBy,
             RestartNotes = notes ?? [],
             Operators = operators,
-            Approvals = approvals ?? present.Approvals,
+            Approvals = (policies ?? present).Approvals,
+            Recovery = (policies ?? present).Recovery,
+            Releases = (policies ?? present).Releases,
         };
 }
