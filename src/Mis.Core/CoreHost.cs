@@ -160,7 +160,8 @@ public sealed class CoreHost
             return new(RejectionCodes.Malformed, "it is not a signed decision, or exceeds 512 KiB");
         if (Claim.Is(text, _domain))
         {
-            return Claim.Verify(text, _domain) ?? State.Audit!.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100)
+            var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
+            return Claim.Verify(text, _domain) ?? (text.Kind == Post.Kind ? State.Posts!.Admit(text, time) : State.Audit!.Admit(text, time))
                 ?? _replica.Order.Submit(decision);
         }
 

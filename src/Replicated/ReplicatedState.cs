@@ -15,6 +15,7 @@ using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Policies;
+using Massif.Replicated.Posts;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Scans;
 using Massif.Replicated.Topics;
@@ -81,9 +82,9 @@ public sealed class ReplicatedState
             Ledger, Correlation, Cases, Ledger is null ? null : Policy, Commands, History, EarlierRules, People, EdgeTroubles,
             Decisions, Outages, Audit, Topics,
             .. handlers.Select(handler => handler.State),
-            feed,
         ];
-        Applications = [.. applications.OfType<IOrderedApplication>()];
+        Posts = Ledger is null ? null : new(domain, [.. applications.OfType<IPostHandler>()], counters);
+        Applications = [.. applications.Append(Posts).OfType<IOrderedApplication>(), feed];
     }
 
     /// <summary>Gets all applications, in the order in which the kernel calls them.</summary>
@@ -118,6 +119,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets what records the claims of cores and consoles; null at feature level 1.</summary>
     public AuditTrail? Audit { get; }
+
+    /// <summary>Gets the dispatcher for the posts of cores and wardens; null at feature level 1.</summary>
+    public PostBoard? Posts { get; }
 
     /// <summary>Gets the topics and clients of the broker; null at feature level 1.</summary>
     public AgreedTopics? Topics { get; }

@@ -151,6 +151,7 @@ public static class MetricHelp
             new("massif_archive_backlog_files", Core, [], "Full archive files that wait to be compacted or moved."),
             new("massif_audit_waiting_bytes", Core, [], "Size of this core's audit records that are not in the ledger yet."),
             new("massif_audit_omitted_total", Core, [], "API reads that were only counted, because their client had too many waiting."),
+            new("massif_posts_rejected_total", Core, ["reason"], "Posts of cores and wardens that were ordered but not applied."),
             new("massif_audit_claims_rejected_total", Core, ["reason"], "Claims that were ordered but not recorded, such as repeats."),
             new("massif_ledger_entries", Core | Holder, [], "Size of the newest checkpoint that this core or holder signs."),
             new("massif_ledger_staged_bytes", Core, [], "Size of the log of leaves that are not synced to the ledger's files yet."),

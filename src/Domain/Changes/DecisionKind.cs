@@ -34,6 +34,21 @@ public static class DecisionKind
     /// <summary>The start or end of a context of the response policy.</summary>
     public const string Contexts = "contexts";
 
+    /// <summary>A request to keep or read a record of evidence.</summary>
+    public const string Evidence = "evidence";
+
+    /// <summary>The release of a record, or new limits for the store.</summary>
+    public const string Retention = "retention";
+
+    /// <summary>A new threshold key for signing exports.</summary>
+    public const string Signing = "signing";
+
+    /// <summary>A request to renew a core.</summary>
+    public const string Renewal = "renewal";
+
+    /// <summary>The pool of images from which wardens draw.</summary>
+    public const string Diversity = "diversity";
+
     /// <summary>An action on alarms.</summary>
     public const string Alarms = "alarms";
 

@@ -59,7 +59,7 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     public void Decide(SignedText decision, long time)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        if (!Claim.Is(decision, domain)) return;
+        if (decision.Kind != Claim.Kind) return;
         if (Check(decision, time, out var account, out var records) is { } rejection)
         {
             counters.Of($"massif_audit_claims_rejected_total{{reason=\"{rejection.Code}\"}}").Add();

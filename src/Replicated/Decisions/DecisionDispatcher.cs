@@ -66,7 +66,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     public void Decide(SignedText decision, long time)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        if (decision.Kind == Claim.Kind) return; // It belongs to the audit trail, and has no receipt.
+        if (decision.Kind is Claim.Kind or Post.Kind) return; // Claims have no receipts.
         var (context, handler) = (new DecisionContext(decision, time, !_isLevel1), _handlers.GetValueOrDefault(decision.Kind));
         if (CheckReplay(context, handler) is not null)
         {

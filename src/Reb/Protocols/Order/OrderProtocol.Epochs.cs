@@ -50,7 +50,8 @@ public sealed partial class OrderProtocol
         if (_requests.Read(decision, out var refusal) is not { } request) return Rejection.Invalid(refusal);
         if (SignedText.TryParse(decision, out var text) && OperatorRequests.RestartOf(text) is not null)
             return Rejection.Invalid("a restart requires an initial state; use massif domain recover");
-        return (Claim.Is(text!, _kernel.Parts.Domain) ? Core.OnClaim(text!.Operator, request) : Core.OnRequest(request)) switch
+        var domain = _kernel.Parts.Domain;
+        return (Claim.Is(text!, domain) ? Core.OnClaim(Claim.QueueOf(text!, domain), request) : Core.OnRequest(request)) switch
         {
             Verdict.Old => new(RejectionCodes.WrongEpoch, "the epoch has just ended; fetch the current description and sign again"),
             Verdict.Refused => new(RejectionCodes.Busy, "too many decisions wait to be ordered; try again later"),

@@ -1,0 +1,22 @@
+namespace Massif.Domain;
+
+/// <summary>A message from one core or warden to a replicated application. It travels as a <see cref="Claim"/>.</summary>
+/// <param name="Node">The core that signed it, or the node whose warden did.</param>
+/// <param name="IsFromWarden">Whether the warden signed it.</param>
+/// <param name="Topic">Selects the application.</param>
+/// <param name="Body">One line of text, usually JSON.</param>
+public sealed record Post(DomainNode Node, bool IsFromWarden, string Topic, string Body)
+{
+    /// <summary>The kind in the signature line.</summary>
+    public const string Kind = "post";
+
+    /// <summary>Gets whether it is from the custodian of a core's key shares: the core's warden, or the core if it has none.</summary>
+    public bool IsFromCustodian => Node.Role == NodeRole.Core && IsFromWarden == Node.Warden is not null;
+
+    /// <summary>Returns the post in a verified claim; null if the claim is not one.</summary>
+    public static Post? Read(SignedText claim, DomainDescription domain) =>
+        claim.Kind == Kind && claim.Operator.Split('/') is [("core" or "warden") and var role, var id] && domain.Find(id) is { } node
+            && claim.Text.Split('\n', 3) is [var topic, var body, ""]
+            ? new(node, role == "warden", topic, body)
+            : null;
+}

@@ -1,0 +1,124 @@
+using System.Buffers;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Posts;
+
+/// <summary>Receives the posts of one topic. A sender can repeat a post in a later epoch, so a repeat must be harmless.</summary>
+public interface IPostHandler
+{
+    /// <summary>Gets the topic.</summary>
+    string Topic { get; }
+
+    /// <summary>Returns why a post is rejected in the current state, or null. Changes nothing.</summary>
+    /// <param name="post">The post.</param>
+    /// <param name="time">Nanoseconds since 1970 UTC: the local time on admission, and the agreed time in the order.</param>
+    Rejection? Check(Post post, long time);
+
+    /// <summary>Applies a post that <see cref="Check"/> has just accepted.</summary>
+    void Apply(Post post, long time);
+}
+
+/// <summary>Passes each ordered <see cref="Post"/> to its handler, once and within the sender's rate limit.</summary>
+public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandler> handlers, Counters counters) : IOrderedApplication
+{
+    /// <summary>How many posts of one topic an idle sender can make at once. It gains five more each second.</summary>
+    public const int Burst = 300;
+
+    private const long Cost = 200_000_000;
+
+    private List<PostAccount> _accounts = [];
+
+    /// <inheritdoc />
+    public string Name => "posts";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public bool IsStoredWhenEmpty => false;
+
+    /// <summary>Returns why a verified claim would be rejected in the current state, or null. Changes nothing.</summary>
+    public Rejection? Admit(SignedText claim, long time)
+    {
+        if (Post.Read(claim, domain) is not { } post || HandlerOf(post) is not { } handler)
+            return Rejection.Invalid("it is not a post of a core or warden on a known topic");
+        var account = AccountOf(claim, post);
+        if (claim.Time.UtcTicks == account.Last) return new(RejectionCodes.Recorded, "the post has been applied");
+        if (claim.Time.UtcTicks < account.Last) return new(RejectionCodes.Superseded, "a later post has been applied; check the clocks");
+        if (claim.IsAhead(time)) return new(RejectionCodes.Expired, "the post is dated in the future; check the clocks");
+        return account.FullAt - time >= Burst * Cost ? new(RejectionCodes.Busy, "too many posts") : handler.Check(post, time);
+    }
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        if (decision.Kind != Post.Kind) return;
+        if (Admit(decision, time) is { } rejection)
+        {
+            counters.Of($"massif_posts_rejected_total{{reason=\"{rejection.Code}\"}}").Add();
+            return;
+        }
+
+        var post = Post.Read(decision, domain)!;
+        var account = AccountOf(decision, post);
+        // Posts of earlier epochs no longer verify, and what a sender did with its old key must not limit its new one.
+        _accounts.RemoveAll(other => other == account || other.Epoch != domain.Epoch);
+        _accounts.Add(account with { Last = decision.Time.UtcTicks, FullAt = Math.Max(account.FullAt, time) + Cost });
+        HandlerOf(post)!.Apply(post, time);
+    }
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+    }
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        if (_accounts.Count > 0) destination.Write(JsonSerializer.SerializeToUtf8Bytes(_accounts, PostJson.Default.ListPostAccount));
+    }
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        try
+        {
+            _accounts = state.IsEmpty ? [] : JsonSerializer.Deserialize(state, PostJson.Default.ListPostAccount) ?? [];
+        }
+        catch (JsonException error)
+        {
+            throw new FormatException("The state of the post board cannot be read.", error);
+        }
+    }
+
+    private IPostHandler? HandlerOf(Post post) => handlers.FirstOrDefault(handler => handler.Topic == post.Topic);
+
+    private PostAccount AccountOf(SignedText claim, Post post) =>
+        _accounts.Find(known => (known.Epoch, known.Sender, known.Topic) == (domain.Epoch, claim.Operator, post.Topic))
+        ?? new(domain.Epoch, claim.Operator, post.Topic, 0, 0);
+}
+
+/// <summary>The time of a sender's last post on a topic, in ticks, and the agreed time at which its token bucket is full again.</summary>
+internal sealed record PostAccount(uint Epoch, string Sender, string Topic, long Last, long FullAt);
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(List<PostAccount>))]
+internal sealed partial class PostJson : JsonSerializerContext;
