@@ -69,6 +69,9 @@ internal static partial class DomainReader
         {
             CheckGroup(map, nodes, faults, recovering);
             CheckTopology(map, nodes, pathFaults);
+            var cores = nodes.Count(node => node.Role == NodeRole.Core);
+            if (errors.Count == before && recovery is not null && RenewalSchedule.Validate(recovery, cores, recovering) is { } error)
+                map.Error("recovery", error);
         }
 
         if (nodesAreFine && nodes.Exists(node => node.Since > epoch))

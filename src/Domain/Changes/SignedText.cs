@@ -153,6 +153,8 @@ public sealed record SignedText(
                 CultureInfo.InvariantCulture, $"it was signed for epoch {Epoch}, and the domain is in epoch {domain.Epoch}"));
         }
 
+        if (Renewal.CoreOf(this) is { } id && domain.Find(id) is { Role: NodeRole.Core, Warden: not null } core)
+            return Renewal.Verify(domain, this, core, MessageFor(domain));
         if (domain.Operators.FirstOrDefault(known => known.Id == Signer) is not { } signer)
             return new(RejectionCodes.Unauthenticated, $"\"{Signer}\" is not an operator of this domain");
         if (signer.Role == OperatorRole.Holder)
@@ -227,7 +229,7 @@ public sealed record SignedText(
 
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    private static SignedText SignAt(
+    internal static SignedText SignAt(
         DomainDescription domain, string kind, string id, Key key, DateTimeOffset time, string text, DateTimeOffset? expires = null)
     {
         ArgumentNullException.ThrowIfNull(domain);

@@ -1,0 +1,84 @@
+using System.Text;
+using NSec.Cryptography;
+using static System.FormattableString;
+
+namespace Massif.Domain;
+
+/// <summary>Signs and verifies the one domain change that needs no administrator: new keys for a core (W8, W9).</summary>
+/// <remarks>
+/// It has the syntax of a proposal. The core's warden is the proposer, the deadline of the grant is the expiry, and the permits of f + 1
+/// cores are the approvals. See docs/internals/protocols/recovery.md.
+/// </remarks>
+public static class Renewal
+{
+    /// <summary>Returns the core whose warden is named as the signer of a description; null for any other decision.</summary>
+    public static string? CoreOf(SignedText decision) => CoreOf(decision.Kind, decision.Operator);
+
+    /// <inheritdoc cref="CoreOf(SignedText)"/>
+    public static string? CoreOf(string kind, string signer) =>
+        kind == DecisionKind.Domain && signer.Split('/') is ["warden", var core] ? core : null;
+
+    /// <summary>Returns the next description, in which one core has new keys.</summary>
+    /// <param name="present">The current description.</param>
+    /// <param name="core">The core's ID.</param>
+    /// <param name="tlsKey">SubjectPublicKeyInfo (DER) of its new P-256 key.</param>
+    /// <param name="keys">Its new X25519 and Ed25519 keys.</param>
+    public static DomainDescription Next(DomainDescription present, string core, ReadOnlyMemory<byte> tlsKey, NodePublicKeys keys) =>
+        DomainEdit.Next(present, DomainEdit.Add(present, present.Find(core)! with { PublicKey = tlsKey, EndToEndKeys = keys }));
+
+    /// <summary>Returns the statement with which a core permits a renewal until a deadline. Its signature adds the epoch.</summary>
+    public static byte[] PermitStatement(string core, DateTimeOffset deadline) =>
+        Encoding.UTF8.GetBytes(Invariant($"massif renewal permit 1\n{core}\n{deadline.UtcTicks}"));
+
+    /// <summary>Returns whether a permit was signed by a core of this epoch, for this renewed core and deadline.</summary>
+    public static bool IsPermit(DomainDescription present, string core, DateTimeOffset deadline, Approval permit)
+    {
+        var signature = new byte[StatementSigner.SignatureLength];
+        return present.Find(permit.Operator) is { Role: NodeRole.Core } signer
+            && Convert.TryFromBase64String(permit.Signature, signature, out _) && Convert.ToBase64String(signature) == permit.Signature
+            && new StatementVerifier(present).Verify(signer.Index, PermitStatement(core, deadline), signature);
+    }
+
+    /// <summary>Signs the result of <see cref="Next"/> with the Ed25519 key of the core's warden, and attaches the permits.</summary>
+    public static SignedText Sign(
+        DomainDescription present, DomainDescription next, string core, Key warden, DateTimeOffset time, DateTimeOffset deadline,
+        IEnumerable<Approval> permits)
+    {
+        var precise = new DateTimeOffset(time.UtcTicks | 1, TimeSpan.Zero);
+        var signed =
+            SignedText.SignAt(present, DecisionKind.Domain, Claim.NameOfWarden(core), warden, precise, DomainText.Of(next), deadline);
+        return signed with { Approvals = [.. permits] };
+    }
+
+    /// <summary>Signs a renewal without a grant, valid for an hour. It takes the Ed25519 keys of f + 1 cores, as tests have them.</summary>
+    public static SignedText SignWithKeys(
+        DomainDescription present, string core, NodeKeys fresh, Key warden, IEnumerable<(string Id, Key Key)> cores, DateTimeOffset time)
+    {
+        var deadline = time.AddHours(1);
+        var permits = cores.Select(one => new Approval(one.Id, Convert.ToBase64String(
+            new StatementSigner(present, present.Find(one.Id)!.Index, one.Key).Sign(PermitStatement(core, deadline)))));
+        var next = Next(present, core, fresh.Tls.ExportSubjectPublicKeyInfo(), fresh.Public);
+        return Sign(present, next, core, warden, time, deadline, permits);
+    }
+
+    /// <summary>Checks the warden's signature over <paramref name="message"/>, the permits, and that only the keys change.</summary>
+    internal static Rejection? Verify(DomainDescription present, SignedText decision, DomainNode core, byte[] message)
+    {
+        if (!SignatureAlgorithm.Ed25519.Verify(core.Warden!.EndToEndKeys.Signature, message, decision.Signature.Span))
+            return new(RejectionCodes.Unauthenticated, $"the signature is not that of the warden of {core.Id}");
+        if (decision.Expires is not { } deadline) return new(RejectionCodes.Malformed, "a renewal must name the deadline of its grant");
+        if (decision.Approvals.FirstOrDefault(permit => !IsPermit(present, core.Id, deadline, permit)) is { } invalid)
+            return new(RejectionCodes.Unauthenticated, $"the permit of \"{invalid.Operator}\" is not valid for this renewal");
+        if (decision.Approvals.DistinctBy(permit => permit.Operator).Count() < present.Quorums.OneCorrect)
+            return new(RejectionCodes.Forbidden, Invariant($"a renewal needs the permits of {present.Quorums.OneCorrect} cores"));
+        var (next, errors) = DomainDescription.Parse(decision.Text);
+        if (next is null) return Rejection.Invalid(string.Join("; ", errors));
+        if (next.Find(core.Id) is not { Role: NodeRole.Core } renewed || next.RestartedBy is not null || next.RestartNotes.Count > 0
+            || DomainText.Of(next) != DomainText.Of(Next(present, core.Id, renewed.PublicKey, renewed.EndToEndKeys)))
+            return new(RejectionCodes.Forbidden, $"a renewal may change only the keys of {core.Id}");
+        var keepsKey = renewed.PublicKey.Span.SequenceEqual(core.PublicKey.Span)
+            || renewed.EndToEndKeys.Agreement.Equals(core.EndToEndKeys.Agreement)
+            || renewed.EndToEndKeys.Signature.Equals(core.EndToEndKeys.Signature);
+        return keepsKey ? Rejection.Invalid($"a renewal must replace all three keys of {core.Id}") : null;
+    }
+}
