@@ -31,6 +31,7 @@ internal static class CommandLine
         root.Add(NodeCommands.CreateCore());
         root.Add(NodeCommands.CreateRelay());
         root.Add(NodeCommands.CreateGateway());
+        root.Add(WardenCommand.Create());
         root.Add(GetCommand.Create());
         root.Add(ConformanceCommand.Create());
         root.Add(SimulateCommand.Create());

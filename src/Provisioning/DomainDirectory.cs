@@ -23,7 +23,7 @@ public sealed class DomainDirectory(string path)
     private const string SeenFile = "restart.seen";
 
     // Folders whose folders have a copy of the description.
-    private static readonly string[] Owners = ["nodes", "partners", "clients", Joined];
+    private static readonly string[] Owners = ["nodes", "partners", "clients", Joined, NewWarden.FolderName];
 
     private string Staged => Path.Combine(path, "next");
 
@@ -86,6 +86,7 @@ public sealed class DomainDirectory(string path)
 
     /// <summary>Returns the text of a node's <c>node.yaml</c>; null if it is not here.</summary>
     public string? NodeText(string id) => new[] { "nodes", Joined }.Select(folder => Path.Combine(path, folder, id, "node.yaml"))
+        .Prepend(Path.Combine(path, NewWarden.FolderName, id, NewWarden.Template, "node.yaml"))
         .Where(File.Exists).Select(File.ReadAllText).FirstOrDefault();
 
     /// <summary>Returns the rules of the cores here, for a new core; null if there are none.</summary>
@@ -93,7 +94,8 @@ public sealed class DomainDirectory(string path)
     {
         var home = Path.Combine(path, "nodes");
         return Directory.Exists(home)
-            ? Directory.EnumerateFiles(home, "rules.yaml", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
+            ? Directory.EnumerateFiles(home, "rules.yaml", new EnumerationOptions { RecurseSubdirectories = true }) // Skips hidden ones.
+                .Order(StringComparer.Ordinal)
                 .Select(File.ReadAllText).FirstOrDefault()
             : null;
     }
@@ -129,7 +131,7 @@ public sealed class DomainDirectory(string path)
         DomainFiles.MakeDirectory(Staged);
         var authorityPem = File.ReadAllText(Path.Combine(path, "ca.pem"));
         using var authority = made.Count == 0 ? null : OpenAuthority(domain.Name);
-        foreach (var member in made)
+        foreach (var member in made.Concat(made.OfType<NewNode>().Select(node => node.Warden).OfType<INewMember>()))
         {
             var home = Path.Combine(Staged, member.Folder, member.Id);
             using var certificate = authority!.Issue(
@@ -144,6 +146,7 @@ public sealed class DomainDirectory(string path)
                 if (member is NewNode) new DescriptionFiles(Path.Combine(home, "data")).KeepInstalled(domain);
             }
 
+            (member as NewWarden)?.WriteTemplate(home, rules);
             if (member is NewNode { Node.Role: NodeRole.Edge }) ComponentKeys.Make(Path.Combine(home, ComponentKeys.FileName));
             if (member is NewNode { Node.Role: NodeRole.Core }) File.WriteAllText(Path.Combine(home, "rules.yaml"), rules);
         }
@@ -175,13 +178,14 @@ public sealed class DomainDirectory(string path)
             PutAside(Joined, node.Id, domain.Epoch);
         }
 
+        foreach (var node in domain.Nodes.Where(node => node.Warden is null)) PutAside(NewWarden.FolderName, node.Id, domain.Epoch);
         var before = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.Operators ?? [];
         foreach (var id in before.Select(one => one.Id).Except(domain.Operators.Select(one => one.Id)))
             PutAside("clients", id, domain.Epoch);
         foreach (var made in MembersIn(PreparedFor(decision)).ToList())
         {
             var (folder, id) = (Path.GetFileName(Path.GetDirectoryName(made)!), Path.GetFileName(made));
-            string[] outdated = folder == "clients" ? [folder] : ["partners", "nodes", Joined]; // They have the old keys.
+            string[] outdated = folder is "clients" or NewWarden.FolderName ? [folder] : ["partners", "nodes", Joined]; // With old keys.
             foreach (var old in outdated) PutAside(old, id, domain.Epoch);
             DomainFiles.MakeDirectory(Path.Combine(path, folder));
             Directory.Move(made, Path.Combine(path, folder, id));
@@ -251,6 +255,6 @@ public sealed class DomainDirectory(string path)
             if (Directory.Exists(home)) Directory.Move(home, $"{name}-member-{member.Id}");
         }
 
-        Directory.Move(old, folder == "partners" ? name + "-partner" : folder == Joined ? name + "-joined" : name);
+        Directory.Move(old, name + folder switch { "partners" => "-partner", Joined => "-joined", NewWarden.FolderName => "-warden", _ => "" });
     }
 }

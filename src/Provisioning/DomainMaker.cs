@@ -13,6 +13,7 @@ namespace Massif.Provisioning;
 /// DIR/domain.yaml  ca.pem
 /// DIR/ca.key                    never copy this to a node
 /// DIR/nodes/ID/                 node.yaml cert.pem key.pem data/ and copies of domain.yaml and ca.pem; cores: rules.yaml
+/// DIR/wardens/ID/               warden.yaml cert.pem key.pem data/ template/ and copies of domain.yaml and ca.pem
 /// DIR/clients/ID/               cert.pem key.pem and copies of domain.yaml and ca.pem; consoles for teams: also console.yaml data/
 /// </code>
 /// The directory of each node has everything that the node needs, and node.yaml uses relative paths. So to install a node, copy
@@ -39,16 +40,18 @@ public static class DomainMaker
         if (plan.Clashes().ToList() is { Count: > 0 } clashes)
             return [.. clashes.Select(clash => new ConfigError(directory, 0, "ports", clash))];
         var keys = plan.Nodes.ToDictionary(node => node.Id, _ => NodeKeys.Create());
+        var wardens = plan.Nodes.Where(node => node.Role == NodeRole.Core && options.Recovering > 0)
+            .Select(core => new NewWarden(core.Id, plan.NodeText(core))).ToList();
         using var operatorKeys = OperatorKeys.Create();
         try
         {
             // The text is checked with the reader that every node uses, so nodes can start with the created files.
             var domainFile = Path.Combine(directory, "domain.yaml");
-            var text = DomainText.Of(plan.Describe(keys, [new(OperatorId, OperatorRole.Admin, operatorKeys.Signature.PublicKey)]));
+            var text = DomainText.Of(plan.Describe(keys, [new(OperatorId, OperatorRole.Admin, operatorKeys.Signature.PublicKey)], wardens));
             var (_, errors) = DomainDescription.Parse(text, domainFile);
             if (errors.Count > 0) return errors;
 
-            Write(directory, options, plan, keys, operatorKeys, text);
+            Write(directory, options, plan, keys, operatorKeys, wardens, text);
             return [];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -58,6 +61,7 @@ public static class DomainMaker
         finally
         {
             foreach (var key in keys.Values) key.Dispose();
+            foreach (var warden in wardens) warden.Dispose();
         }
     }
 
@@ -121,14 +125,16 @@ public static class DomainMaker
         }
 
         // Only the limits that are needed to create the plan. The reader checks the relations between the numbers.
+        Range("recovering", options.Recovering, 0, 30);
+        if (errors.Count > 0) return errors;
         if (options.Replicas is not (1 or (>= 4 and <= 64)))
         {
             var mistake = string.Create(CultureInfo.InvariantCulture, $"is {options.Replicas}");
             errors.Add(new(directory, 0, "replicas", mistake, "1, or 4 to 64"));
         }
 
-        if (DomainReader.GroupMistake(options.Replicas, options.Faults ?? DomainPlan.FaultsOf(options.Replicas), 0) is { } tooMany)
-            errors.Add(new(directory, 0, "f", tooMany, DomainReader.GroupRule));
+        if (DomainReader.GroupMistake(options.Replicas, DomainPlan.FaultsOf(options), options.Recovering) is { } tooMany)
+            errors.Add(new(directory, 0, options.Recovering > 0 ? "replicas" : "f", tooMany, DomainReader.GroupRule));
         Range("edges", options.Edges, 1, 512);
         if (options is { MqttPort: not null, Gateways: < 1 })
             errors.Add(new(directory, 0, "mqtt_port", "needs a gateway, because only gateways accept MQTT. Add --gateways 1"));
@@ -156,7 +162,7 @@ public static class DomainMaker
 
     private static void Write(
         string directory, DomainMakerOptions options, DomainPlan plan, Dictionary<string, NodeKeys> keys, OperatorKeys operatorKeys,
-        string domainText)
+        List<NewWarden> wardens, string domainText)
     {
         var now = TimeProvider.System.GetUtcNow();
         using var authority = CertificateAuthority.Create(options.Name, now);
@@ -176,6 +182,16 @@ public static class DomainMaker
             DomainFiles.MakeDirectory(Path.Combine(home, "data"));
             File.WriteAllText(Path.Combine(home, "node.yaml"), plan.NodeText(node));
             if (node.Role == NodeRole.Core) File.WriteAllText(Path.Combine(home, "rules.yaml"), options.RulesText);
+        }
+
+        foreach (var warden in wardens)
+        {
+            var home = Path.Combine(directory, warden.Folder, warden.Id);
+            using var certificate = authority.Issue(warden.CertificateKey, warden.CertificateRole, warden.Id, now, options.CertificateDays);
+            DomainFiles.WriteIdentity(home, certificate, warden.ExportKeys());
+            DomainFiles.WriteShared(home, domainText, authorityPem);
+            File.WriteAllText(Path.Combine(home, NewWarden.FileName), warden.Settings!.Value.Text);
+            warden.WriteTemplate(home, options.RulesText);
         }
 
         var operatorHome = Path.Combine(directory, "clients", OperatorId);

@@ -24,6 +24,12 @@ public sealed record DomainMakerOptions
     /// <summary>Gets f; null for the largest that n allows.</summary>
     public int? Faults { get; init; }
 
+    /// <summary>Gets k, the number of cores that may be renewed at once. Above 0, every core gets a warden.</summary>
+    public int Recovering { get; init; }
+
+    /// <summary>Gets when wardens renew the cores, if <see cref="Recovering"/> is above 0.</summary>
+    public RecoverySchedule Recovery { get; init; } = RecoverySchedule.Default;
+
     /// <summary>Gets t; null for the largest that the relays allow.</summary>
     public int? PathFaults { get; init; }
 

@@ -77,8 +77,9 @@ internal sealed class DomainPlan
         return new(options, options.MqttPort is null ? nodes : ConnectGateways(nodes, options));
     }
 
-    /// <summary>Returns the largest f for a number of cores.</summary>
-    public static int FaultsOf(int replicas) => (replicas - 1) / 3;
+    /// <summary>Returns f, which by default is the largest that the cores allow.</summary>
+    public static int FaultsOf(DomainMakerOptions options) =>
+        options.Faults ?? Math.Max(Math.Sign(options.Recovering), (options.Replicas - 1 - (2 * options.Recovering)) / 3);
 
     public static IEnumerable<string> Ids(DomainMakerOptions options) => Slots(options).Select(slot => slot.Id);
 
@@ -98,13 +99,17 @@ internal sealed class DomainPlan
 
     /// <summary>Returns the description of the new domain.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The numbers of nodes do not allow f.</exception>
-    public DomainDescription Describe(IReadOnlyDictionary<string, NodeKeys> keys, IReadOnlyList<DomainOperator> operators)
+    public DomainDescription Describe(
+        IReadOnlyDictionary<string, NodeKeys> keys, IReadOnlyList<DomainOperator> operators, IReadOnlyList<NewWarden> wardens)
     {
-        var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys[node.Id])).ToList();
+        var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys[node.Id]) with
+        {
+            Warden = wardens.FirstOrDefault(warden => warden.Id == node.Id)?.Keys,
+        }).ToList();
         return new(
             _options.Name,
-            _options.Faults ?? FaultsOf(_options.Replicas),
-            recovering: 0,
+            FaultsOf(_options),
+            _options.Recovering,
             _options.PathFaults ?? (_options.Relays / 2),
             epoch: 1,
             _options.Demo,
@@ -114,6 +119,7 @@ internal sealed class DomainPlan
             _options.FeatureLevel)
         {
             Operators = operators,
+            Recovery = wardens.Count > 0 ? _options.Recovery : null,
         };
     }
 

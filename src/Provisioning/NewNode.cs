@@ -9,6 +9,9 @@ namespace Massif.Provisioning;
 /// <param name="NodeText">The text of its <c>node.yaml</c>.</param>
 public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : INewMember
 {
+    /// <summary>Gets its new warden; null if it has none.</summary>
+    public NewWarden? Warden { get; private init; }
+
     /// <inheritdoc />
     public string Id => Node.Id;
 
@@ -34,7 +37,8 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
     {
         ArgumentNullException.ThrowIfNull(old);
         var keys = NodeKeys.Create();
-        return new(old with { PublicKey = keys.Tls.ExportSubjectPublicKeyInfo(), EndToEndKeys = keys.Public }, keys, nodeText);
+        var made = new NewNode(old with { PublicKey = keys.Tls.ExportSubjectPublicKeyInfo(), EndToEndKeys = keys.Public }, keys, nodeText);
+        return old.Warden is null ? made : made.WithWarden();
     }
 
     /// <summary>Makes a node with new keys.</summary>
@@ -73,9 +77,20 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
             Edges = brokerEdges ?? [],
         };
         var keys = NodeKeys.Create();
-        return new(planned.Describe(new(0), keys), keys, DomainPlan.For(defaults).NodeText(planned));
+        var made = new NewNode(planned.Describe(new(0), keys), keys, DomainPlan.For(defaults).NodeText(planned));
+        return role == NodeRole.Core && domain.Replicas.Any(core => core.Warden is not null) ? made.WithWarden() : made;
     }
 
     /// <inheritdoc />
-    public void Dispose() => Keys.Dispose();
+    public void Dispose()
+    {
+        Keys.Dispose();
+        Warden?.Dispose();
+    }
+
+    private NewNode WithWarden()
+    {
+        var warden = new NewWarden(Id, Node.Role == NodeRole.Core ? NodeText : null);
+        return this with { Node = Node with { Warden = warden.Keys }, Warden = warden };
+    }
 }

@@ -128,6 +128,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         session.Say($"{Id} used the token. Key fingerprint: {fingerprint}");
         using var member = new JoinedMember(Id, Role, keys.Tls, settings);
         var note = options is { Replace: true, Role: not null } ? $"Stop the old {Id} permanently." : "";
+        if (session.Domain.Find(Id)?.Warden is not null || (options.Role == NodeRole.Core && next.Recovery is not null))
+            note = $"{note} The new {Id} has no warden. Add one with: massif domain add warden {Id}".TrimStart();
         var code = await new DomainChange(session, yes: true).RunAsync(next, [member], note, cancel);
         await invitation.FinishAsync(
             code switch { ExitCodes.Ok => JoinOutcome.InForce, ExitCodes.Proposed => JoinOutcome.Proposed, _ => JoinOutcome.Unconfirmed });
@@ -179,6 +181,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             error = "A single core can only grow to four at once. Use \"massif domain add core\", then invite each with --replace.";
         if (error.Length > 0) return null;
         node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
+        node = node with { Host = old?.Host, Site = old?.Site, Warden = null }; // An invitation carries no keys of a warden.
         return (DomainEdit.Next(domain, DomainEdit.Add(domain, node)), settings);
     }
 

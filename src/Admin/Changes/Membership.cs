@@ -37,7 +37,7 @@ internal static class Membership
             var cores = nodes.Count(node => node.Role == NodeRole.Core);
             if (cores is 2 or 3)
                 return Refuse(session, $"{cores} cores cannot reach consensus if one fails. Add enough at once to reach 4.");
-            var start = string.Join(", ", ids.Select(id => Start(session, role, id)));
+            var start = string.Join(", ", made.Select(node => Start(session, node.Node)));
             if (session.Domain.Replicas.Count == 1 && cores > 1)
                 session.Say("From then on, events wait in the edges until two of the new cores run.");
             return await new DomainChange(session, yes)
@@ -60,6 +60,8 @@ internal static class Membership
                 session, $"{session.Domain.Replicas.Count - 1} cores cannot tolerate a fault. Use \"massif domain replace {id}\".");
         }
 
+        if (node.Role == NodeRole.Core && session.Domain.Replicas.Count <= 4 + (2 * session.Domain.Quorums.Recovering))
+            return Refuse(session, $"The other cores cannot tolerate a fault during a renewal. Lower k first, or replace {id}.");
         if (node.Role == NodeRole.Core && !force && !await WaitingOutputs.AreKeptWithoutAsync(session, id, cancel)) return ExitCodes.Failed;
         if (node.Role == NodeRole.Gateway)
         {
@@ -102,7 +104,7 @@ internal static class Membership
 
         using var made = NewNode.InPlaceOf(old, text);
         var nodes = DomainEdit.Add(session.Domain, made.Node);
-        var note = $"Now start the new {id}: {Start(session, old.Role, id)}";
+        var note = $"Now start the new {id}: {Start(session, made.Node)}";
         if (isPair) note += $"\n{id} has one machine now. Stop the second one. For a new one: massif domain add partner {id}";
         return await new DomainChange(session, yes).RunAsync(DomainEdit.Next(session.Domain, nodes), [made], note, cancel);
     }
@@ -113,8 +115,7 @@ internal static class Membership
             ? $"{host} is not an address that other nodes can reach, such as 10.0.0.1 (without a port)."
             : AddressWarning.OfNewNode(domain, id, host);
 
-    private static string Start(DomainSession session, NodeRole role, string id) =>
-        $"massif {YamlMap.Word(role)} -c {Path.Combine(session.Home, "nodes", id, "node.yaml")}";
+    private static string Start(DomainSession session, DomainNode node) => LocalNodes.StartCommand(session.Home, node);
 
     /// <summary>Returns the host for a node from options with HOST or ID=HOST; null if none is for it.</summary>
     internal static string? AddressOf(string id, string[] ids, string[] addresses) =>

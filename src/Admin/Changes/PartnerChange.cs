@@ -23,6 +23,7 @@ internal static class PartnerChange
         if (ids is not [var id])
             return Refuse(session, "Specify one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
         if (session.Domain.Find(id) is not { Role: NodeRole.Edge }) return Refuse(session, $"{id} is not an edge of this domain.");
+        if (session.Domain.Find(id)!.Warden is not null) return Refuse(session, $"{id} has a warden, which supervises only one machine.");
         var (first, second) = (Path.Combine(session.Home, "nodes", id), Path.Combine(session.Home, "partners", id));
         if (!File.Exists(Path.Combine(first, "node.yaml")))
             return Refuse(session, $"{first} is missing: this command works in the directory that massif init created.");

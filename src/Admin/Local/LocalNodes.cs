@@ -1,6 +1,8 @@
 using System.Net;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
+using Massif.Provisioning;
 
 namespace Massif.Admin;
 
@@ -20,7 +22,9 @@ internal static class LocalNodes
         if (!Directory.Exists(nodes)) return [];
         return [.. Directory.GetDirectories(nodes)
             .Select(home => (Id: Path.GetFileName(home), File: Path.Combine(home, "node.yaml")))
+            .Concat(Templates(directory)) // A core has no directory if its warden was killed while it switched instances.
             .Where(node => File.Exists(node.File))
+            .DistinctBy(node => node.Id)
             .OrderBy(node => node.Id, StringComparer.Ordinal)
             .Select(node => new NodeDirectory(node.Id, node.File, NodeOptions.Load(node.File, EdgeOptions.Read).Options))];
     }
@@ -31,12 +35,19 @@ internal static class LocalNodes
     public static IReadOnlyList<NodeDirectory> Added(string directory, HashSet<string> known)
     {
         var homes = Path.Combine(directory, "nodes");
-        if (!Directory.Exists(homes) || Directory.GetDirectories(homes).All(home => known.Contains(Path.GetFileName(home)))) return [];
+        if (!Directory.Exists(homes)) return [];
+        // Wardens keep hidden directories there, which these options skip.
+        if (Directory.GetDirectories(homes, "*", new EnumerationOptions()).All(home => known.Contains(Path.GetFileName(home)))) return [];
         var nodes = In(directory);
         if (DomainDescription.Load(DescriptionIn(directory, nodes)).Domain is not { } domain) return [];
         var added = nodes.Where(node => node.Options is not null && domain.Find(node.Id) is not null && known.Add(node.Id)).ToList();
         return [.. OfThisMachine(domain, nodes, IsThisMachine).Where(added.Contains)];
     }
+
+    /// <summary>Returns the command that starts a node, or its warden if it has one.</summary>
+    public static string StartCommand(string directory, DomainNode node) => node.Warden is null
+        ? $"massif {YamlMap.Word(node.Role)} -c {Path.Combine(directory, "nodes", node.Id, "node.yaml")}"
+        : $"massif warden -c {NewWarden.FileIn(directory, node.Id)}";
 
     /// <summary>Returns the path of the description: that of the domain, or on a machine of its own that of a node.</summary>
     public static string DescriptionIn(string directory, IReadOnlyList<NodeDirectory> nodes) =>
@@ -64,6 +75,11 @@ internal static class LocalNodes
 
     /// <summary>Returns whether a host name or an IP address is loopback or belongs to this machine.</summary>
     public static bool IsThisMachine(string host) => OwnMachine.Has(host) == true;
+
+    private static IEnumerable<(string Id, string File)> Templates(string directory) =>
+        Path.Combine(directory, NewWarden.FolderName) is var wardens && Directory.Exists(wardens)
+            ? Directory.GetDirectories(wardens).Select(home => (Path.GetFileName(home), Path.Combine(home, NewWarden.Template, "node.yaml")))
+            : [];
 
     private static bool? IsHere(DomainDescription domain, NodeDirectory node, Func<string, bool> isHere)
     {

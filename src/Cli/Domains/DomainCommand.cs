@@ -89,13 +89,13 @@ internal static class DomainCommand
         var role = new Argument<string>("ROLE")
         {
             Description = "What to add. A member shares the work of a core or an edge; a partner is the second machine of an edge. An " +
-                "operator, console, or channel needs no address.",
+                "operator, console, channel, or warden needs no address.",
         };
-        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "member", "partner", "operator", "console", "channel");
+        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "member", "partner", "warden", "operator", "console", "channel");
         var ids = new Argument<string[]>("ID")
         {
             Description = "IDs of the new nodes, operators, consoles, or channels. For members, give the ID of their node first; for a " +
-                "partner, give only the ID of its edge.",
+                "partner or warden, give only the ID of its node.",
             Arity = ArgumentArity.OneOrMore,
         };
         var streamClass = new Option<StreamClass>("--class")
@@ -144,7 +144,7 @@ internal static class DomainCommand
             if (result.GetValue(channels) is [_, ..] && result.GetValue(rights) is not ("analyst" or "holder"))
                 result.AddError("--channel applies only to an operator with --role analyst or --role holder.");
             if (result.GetValue(ledger) && result.GetValue(role) != "channel") result.AddError("--ledger applies only to channels.");
-            if (result.GetResult(organization) is not null && result.GetValue(role) is "member" or "partner" or "channel")
+            if (result.GetResult(organization) is not null && result.GetValue(role) is "member" or "partner" or "channel" or "warden")
                 result.AddError("--organization applies only to nodes, operators, and consoles.");
             if (result.GetValue(spare) && result.GetValue(role) != "member") result.AddError("--spare applies only to members.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
@@ -168,6 +168,7 @@ internal static class DomainCommand
                     session, parse.GetValue(ids)!, parse.GetValue(streamClass), parse.GetValue(ledger), parse.GetValue(yes), cancel);
             }
 
+            if (parse.GetValue(role) == "warden") return await WardenChange.AddAsync(session, names, parse.GetValue(yes), cancel);
             if (parse.GetValue(role) == "partner") return PartnerChange.Add(session, names, hosts, requested);
             if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested, parse.GetValue(spare));
             var wanted = Enum.Parse<NodeRole>(parse.GetValue(role)!, ignoreCase: true);
@@ -178,6 +179,7 @@ internal static class DomainCommand
             "massif domain add edge edge2 --address 10.0.0.11",
             "massif domain add operator bob --role admin  # add a second operator, who can approve commands",
             "massif domain add edge edge3 --address 10.0.0.12 --syslog-port 6000",
+            "massif domain add warden edge1  # start edge1 only from a verified release",
             "massif domain add console console1",
             "massif domain add channel payments --class urgent",
             "massif domain add member core1 m1 --address 10.0.1.21  # add a machine that matches rules and stores events for core1",
@@ -190,17 +192,19 @@ internal static class DomainCommand
     {
         var (domain, yes, id) = (OperatorAccess.DomainOption(), Yes(), Id());
         var force = new Option<bool>("--force") { Description = "Remove the node or member even if events stored only there are lost." };
+        var warden = new Option<bool>("--warden") { Description = "Remove only the warden of the node." };
         var command = new Command(
             "remove",
             "Remove a node, member, operator, console, or channel. A removed node is rejected from the next epoch on; stop it " +
             "afterward. An edge is removed only after the cores have received every event in its spool. A member that stores " +
             "archive blocks is drained first; with --force, its core abstains from searches that need them.")
         {
-            id, domain, yes, force,
+            id, domain, yes, force, warden,
         };
         command.SetAction(async (parse, cancel) =>
         {
             if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            if (parse.GetValue(warden)) return await WardenChange.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
             if (OperatorMembership.Has(session.Domain, parse.GetValue(id)!))
                 return await OperatorMembership.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
             if (ChannelChange.Has(session.Domain, parse.GetValue(id)!))

@@ -26,6 +26,12 @@ internal static class InitCommand
             DefaultValueFactory = _ => defaults.Name,
         };
         var replicas = Number("--replicas", "Number of core replicas; at least 3f + 1.", "N", defaults.Replicas);
+        var recovering = Number(
+            "--recovering",
+            "Number of cores that may be renewed at once (k). Above 0, each core gets a warden in DIR/wardens/ID that renews it weekly, " +
+            "and --replicas defaults to 3f + 2k + 1.",
+            "K",
+            defaults.Recovering);
         var edges = Number("--edges", "Number of edges.", "N", defaults.Edges);
         var gateways = Number("--gateways", "Number of gateways, which write to SIEMs, queues, and files.", "N", defaults.Gateways);
         var relays = Number("--relays", "Number of relays. Each adds a path from every edge to every replica.", "N", defaults.Relays);
@@ -69,7 +75,7 @@ internal static class InitCommand
             "DIR/ca.key off the nodes: it can sign operator certificates. It cannot add a node, because domain.yaml pins every node's " +
             "keys.")
         {
-            directory, name, replicas, edges, relays, gateways, faults, pathFaults, address,
+            directory, name, replicas, edges, relays, gateways, faults, recovering, pathFaults, address,
             bus, api, http, syslog, replay, decisions, mqtt, days,
         };
         command.SetAction(parse =>
@@ -79,7 +85,10 @@ internal static class InitCommand
             var options = new DomainMakerOptions
             {
                 Name = parse.GetValue(name)!,
-                Replicas = parse.GetValue(replicas),
+                Replicas = parse.GetValue(recovering) is > 0 and var k && parse.GetResult(replicas) is { Implicit: true }
+                    ? (3 * (parse.GetValue(faults) ?? 1)) + (2 * k) + 1
+                    : parse.GetValue(replicas),
+                Recovering = parse.GetValue(recovering),
                 Edges = parse.GetValue(edges),
                 Relays = parse.GetValue(relays),
                 Gateways = parse.GetValue(gateways),
@@ -103,6 +112,7 @@ internal static class InitCommand
         return command.WithExamples(
             "massif init dom  # four replicas, two relays, and one edge on this machine",
             "massif init dom --gateways 1 --mqtt-port 1883  # with an MQTT broker",
+            "massif init dom --recovering 1  # six cores that wardens renew in turn",
             "massif init dom --replicas 7 --edges 20 --relays 4  # tolerate two faulty replicas and two faulty paths",
             "massif init dom --address core1=10.0.1.1 --address core2=10.0.2.1 --address core3=10.0.3.1 --address core4=10.0.4.1");
     }
@@ -112,7 +122,7 @@ internal static class InitCommand
     /// </summary>
     private static ConfigError AsOption(ConfigError error) => error.Key switch
     {
-        "replicas" or "edges" or "relays" or "name" => error with { File = $"--{error.Key}", Line = 0, Key = "" },
+        "replicas" or "edges" or "relays" or "recovering" or "name" => error with { File = $"--{error.Key}", Line = 0, Key = "" },
         "f" => error with { File = "--faults", Line = 0, Key = "" },
         "t" => error with { File = "--path-faults", Line = 0, Key = "" },
         "addresses" => error with { File = "--address", Key = "" },
@@ -165,9 +175,8 @@ internal static class InitCommand
         }
 
         output.WriteLine($"Next, run all nodes that belong to this machine: massif up {path}");
-        output.WriteLine("Or copy the directory of each node to its machine and run there:");
-        foreach (var node in domain.Nodes)
-            output.WriteLine($"  massif {YamlMap.Word(node.Role)} -c {Path.Combine(path, "nodes", node.Id, "node.yaml")}");
+        output.WriteLine($"Or copy the directory of each node{(options.Recovering > 0 ? " and warden" : "")} to its machine and run there:");
+        foreach (var node in domain.Nodes) output.WriteLine($"  {LocalNodes.StartCommand(path, node)}");
         output.WriteLine($"Keep {Path.Combine(path, "ca.key")} off the nodes. Show the state of the domain with:");
         output.WriteLine($"  massif status --domain {path}");
         var hosts = domain.Nodes.Select(node => (node.Id, options.Addresses.GetValueOrDefault(node.Id, options.Address)));

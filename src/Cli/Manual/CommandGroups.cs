@@ -13,7 +13,7 @@ internal static class CommandGroups
         ("Prove what happened", ["ledger", "verify"]),
         ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore", "archive"]),
         ("Share a domain between organizations", ["join", "proposal"]),
-        ("Run a node", ["edge", "core", "relay", "gateway", "member", "agent"]),
+        ("Run a node", ["edge", "core", "relay", "gateway", "member", "agent", "warden"]),
         ("Test and benchmark Massif", ["simulate", "bench", "conformance"]),
     ];
 

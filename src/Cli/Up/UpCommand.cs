@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Cli;
 
@@ -32,7 +33,8 @@ internal static class UpCommand
             "up",
             "Run all of a domain's nodes that belong to this machine. A node or member belongs to this machine if it has a " +
             "directory in DIR/nodes or DIR/members and its address is local. Each runs as a separate process and is restarted if it " +
-            "dies, after a delay that grows from 1 to 30 seconds. Ctrl-C or SIGTERM stops them all.\n\n" +
+            "dies, after a delay that grows from 1 to 30 seconds. A node with a directory in DIR/wardens is run by its warden. " +
+            "Ctrl-C or SIGTERM stops them all.\n\n" +
             "When the nodes are ready, the command prints \"all nodes are ready\" and a short summary. Warnings and errors of the nodes " +
             "are shown; routine log lines appear only with --verbose.\n\n" +
             "If DIR contains clients/operator, the command also serves the personal web console on loopback. The printed address signs " +
@@ -60,7 +62,9 @@ internal static class UpCommand
         ParseResult parse, string directory, string[] only, bool verbose, int? consolePort, ServeConsole serve, CancellationToken cancel)
     {
         if (Choose(directory, only, parse) is not { } chosen) return ExitCodes.Usage;
-        var mistakes = CheckConfigCommand.CheckNodes(chosen.Nodes.Select(node => node.File))
+        // The files of a core are not valid at every step of a renewal, which its warden must be able to finish.
+        var unsupervised = chosen.Nodes.Where(node => node.Options is null || !File.Exists(NewWarden.FileIn(directory, node.Id)));
+        var mistakes = CheckConfigCommand.CheckNodes(unsupervised.Select(node => node.File))
             .Concat(chosen.Members.SelectMany(member => member.Mistakes))
             .Distinct()
             .ToArray();
@@ -70,7 +74,7 @@ internal static class UpCommand
         var log = new UpLog(parse.InvocationConfiguration.Output, ids, verbose);
         List<UpNode> nodes =
         [
-            .. chosen.Nodes.Select(node => Describe(node, log)),
+            .. chosen.Nodes.Select(node => Describe(directory, node, log)),
             .. chosen.Members.Select(member => Describe(member, log)),
         ];
         // Not only the chosen ones.
@@ -81,7 +85,7 @@ internal static class UpCommand
             if (only.Length > 0) return [];
             UpNode[] found =
             [
-                .. LocalNodes.Added(directory, known).Select(node => Describe(node, log)),
+                .. LocalNodes.Added(directory, known).Select(node => Describe(directory, node, log)),
                 .. LocalMembers.Added(directory, knownMembers).Select(member => Describe(member, log)),
             ];
             nodes.AddRange(found);
@@ -100,11 +104,11 @@ internal static class UpCommand
         }
     }
 
-    private static UpNode Describe(NodeDirectory node, UpLog log)
+    private static UpNode Describe(string directory, NodeDirectory node, UpLog log)
     {
         var (role, health) = (node.Options!.Role, node.Options.HttpListen);
         string[] line = [.. SelfCommand.Line, YamlMap.Word(role), "-c", node.File, "--stop-with-input"];
-        return new(node.Id, role, health, line, node.Options.KeyFile, log);
+        return new(node.Id, role, health, line, node.Options.KeyFile, log) { WardenFile = NewWarden.FileIn(directory, node.Id) };
     }
 
     private static UpNode Describe(MemberDirectory member, UpLog log) => new(

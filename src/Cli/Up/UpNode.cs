@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using Massif.Domain;
+using Massif.Warden;
 
 namespace Massif.Cli;
 
@@ -17,8 +18,11 @@ internal sealed class UpNode(
     private Task<int> _end = Task.FromResult(0);
     private DateTime _keyTime;
 
-    /// <summary>Gets whether its directory has another node since the last start.</summary>
-    public bool WasReplaced => File.Exists(keyFile) && File.GetLastWriteTimeUtc(keyFile) != _keyTime;
+    /// <summary>Gets the settings of its warden, which is run instead of the node while this file exists.</summary>
+    public string? WardenFile { get; init; }
+
+    /// <summary>Gets whether its directory has another node or warden since the last start.</summary>
+    public bool WasReplaced => File.Exists(KeyFile) && File.GetLastWriteTimeUtc(KeyFile) != _keyTime;
 
     /// <summary>Gets whether its directory was removed. That ends a member, as nobody else tells it.</summary>
     public bool WasRemoved => role is null && !File.Exists(keyFile);
@@ -46,11 +50,18 @@ internal sealed class UpNode(
     /// </summary>
     public Task<int> End => _end;
 
+    private string KeyFile => File.Exists(WardenFile) ? Path.Combine(Path.GetDirectoryName(WardenFile)!, "key.pem") : keyFile;
+
+    /// <summary>Returns whether a process is the node: the process that was started, or the child of its warden.</summary>
+    public bool Owns(int process) =>
+        ProcessId is { } own && (process == own || (File.Exists(WardenFile) && (ProcessFacts.Of(process)?.Parent ?? own) == own));
+
     /// <inheritdoc />
     protected override ProcessStartInfo Describe()
     {
-        _keyTime = File.GetLastWriteTimeUtc(keyFile); // Before it reads the key.
-        return new(commandLine[0], commandLine.Skip(1)) { RedirectStandardOutput = true, RedirectStandardError = true };
+        _keyTime = File.GetLastWriteTimeUtc(KeyFile); // Before it reads the key.
+        var line = File.Exists(WardenFile) ? [.. SelfCommand.Line, "warden", "-c", WardenFile, "--stop-with-input"] : commandLine;
+        return new(line[0], line.Skip(1)) { RedirectStandardOutput = true, RedirectStandardError = true };
     }
 
     /// <inheritdoc />

@@ -180,9 +180,8 @@ internal sealed class UpRun(IReadOnlyList<UpNode> nodes, UpLog log, IReadOnlyLis
         {
             using var answer = await http.GetAsync(new Uri($"http://{health}/readyz"), stop);
             return answer.StatusCode == HttpStatusCode.OK
-                && node.ProcessId is { } own
                 && answer.Headers.TryGetValues(MetricsServer.ProcessHeader, out var process)
-                && process.Contains(Number(own));
+                && process.Any(text => int.TryParse(text, CultureInfo.InvariantCulture, out var id) && node.Owns(id));
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {

@@ -8,7 +8,7 @@ namespace Massif.Domain;
 /// <summary>The owner of a certificate of the domain.</summary>
 /// <param name="Role">The role in the certificate: <c>edge</c>, <c>relay</c>, <c>core</c>, <c>operator</c> or <c>console</c>.</param>
 /// <param name="Id">The id in the certificate.</param>
-/// <param name="Node">The node in the domain description; null for an operator or a console.</param>
+/// <param name="Node">The node in the domain description; null for an operator, a console or a warden.</param>
 public sealed record PeerIdentity(string Role, string Id, DomainNode? Node);
 
 /// <summary>Decides which certificates are trusted, at links, at the API and at its clients.</summary>
@@ -35,6 +35,9 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>The role in the certificates of consoles for teams.</summary>
     public const string ConsoleRole = "console";
 
+    /// <summary>The role in the certificates of wardens, which have the ID of their node and are trusted by their pinned key.</summary>
+    public const string WardenRole = "warden";
+
     private const string SubjectAlternativeName = "2.5.29.17";
     private static readonly Asn1Tag UriName = new(TagClass.ContextSpecific, 6);
 
@@ -51,6 +54,9 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
 
     /// <summary>Returns whether an operator stands in the domain description.</summary>
     public bool HasOperator(string id) => domain.Operators.Any(known => known.Id == id);
+
+    /// <summary>Returns whether a node is a core.</summary>
+    public bool IsCore(string id) => domain.Find(id)?.Role == NodeRole.Core;
 
     /// <summary>Returns whether an operator is a holder, who may read only the ledger.</summary>
     public bool IsHolder(string? id) => domain.Operators.Any(known => known.Id == id && known.Role == Domain.OperatorRole.Holder);
@@ -84,6 +90,7 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
         var node = domain.Find(id);
         var refusal = IsOperator(role, id) ? CheckOperator(certificate, isServer)
             : node is null ? LinkRefusal.UnknownNode
+            : role == WardenRole && node.Warden is { } warden ? CheckKey(certificate, warden.PublicKey.Span, isServer)
             : role != YamlMap.Word(node.Role) ? LinkRefusal.WrongRole
             : CheckKey(certificate, node.PublicKey.Span, isServer);
         if (refusal is null) identity = new(role, id, MayOnlyRead(role) ? null : node);
@@ -107,7 +114,7 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     public static string RoleOf(OperatorRole role) => role == Domain.OperatorRole.Console ? ConsoleRole : OperatorRole;
 
     /// <summary>Returns whether the owner of a certificate with this role uses the API only, and is no node.</summary>
-    public static bool MayOnlyRead(string role) => role is OperatorRole or ConsoleRole;
+    public static bool MayOnlyRead(string role) => role is OperatorRole or ConsoleRole or WardenRole;
 
     /// <summary>Returns whether the CA of the domain signed a certificate, whenever it ends.</summary>
     public bool IsSignedByAuthority(X509Certificate2 certificate) => IsSignedByAuthority(certificate, out _);

@@ -22,6 +22,9 @@ internal sealed class ApiClient(string name, CoreApiLimits limits)
     /// </summary>
     public bool IsCore => name == ApiClients.Cores;
 
+    /// <summary>Gets whether it is the warden of a node.</summary>
+    public bool IsWarden => name.StartsWith($"{DomainTrust.WardenRole}/", StringComparison.Ordinal);
+
     /// <summary>Gets or sets how many connections it has.</summary>
     public int Connections { get; set; }
 

@@ -14,8 +14,8 @@ namespace Massif.Mis.Core.Api;
 /// </remarks>
 /// <param name="limits">The limits.</param>
 /// <param name="refused">Counts a refusal by its reason.</param>
-/// <param name="hasOperator">Returns whether an operator stands in the domain description.</param>
-internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, Func<string, bool> hasOperator)
+/// <param name="trust">Knows the operators and cores of the domain.</param>
+internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, DomainTrust trust)
 {
     /// <summary>The name of all cores together.</summary>
     public const string Cores = "the cores";
@@ -51,7 +51,8 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, F
     {
         var name = DomainTrust.NameOf(certificate)!; // spiffe://domain/role/id, as the handshake has checked.
         if (name.Split('/') is not [_, _, _, var role, var id] || !DomainTrust.MayOnlyRead(role)) return Cores;
-        return role == DomainTrust.OperatorRole && !hasOperator(id) ? OtherOperators : $"{role}/{id}";
+        if (role == DomainTrust.WardenRole && !trust.IsCore(id)) return $"{role}/*"; // Any number of these may be compromised.
+        return role == DomainTrust.OperatorRole && !trust.HasOperator(id) ? OtherOperators : $"{role}/{id}";
     }
 
     private ApiClient? Enter(string name)

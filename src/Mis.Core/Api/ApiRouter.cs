@@ -94,6 +94,8 @@ internal sealed class ApiRouter(
     {
         if (!endpoint.AllowsHolders && trust.IsHolder(ApiClients.Of(context).Operator))
             return await ForbidAsync(context, "a holder may read only the ledger");
+        if (ApiClients.Of(context).IsWarden && !WardenAccess.Allows(endpoint))
+            return await ForbidAsync(context, "a warden may read only what it needs to supervise its node");
         var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(trust.ChannelsOf(id)) : ReadScope.All;
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
         {

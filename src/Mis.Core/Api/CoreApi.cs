@@ -41,7 +41,7 @@ public sealed class CoreApi : IAsyncDisposable
     {
         (_trust, _limits, _operators) = (trust, limits, operators);
         _door = new(limits.NewcomersMax, limits.NewcomersPerAddressMax, limits.FirstByteTimeout);
-        _clients = new(limits, Refuse, trust.HasOperator);
+        _clients = new(limits, Refuse, trust);
     }
 
     /// <summary>Gets the address on which it listens, with the actual port.</summary>
@@ -159,7 +159,7 @@ public sealed class CoreApi : IAsyncDisposable
         if (refusal is null && who!.Role != "core" && !DomainTrust.MayOnlyRead(who.Role)) refusal = LinkRefusal.WrongRole;
         if (refusal is null)
         {
-            if (who!.Node is null) _operators?.Saw(who.Id, certificate!);
+            if (who is { Node: null, Role: not DomainTrust.WardenRole }) _operators?.Saw(who.Id, certificate!);
             return true;
         }
 

@@ -29,6 +29,7 @@ internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
     {
         if (endpoint.Body is not null) return; // Decisions have entries of their own, and a claim must not cause the next one.
         var (client, user) = (ApiClients.Of(context), (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
+        if (client.IsWarden && isAllowed) return; // Wardens poll all the time, and see no events.
         var actor = new AuditActor(client.Name, isAllowed ? user : null);
         if (client.IsCore || !Individual.Contains(endpoint) || IsPoll(endpoint, textOf)
             || (isAllowed && endpoint == FeedApi.Page && IsRepeat(client.Name, $"{user} {context.Request.QueryString}")))

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using Massif.Admin;
 using Massif.Cli;
 using Massif.Domain;
 using Massif.Hosting;

@@ -1,7 +1,6 @@
-using Massif.Admin;
 using Massif.Domain;
 
-namespace Massif.Cli;
+namespace Massif.Admin;
 
 /// <summary>
 /// Decides whether and when a node that ended is restarted, by the same rules as the units in <c>packaging/systemd</c>.

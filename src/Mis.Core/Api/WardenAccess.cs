@@ -1,0 +1,17 @@
+using Massif.Contracts;
+
+namespace Massif.Mis.Core.Api;
+
+/// <summary>The operations that a warden may call. None of them returns events or pieces of records.</summary>
+internal static class WardenAccess
+{
+    private static readonly ApiEndpoint[] Endpoints =
+    [
+        StatusApi.Status,
+        LedgerApi.Status,
+        DecisionApi.Submit,
+        DecisionApi.NextDescription,
+    ];
+
+    public static bool Allows(ApiEndpoint endpoint) => Endpoints.Contains(endpoint);
+}
