@@ -62,6 +62,9 @@ public sealed record ClientOptions(
     /// <summary>Gets whether the domain restricts this operator to channels, so that the cores deny requests for other data.</summary>
     public bool IsRestricted { get; init; }
 
+    /// <summary>Gets the source of the cores' current keys; null to accept only those in <see cref="Replicas"/>.</summary>
+    public DomainFollower? Follower { get; init; }
+
     /// <summary>Gets how many replicas must give the same answer, so that at least one of them is correct: f + 1.</summary>
     public int OneCorrect => Faults + 1;
 
@@ -71,6 +74,10 @@ public sealed record ClientOptions(
     /// <summary>Returns the default options for the cores of a domain description.</summary>
     public static ClientOptions For(DomainDescription domain, X509Certificate2 certificate) =>
         new(domain.Name, domain.Quorums.Faults, [.. domain.Replicas.Select(AddressOf)], certificate);
+
+    /// <summary>Returns these options for the cores of another epoch.</summary>
+    public ClientOptions In(DomainDescription domain) =>
+        this with { Faults = domain.Quorums.Faults, Replicas = [.. domain.Replicas.Select(AddressOf)] };
 
     private static ReplicaAddress AddressOf(DomainNode node) =>
         new(node.Id, node.ApiAddress!.Value.Host, node.ApiAddress.Value.Port) { PublicKey = node.PublicKey };

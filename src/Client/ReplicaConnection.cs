@@ -41,6 +41,7 @@ internal sealed class ReplicaConnection : IDisposable
     private readonly ReplicaConnection? _owner; // Of the HTTP client, if this is a view.
     private readonly string? _user;
     private string? _refusal;
+    private byte[]? _firstKey;
 
     public ReplicaConnection(ReplicaAddress address, ClientOptions options)
     {
@@ -68,6 +69,16 @@ internal sealed class ReplicaConnection : IDisposable
         (Address, _options, _http, _owner, _user) = (owner.Address, owner._options, owner._http, owner, user);
 
     public ReplicaAddress Address { get; }
+
+    /// <summary>Gets whether the first key that the server shows is accepted. Only for responses that carry their own proof.</summary>
+    public bool AcceptsAnyKey { get; init; }
+
+    /// <summary>Gets that key, from which all responses come; empty without <see cref="AcceptsAnyKey"/>.</summary>
+    public ReadOnlyMemory<byte> FirstKey => _firstKey;
+
+    private ReadOnlyMemory<byte> PinnedKey => AcceptsAnyKey ? FirstKey
+        : _options.Follower is { } follower ? follower.Current.Find(Address.Id)?.PublicKey ?? default
+        : Address.PublicKey;
 
     /// <summary>Gets when the certificate that the replica showed last expires.</summary>
     public DateTimeOffset CertificateEnds { get; private set; }
@@ -211,8 +222,23 @@ internal sealed class ReplicaConnection : IDisposable
         }
     }
 
-    // With TLS: otherwise all connections would have the same policy for chains of certificates, and each of them changes it.
     private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancel)
+    {
+        var pinned = PinnedKey;
+        try
+        {
+            return await HandshakeAsync(context, cancel);
+        }
+        catch (AuthenticationException) when (_options.Follower is { } follower)
+        {
+            await follower.LookUpKeysAsync(cancel); // The core may have been renewed.
+            if (PinnedKey.Span.SequenceEqual(pinned.Span)) throw;
+            return await HandshakeAsync(context, cancel);
+        }
+    }
+
+    // With TLS: otherwise all connections would have the same policy for chains of certificates, and each of them changes it.
+    private async ValueTask<Stream> HandshakeAsync(SocketsHttpConnectionContext context, CancellationToken cancel)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         SslStream? tls = null;
@@ -244,7 +270,8 @@ internal sealed class ReplicaConnection : IDisposable
     {
         if (certificate is X509Certificate2 shown) CertificateEnds = shown.NotAfter;
         using var copy = certificate is null ? null : X509CertificateLoader.LoadCertificate(certificate.GetRawCertData());
-        var refusal = DomainTrust.CheckCore(copy, _options.Domain, Address.Id, Address.PublicKey.Span);
+        if (AcceptsAnyKey) Interlocked.CompareExchange(ref _firstKey, copy?.PublicKey.ExportSubjectPublicKeyInfo(), null);
+        var refusal = DomainTrust.CheckCore(copy, _options.Domain, Address.Id, PinnedKey.Span);
         _refusal = refusal?.WhatHappened();
         return refusal is null;
     }

@@ -88,7 +88,21 @@ public static class DecisionApi
             Errors = [404],
             AllowsRestrictedReaders = true,
         };
+
+    /// <summary>Gets <c>GET /v1/domain/{epoch}/chain</c>.</summary>
+    public static ApiEndpoint<EpochRequest, ChainResponse> Chain { get; } =
+        new("getDescriptionChain", "/v1/domain/{epoch}/chain", "Get a page of the signed domain descriptions that follow an epoch")
+        {
+            Description = "Each description carries the signatures of the cores that ended the epoch before it, which can differ between "
+                + "cores. A client can verify it without knowing the current keys (docs/internals/catching-up.md).",
+            AllowsHolders = true,
+            AllowsRestrictedReaders = true,
+        };
 }
+
+/// <summary>Consecutive domain descriptions.</summary>
+/// <param name="Descriptions">Up to 128 signed texts, oldest first; empty if the core has no later description.</param>
+public sealed record ChainResponse(IReadOnlyList<string> Descriptions);
 
 /// <summary>Names a decision.</summary>
 /// <param name="Digest">SHA-256 of the signed decision in hex.</param>

@@ -11,6 +11,9 @@ public sealed class DescriptionFiles(string dataDirectory)
     private const string InstalledFile = "domain-installed.yaml";
     private const string Prefix = "domain-";
     private const string Extension = ".yaml";
+    private const string Copies = "chain";
+
+    private static readonly Lock Writing = new();
 
     /// <summary>Returns the file of the newest description; null if there is none.</summary>
     public string? Newest() => Directory.Exists(dataDirectory)
@@ -33,23 +36,44 @@ public sealed class DescriptionFiles(string dataDirectory)
     public void Store(SignedText description)
     {
         ArgumentNullException.ThrowIfNull(description);
-        var file = FileOf(description.Epoch + 1);
-        var next = file + ".new";
-        using (var stream = new FileStream(next, FileMode.Create, FileAccess.Write))
-        {
-            stream.Write(description.ToFile());
-            stream.Flush(flushToDisk: true);
-        }
-
-        File.Move(next, file, overwrite: true); // A start reads either no file or a whole one.
+        Replace(FileOf(description.Epoch + 1), description.ToFile());
     }
+
+    /// <summary>Stores a description that this node did not see take effect. It is only served to others.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    public void StoreCopy(SignedText description)
+    {
+        ArgumentNullException.ThrowIfNull(description);
+        Directory.CreateDirectory(Path.Combine(dataDirectory, Copies));
+        Replace(FileOf(description.Epoch + 1, Copies), description.ToFile());
+    }
+
+    /// <summary>Writes a file so that a reader finds either the old content or all of the new.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    public static void Replace(string file, ReadOnlySpan<byte> content)
+    {
+        lock (Writing)
+        {
+            using (var stream = new FileStream(file + ".new", FileMode.Create, FileAccess.Write, FileShare.None))
+            {
+                stream.Write(content);
+                stream.Flush(flushToDisk: true);
+            }
+
+            File.Move(file + ".new", file, overwrite: true);
+        }
+    }
+
+    /// <summary>Returns whether the description that follows an epoch is here.</summary>
+    public bool HasAfter(uint epoch) => Find(epoch + 1) is not null;
 
     /// <summary>Returns the signed description that follows an epoch; null if this node did not get it.</summary>
     public ReadOnlyMemory<byte>? After(uint epoch)
     {
+        if (Find(epoch + 1) is not { } file) return null;
         try
         {
-            return File.ReadAllBytes(FileOf(epoch + 1));
+            return File.ReadAllBytes(file);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -83,7 +107,7 @@ public sealed class DescriptionFiles(string dataDirectory)
         if (File.Exists(kept) && DomainDescription.Load(kept).Domain?.Epoch > domain.Epoch)
             return $"is older than {kept}, which has approval rules. See docs/operate/organizations.md";
         var stored = Directory.EnumerateFiles(dataDirectory, $"{Prefix}*{Extension}").Where(one => EpochOf(one) > 0)
-            .OrderByDescending(EpochOf).Take(2);
+            .Where(one => EpochOf(one) <= domain.Epoch).OrderByDescending(EpochOf).Take(2);
         var known = stored.Concat([kept, installed])
             .Where(other => other != file && File.Exists(other))
             .Select(other => (File: other, DomainDescription.Load(other).Domain)).Where(other => other.Domain?.Epoch <= domain.Epoch)
@@ -114,6 +138,8 @@ public sealed class DescriptionFiles(string dataDirectory)
             });
     }
 
-    private string FileOf(uint epoch) =>
-        Path.Combine(dataDirectory, string.Create(CultureInfo.InvariantCulture, $"{Prefix}{epoch}{Extension}"));
+    private string? Find(uint epoch) => Array.Find([FileOf(epoch), FileOf(epoch, Copies)], File.Exists);
+
+    private string FileOf(uint epoch, string folder = "") =>
+        Path.Combine(dataDirectory, folder, string.Create(CultureInfo.InvariantCulture, $"{Prefix}{epoch}{Extension}"));
 }

@@ -28,6 +28,8 @@ internal static class DecisionRoutes
         api.MapQuery(TopicApi.Get, (state, _) =>
             state.Topics?.Table is { } table ? new(table.Version, table.Clients, table.Topics) : new(0, [], []));
         api.MapJson(DecisionApi.NextDescription, call => Task.FromResult(DescriptionAfter(api.Model, call.Request.Epoch)));
+        api.MapJson(DecisionApi.Chain, call => Task.FromResult<ChainResponse?>(
+            new([.. ChainPage.Read(api.Model.DescriptionAfter, call.Request.Epoch).Select(one => Encoding.UTF8.GetString(one.Span))])));
     }
 
     private static async Task SubmitAsync(ApiRouter api, HttpContext context, CancellationToken cancel)

@@ -1,0 +1,66 @@
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Client;
+
+/// <summary>Fetches pages of the chain of signed descriptions.</summary>
+public static class ChainClient
+{
+    private static readonly TimeSpan Stragglers = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Returns the pages that follow a description, from whoever answers at the addresses of its cores.</summary>
+    /// <param name="known">The description.</param>
+    /// <param name="options">The certificate and the timeouts.</param>
+    /// <param name="cancel">Cancels the requests.</param>
+    public static async Task<IReadOnlyList<ChainPage>> FetchAsync(DomainDescription known, ClientOptions options, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        options = options.In(known) with { Follower = null };
+        var cores = options.Replicas.Select(address => new ReplicaConnection(address, options) { AcceptsAnyKey = true }).ToList();
+        try
+        {
+            return await AskAsync(cores, options, known, known.Epoch, cancel);
+        }
+        finally
+        {
+            cores.ForEach(core => core.Dispose());
+        }
+    }
+
+    /// <summary>Returns the pages that follow an epoch, from the authenticated cores of a client that respond.</summary>
+    public static Task<IReadOnlyList<ChainPage>> ReadAsync(
+        VotingClient client, DomainDescription domain, uint epoch, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(client);
+        return AskAsync(client.Connections, client.Options, domain, epoch, cancel);
+    }
+
+    /// <summary>Returns whether n - f cores know no later description. It reuses the client's connections, so it suits polling.</summary>
+    public static async Task<bool> IsCurrentAsync(VotingClient client, DomainDescription domain, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        var pages = await ReadAsync(client, domain, domain.Epoch, cancel);
+        return pages.Count(page => page.Descriptions.Count == 0) >= client.Options.AllCorrect;
+    }
+
+    private static async Task<IReadOnlyList<ChainPage>> AskAsync(
+        IEnumerable<ReplicaConnection> cores, ClientOptions options, DomainDescription domain, uint epoch, CancellationToken cancel)
+    {
+        var timeout = new QuorumTimeout(options) { ShortestShare = Stragglers };
+        return [.. (await Task.WhenAll(cores.Select(AskOneAsync))).OfType<ChainPage>()];
+
+        async Task<ChainPage?> AskOneAsync(ReplicaConnection core)
+        {
+            var answer = await core.GetAsync(DecisionApi.Chain.PathFor(new(epoch)), timeout, cancel);
+            var isReleased = answer.Absent; // Release 0.1.0 serves one description at a time, without end signatures.
+            if (isReleased) answer = await core.GetAsync(DecisionApi.NextDescription.PathFor(new(epoch)), timeout, cancel);
+            using var document = answer.Document;
+            var texts = !isReleased ? ApiJson.TryRead<ChainResponse>(document?.RootElement)?.Descriptions
+                : ApiJson.TryRead<DescriptionResponse>(document?.RootElement) is { } one ? [one.Description]
+                : [];
+            if (texts is null || domain.Find(core.Address.Id) is not { } node) return null;
+            var parsed = texts.Take(ChainPage.CountMax).Select(text => SignedText.TryParse(text, out var signed) ? signed : null);
+            return new(node.Index, core.FirstKey, [.. parsed.OfType<SignedText>()]);
+        }
+    }
+}
