@@ -167,7 +167,8 @@ public sealed class CoreHost
 
         if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
-        return State.Decisions.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100) ?? _replica.Order.Submit(decision);
+        return State.Decisions.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100) ?? State.Custody.Admit(text)
+            ?? _replica.Order.Submit(decision);
     }
 
     /// <summary>

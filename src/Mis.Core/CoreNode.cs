@@ -25,6 +25,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly PairwiseKeys _keys;
     private readonly CoreHost _host;
     private readonly ILogger _logger;
+    private readonly CoreCustody _custody;
     private readonly OperatorCertificates _operators;
     private readonly NodeMembers _members;
     private readonly CoreLedger? _ledger;
@@ -36,6 +37,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private CoreNode(NodeConfig config, NodeSupervisor actors, RuleSet rules, ILogger logger)
     {
         _logger = logger;
+        _custody = new(config, logger);
         _operators = new(TimeProvider.System, warning => LogOperator(logger, warning));
         _runtime = new(config, actors, static input => input, logger);
         _keys = new(config.Domain, config.Index, config.Keys.Agreement);
@@ -114,6 +116,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             node._audit = node._ledger is null ? null : new(config, logger);
             if (node._audit is not null) node._runtime.Start(node._audit.Service);
             node._runtime.Start(node._members.Service);
+            if (node._ledger is not null) node._runtime.Start(node._custody.Service);
             var trust = new DomainTrust(config.Domain, config.Identity.Authority);
             node._runtime.Start(await Service.OpenServerAsync(
                 "api",
@@ -154,6 +157,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     {
         _host.EndTurn(_runtime.Clock.Read());
         if (_host.Replica.Order.Next is { } next) _runtime.GoOnWith(next);
+        _custody.Publish(_host.State.Custody.State);
         var state = _host.Replica.Voters.Own;
         if (state == _said) return;
         if (state == VoterState.VotesLost) LogVotesLost(_logger);

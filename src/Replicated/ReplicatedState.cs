@@ -6,6 +6,7 @@ using Massif.Replicated.Alarms;
 using Massif.Replicated.AssetLists;
 using Massif.Replicated.Audit;
 using Massif.Replicated.Commands;
+using Massif.Replicated.Custody;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Feeds;
@@ -47,6 +48,7 @@ public sealed class ReplicatedState
         feed.Ledger = Ledger is null ? null : new(domain, Ledger);
         Audit = Ledger is null ? null : new(domain, Ledger, counters);
         feed.Topics = Topics = Ledger is null ? null : new(domain, counters);
+        Custody = new(domain);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters, domain);
@@ -81,6 +83,7 @@ public sealed class ReplicatedState
         [
             Ledger, Correlation, Cases, Ledger is null ? null : Policy, Commands, History, EarlierRules, People, EdgeTroubles,
             Decisions, Outages, Audit, Topics,
+            Ledger is null ? null : Custody,
             .. handlers.Select(handler => handler.State),
         ];
         Posts = Ledger is null ? null : new(domain, [.. applications.OfType<IPostHandler>()], counters);
@@ -125,6 +128,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the topics and clients of the broker; null at feature level 1.</summary>
     public AgreedTopics? Topics { get; }
+
+    /// <summary>Gets the shared key; there is none at feature level 1.</summary>
+    public AgreedCustody Custody { get; }
 
     /// <summary>Gets the history of decisions.</summary>
     public DecisionHistory History { get; }

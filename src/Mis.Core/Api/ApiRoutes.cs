@@ -25,6 +25,7 @@ internal static class ApiRoutes
         new LedgerRoutes(api, ledger).Map();
         StatusRoutes.Map(api);
         ProcessRoutes.Map(api);
+        CustodyRoutes.Map(api);
         AlarmRoutes.Map(api);
         IntelRoutes.Map(api);
         ScanRoutes.Map(api);

@@ -1,0 +1,50 @@
+using System.Text;
+using Massif.Contracts;
+using Massif.Storage;
+using Massif.Vault.Custody;
+
+namespace Massif.Client;
+
+/// <summary>The file with a custodian's secrets, which only its owner can read.</summary>
+public sealed class ShareFile(string directory)
+{
+    /// <summary>Gets its path.</summary>
+    public string Location { get; } = Path.Combine(directory, "key-share.json");
+
+    /// <summary>Returns the secrets, which are empty without a file; null if the file is damaged.</summary>
+    public CustodianSecrets? Load()
+    {
+        try
+        {
+            return ApiJson.TryRead<CustodianSecrets>(File.ReadAllBytes(Location)) is { } secrets && secrets.IsValid() ? secrets : null;
+        }
+        catch (IOException error) when (error is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return CustodianSecrets.None;
+        }
+    }
+
+    /// <summary>Replaces the file atomically and durably, then overwrites the old content.</summary>
+    public void Save(CustodianSecrets secrets)
+    {
+        if (!Directory.Exists(directory))
+        {
+            Directory.CreateDirectory(directory);
+            DirectoryEntries.Sync(Path.Combine(directory, ".."));
+        }
+
+        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        using (var next = new FileStream(Location + ".new", options))
+        {
+            next.Write(Encoding.UTF8.GetBytes(ApiJson.Write(secrets)));
+            next.Flush(flushToDisk: true);
+        }
+
+        using var old = File.Exists(Location) ? File.Open(Location, FileMode.Open, FileAccess.Write, FileShare.ReadWrite) : null;
+        File.Move(Location + ".new", Location, overwrite: true);
+        DirectoryEntries.Sync(directory);
+        old?.Write(new byte[old.Length]);
+        old?.Flush(flushToDisk: true);
+    }
+}
