@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.AssetLists;
+using Massif.Replicated.Attestations;
 using Massif.Replicated.Audit;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Custody;
@@ -46,6 +47,7 @@ public sealed class ReplicatedState
         feed.Late = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, counters) : null;
         Ledger = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, () => feed.Position, ledger) : null;
         feed.Ledger = Ledger is null ? null : new(domain, Ledger);
+        Attestations = Ledger is null ? null : new(domain, Ledger);
         Audit = Ledger is null ? null : new(domain, Ledger, counters);
         feed.Topics = Topics = Ledger is null ? null : new(domain, counters);
         Custody = new(domain);
@@ -82,7 +84,7 @@ public sealed class ReplicatedState
         IOrderedApplication?[] applications =
         [
             Ledger, Correlation, Cases, Ledger is null ? null : Policy, Commands, History, EarlierRules, People, EdgeTroubles,
-            Decisions, Outages, Audit, Topics,
+            Decisions, Outages, Audit, Topics, Attestations,
             Ledger is null ? null : Custody,
             .. handlers.Select(handler => handler.State),
         ];
@@ -119,6 +121,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the transparency log; null at feature level 1.</summary>
     public AgreedLedger? Ledger { get; }
+
+    /// <summary>Gets what the wardens have started; null at feature level 1.</summary>
+    public AgreedAttestations? Attestations { get; }
 
     /// <summary>Gets what records the claims of cores and consoles; null at feature level 1.</summary>
     public AuditTrail? Audit { get; }

@@ -32,6 +32,12 @@ public sealed record CoreOptions(
 /// <summary>The settings of one node: paths, addresses, limits. Read from <c>node.yaml</c>; all paths are full paths.</summary>
 public sealed record NodeOptions
 {
+    /// <summary>The environment variable that a warden sets for its node.</summary>
+    public const string PinnedVariable = "MASSIF_PINNED";
+
+    /// <summary>Gets whether a warden has verified the configuration of this process, which must therefore not reload it.</summary>
+    public static bool IsPinned => Environment.GetEnvironmentVariable(PinnedVariable) == "1";
+
     /// <summary>Gets the path of the <c>node.yaml</c> itself.</summary>
     public required string File { get; init; }
 

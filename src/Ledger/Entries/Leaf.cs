@@ -36,11 +36,14 @@ public static class LeafKind
     /// <summary>What a core or a console says that someone did.</summary>
     public const string Audit = "audit";
 
+    /// <summary>What a warden started, or a start that it rejected.</summary>
+    public const string Attest = "attest";
+
     /// <summary>Lists the leaves whose bodies are erased.</summary>
     public const string Erase = "erase";
 
     /// <summary>Gets all kinds.</summary>
-    public static IReadOnlyList<string> All { get; } = [Alarm, Audit, Change, Decision, Epoch, Erase, Event, Fault, Restart, Seal];
+    public static IReadOnlyList<string> All { get; } = [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Fault, Restart, Seal];
 }
 
 /// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>

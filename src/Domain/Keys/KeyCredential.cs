@@ -1,0 +1,20 @@
+namespace Massif.Domain;
+
+/// <summary>Finds private keys that systemd has decrypted for a service (<c>LoadCredentialEncrypted=</c>).</summary>
+public static class KeyCredential
+{
+    /// <summary>Appended to the name of a key file for its encrypted form, as in <c>key.pem.cred</c>.</summary>
+    public const string Suffix = ".cred";
+
+    /// <summary>Returns the credential with the same name as a key file if this process has one, and otherwise the file.</summary>
+    public static string Resolve(string keyFile) =>
+        Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY") is { Length: > 0 } directory
+        && Path.Combine(directory, Path.GetFileName(keyFile)) is var credential && File.Exists(credential) ? credential : keyFile;
+
+    /// <summary>Returns whether this process has a key only in its encrypted form.</summary>
+    public static bool IsLocked(string keyFile) => !File.Exists(Resolve(keyFile)) && File.Exists(keyFile + Suffix);
+
+    /// <summary>Returns the error for a key that <see cref="IsLocked"/>, to follow the name of the file.</summary>
+    public static string Explain(string keyFile) =>
+        $"is encrypted; run this in a systemd unit with LoadCredentialEncrypted={Path.GetFileName(keyFile)}:{keyFile}{Suffix}";
+}
