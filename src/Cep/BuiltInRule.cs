@@ -27,6 +27,13 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "The edge has not heard from this machine's agent for a minute, so its logs are not arriving. The agent was stopped, its machine "
         + "or network failed, or an intruder disabled it. Inspect the massif-agent service on the machine.");
 
+    /// <summary>Gets the rule for a core that is not renewed in time. The key is the core's id.</summary>
+    public static BuiltInRule RenewalOverdue { get; } = new(
+        "massif-renewal-overdue",
+        "The renewal of a Massif core is overdue",
+        "This core's warden has not started or finished a renewal in time, so an intruder could keep control of the core. Run massif "
+        + "warden status, then inspect the warden's service and log.");
+
     /// <summary>Gets all of them.</summary>
-    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown];
+    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue];
 }

@@ -186,6 +186,11 @@ public sealed class CoreHost
         return _replica.Order.Restart(request.Decision, request.State, request.Seen);
     }
 
+    /// <summary>Signs this core's permit for new keys of a core; null unless that core has an unused grant (W8).</summary>
+    public Approval? Permit(string core) => State.Renewals?.PermitFor(core) is { } statement
+        ? new(_domain[_parts.Self].Id, Convert.ToBase64String(_parts.Signer.Sign(statement)))
+        : null;
+
     /// <summary>Returns with which state an operator could restart the domain here.</summary>
     public RestartPoint RestartPoint()
     {

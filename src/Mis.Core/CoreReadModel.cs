@@ -95,6 +95,9 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow()), cancel);
 
     /// <inheritdoc />
+    public Task<Approval?> GetPermitAsync(string core, CancellationToken cancel) => AskAsync(host => host.Permit(core), cancel);
+
+    /// <inheritdoc />
     public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) => AskAnyTimeAsync(host => host.RestartPoint(), cancel);
 
     /// <inheritdoc />

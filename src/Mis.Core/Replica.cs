@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Renewals;
 using Massif.Mis.Core.Topics;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
@@ -37,6 +38,7 @@ public sealed class Replica
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
+        if (state.Renewals is { Current.Cores.Count: > 0 } renewals) Kernel.Add(new RenewalProtocol(Kernel, Order, Voters, renewals));
         if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) Paths = Kernel.Add(new PathProtocol(Kernel));
         if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) Kernel.Add(new RegisterProtocol(Kernel, Start));
         Kernel.Add(deliveries);

@@ -18,6 +18,7 @@ using Massif.Replicated.Level1;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Policies;
 using Massif.Replicated.Posts;
+using Massif.Replicated.Renewals;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Scans;
 using Massif.Replicated.Topics;
@@ -61,6 +62,7 @@ public sealed class ReplicatedState
         feed.Unpacked = Correlation.MatchEarly;
         EdgeTroubles = new(domain);
         Outages = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, Correlation) : null;
+        Renewals = Outages is null ? null : new(domain, History, Outages, Correlation);
         DecisionHandler[] handlers =
         [
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new LedgerHandler(Ledger)],
@@ -69,6 +71,7 @@ public sealed class ReplicatedState
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new IntelHandler(Intel, Correlation, Policy.ActsWithoutApproval)],
             new OutputsHandler(domain, feed),
             .. Topics is null ? Array.Empty<DecisionHandler>() : [new TopicsHandler(domain, Topics)],
+            .. Renewals is null ? Array.Empty<DecisionHandler>() : [new RenewalHandler(domain, Renewals)],
             new UsersHandler(domain, People),
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new WorkspaceHandler(Workspace)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ScansHandler(Scans)],
@@ -118,6 +121,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets which nodes are agreed to be down; null at feature level 1.</summary>
     public OutageAlarms? Outages { get; }
+
+    /// <summary>Gets the grants for renewing cores; null at feature level 1.</summary>
+    public AgreedRenewals? Renewals { get; }
 
     /// <summary>Gets the transparency log; null at feature level 1.</summary>
     public AgreedLedger? Ledger { get; }

@@ -52,6 +52,9 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         if (type == FrameType.Envelope && _toEdges is not null && SendLie(_toEdges, Opened(frame))) return true;
         return type switch
         {
+            FrameType.OrderProposal when _world.Plan.Recovery == RecoveryCase.FailingLeader => true,
+            FrameType.StateDigests when _world.Plan.Recovery == RecoveryCase.DifferentState && frame.Length > Frames.HeaderLength =>
+                _inner.TrySend(to, (byte[])[.. frame.Span[..^1], (byte)~frame.Span[^1]]),
             FrameType.Votes when Uses(Tactics.Split) => SendUnplanned(to, frame),
             FrameType.Votes when Uses(Tactics.ChangeVotes) => _inner.TrySend(to, Changed(to, frame)),
             FrameType.Status when Uses(Tactics.ForgeStatus) => _inner.TrySend(to, ForgedStatus(frame)),

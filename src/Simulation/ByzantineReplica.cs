@@ -14,6 +14,14 @@ internal sealed class ByzantineReplica : CoreProcess
     public ByzantineReplica(DomainWorld world, int index)
         : base(world, index) => _prng = world.Prng.Fork();
 
+    /// <summary>Gets or sets whether it behaves, and is checked, like a correct core. Set it only while the process is stopped.</summary>
+    public bool IsDormant { get; set; }
+
+    /// <summary>Gets the last epoch in which it ran as a Byzantine core; 0 for none.</summary>
+    public uint LiedIn { get; private set; }
+
+    public override bool IsByzantine => !IsDormant;
+
     /// <summary>Returns what it shows to a node of an epoch instead of how that epoch ended, or before it ends; mostly null.</summary>
     public SignedText? FalseDescription(uint epoch)
     {
@@ -26,7 +34,7 @@ internal sealed class ByzantineReplica : CoreProcess
     /// <summary>An operator gives it a decision: as a leader it may leave that out.</summary>
     public override void Submit(ReadOnlyMemory<byte> decision)
     {
-        if (_prng.Chance(50)) base.Submit(decision);
+        if (IsDormant || _prng.Chance(50)) base.Submit(decision);
     }
 
     /// <summary>Sends a frame of another Byzantine node over its own link.</summary>
@@ -42,7 +50,7 @@ internal sealed class ByzantineReplica : CoreProcess
     public void Act(int plan)
     {
         if (plan == OwnInvention) PlanAct(_prng.Between(5, 60) * VirtualTime.Millisecond, OwnInvention);
-        if (!Alive || _links is null) return;
+        if (!Alive || IsDormant || _links is null) return;
         if (plan != OwnInvention)
         {
             foreach (var replica in World.Plan.Correct) _links.Send(World.Adversary.Plans[plan], replica);
@@ -56,14 +64,17 @@ internal sealed class ByzantineReplica : CoreProcess
         if (to != Index && World.Adversary.Invent(Replica, Signer) is { } frame) Links!.TrySend(new NodeIndex((ushort)to), frame);
     }
 
-    protected override ILinks NewLinks(NodeLinks links) => _links = new(World, this, links, _prng.Fork());
+    protected override ILinks NewLinks(NodeLinks links) => IsDormant ? base.NewLinks(links) : _links = new(World, this, links, _prng.Fork());
 
     protected override void Observe()
     {
+        if (IsDormant) base.Observe();
     }
 
     protected override void Started()
     {
+        if (IsDormant) base.Started();
+        else LiedIn = Domain.Epoch;
         if (Incarnation == 1 && !World.Plan.Uses(Tactics.Silent)) PlanAct(_prng.Between(5, 60) * VirtualTime.Millisecond, OwnInvention);
     }
 

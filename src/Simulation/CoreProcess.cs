@@ -26,6 +26,9 @@ internal class CoreProcess : SimulatedNode
     /// <summary>Gets its position among all nodes, which never changes, as a member of sets.</summary>
     public ReplicaId Replica { get; }
 
+    /// <summary>Gets whether an intruder controls it.</summary>
+    public virtual bool IsByzantine => false;
+
     public CoreHost? Host { get; private set; }
 
     /// <summary>Gets or sets whether it lost its disk, or got an old copy of it back: it counts among the f from then on.</summary>
@@ -78,7 +81,7 @@ internal class CoreProcess : SimulatedNode
             new Counters());
         var usual = World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules;
         var (rules, ledger) = (World.Plan.HasProcesses ? ProcessRules.All : usual, World.Checker.Forks.Watch(Domain[Node].Id));
-        Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload, this is ByzantineReplica ? null : ledger);
+        Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload, IsByzantine ? null : ledger);
         World.Timeliness?.Watch(this);
         Started();
     }

@@ -256,7 +256,7 @@ internal sealed class DomainChecker(DomainWorld world)
             var isCorrect = accused switch
             {
                 EdgeProcess edge => !Theft.IsStolen(edge.Node, core.Domain.Epoch),
-                ByzantineReplica => false,
+                ByzantineReplica liar => liar.IsDormant && liar.LiedIn < core.Domain.Epoch,
                 CoreProcess other => !other.LostState,
                 _ => false,
             };

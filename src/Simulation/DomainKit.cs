@@ -129,9 +129,11 @@ internal sealed class DomainKit
 
     /// <summary>Returns the first epoch of one run; the keys do not depend on its constants.</summary>
     public RunEpoch FirstEpoch(RunPlan plan) => WithKeys(new(
-        Name, (Replicas - 1) / 3, 0, pathFaults: Relays / 2, epoch: 1, demo: true, Nodes,
+        Name, (Replicas - (plan.Recovery is null ? 1 : 3)) / 3, plan.Recovery is null ? 0 : 1, pathFaults: Relays / 2, epoch: 1, demo: true,
+        plan.Recovery is null ? Nodes : [.. Nodes.Select(WithWarden)],
         ChannelsOf(plan), plan.Constants, plan.FeatureLevel)
     {
+        Recovery = plan.Recovery is null ? null : RecoveryPlan.Schedule(Replicas),
         Operators =
         [
             new(Operator, OperatorRole.Admin, _operator.Signature.PublicKey),
@@ -209,6 +211,21 @@ internal sealed class DomainKit
         if (!_keys.TryGetValue(name, out var keys)) _keys.Add(name, keys = SeededKeys.Of(name));
         return keys;
     }
+
+    /// <summary>Returns the private keys of a core's warden.</summary>
+    public NodeKeys WardenOf(string id) => KeysOf(Claim.NameOfWarden(id), 1);
+
+    /// <summary>Releases the keys and signatures of an epoch that all nodes have left.</summary>
+    public void Forget(RunEpoch epoch)
+    {
+        epoch.Keys.Forget();
+        foreach (var (text, _) in _epochs.Where(known => known.Value.Keys == epoch.Keys).ToList()) _epochs.Remove(text);
+        foreach (var (members, _) in _epochKeys.Where(known => known.Value == epoch.Keys).ToList()) _epochKeys.Remove(members);
+    }
+
+    private DomainNode WithWarden(DomainNode node) => node.Role == NodeRole.Core
+        ? node with { Warden = new(WardenOf(node.Id).Tls.ExportSubjectPublicKeyInfo(), WardenOf(node.Id).Public) }
+        : node;
 
     private static SyslogTcpOptions Input(string name, InputMode mode) => new(name, new(IPAddress.Loopback, 0))
     {

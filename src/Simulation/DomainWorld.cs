@@ -55,6 +55,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         _processFaults = new(this, Prng.Fork());
         if (Plan.EpochChanges > 0 || Plan.HasOutputs) Administration = new(this, Prng.Fork());
         if (Plan.HasCommands) Orders = new(this, Prng.Fork());
+        if (Plan.Recovery is not null) Recovery = new(this, Prng.Fork());
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
@@ -95,6 +96,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     /// <summary>Gets the driver of the archives; null in other scenarios.</summary>
     internal OverloadDriver? Overload { get; }
 
+    /// <summary>Gets the driver of wardens; null in other scenarios.</summary>
+    internal RecoveryDriver? Recovery { get; }
+
     /// <summary>Gets the attacker of paths; null in other scenarios.</summary>
     internal PathDriver? Paths { get; }
 
@@ -130,7 +134,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal GatewayProcess? Gateway { get; private set; }
 
-    internal IEnumerable<CoreProcess> CorrectCores => _cores.Where(core => core is not ByzantineReplica && core.IsMember);
+    internal IEnumerable<CoreProcess> CorrectCores => _cores.Where(core => !core.IsByzantine && core.IsMember);
 
     internal IEnumerable<ByzantineReplica> ByzantineCores => _cores.OfType<ByzantineReplica>();
 
@@ -141,6 +145,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     {
         ArgumentNullException.ThrowIfNull(settings);
         if (settings.Scenario == Scenario.Pair) return Pairs.PairWorld.Run(settings, lines);
+        if (settings.Scenario == Scenario.Recovery) settings = settings with { Replicas = Math.Max(6, settings.Replicas) };
         var world = new DomainWorld(settings, lines);
         using var trace = world.Trace;
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
@@ -301,6 +306,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     private SimulatedNode? NewNode(int node)
     {
         if (Plan.Byzantine.Contains(new((byte)node))) return new ByzantineReplica(this, node);
+        if (node < Kit.Replicas && Plan.Recovery is not null) return new ByzantineReplica(this, node) { IsDormant = true };
         if (node < Kit.Replicas) return new CoreProcess(this, node);
         var canLie = node == Plan.ByzantineRelay || Plan.HasPathAttacks;
         if (node < Kit.Replicas + Kit.Relays)
@@ -345,7 +351,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
                 $"{edge.Name} is not drained: takes more {edge.CanTake}, released {source?.Released} of {source?.NextSeq - 1}");
         }
 
-        return Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
+        return Recovery?.Missing()
+            ?? Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
             ?? Paths?.Checker.Missing() ?? Brokers?.Missing();
     }
 
@@ -358,6 +365,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         foreach (var edge in _nodes.OfType<ByzantineEdge>()) edge.PlanNext();
         Administration?.PlanNext();
         Orders?.PlanNext();
+        Recovery?.PlanNext();
         Outages?.PlanNext();
         Overload?.PlanNext();
         Paths?.PlanNext();
@@ -369,7 +377,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         while (_scheduler.TryNext(limit, out var planned))
         {
             Handle(planned);
-            if (_scheduler.Happened > EventsMax * (Plan.HasCommands || Plan.HasOutages ? 10 : 1)) // They take minutes, and not seconds.
+            var takesMinutes = Plan.HasCommands || Plan.HasOutages || Plan.Recovery is not null;
+            if (_scheduler.Happened > EventsMax * (takesMinutes ? 10 : 1))
             {
                 throw new PropertyViolationException(
                     "Progress",
@@ -387,6 +396,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.ProcessFault: _processFaults.Next((int)planned.Number); return;
             case WorldEventKind.Operator: Administration!.Next(); return;
             case WorldEventKind.Order: Orders!.Next(); return;
+            case WorldEventKind.Wardens: Recovery!.Next(); return;
             case WorldEventKind.Outage: Outages!.Next(); return;
             case WorldEventKind.Archive: Overload!.Next(); return;
             case WorldEventKind.PathAttack: Paths!.Next(); return;
@@ -433,6 +443,7 @@ internal enum WorldEventKind : byte
     Order,
     Enforce,
     Outage,
+    Wardens,
     Archive,
     PathAttack,
     Clients,

@@ -187,6 +187,7 @@ internal sealed class OutputChecker(DomainWorld world)
     private void CheckGap(Output output, uint number, ulong from, ulong to)
     {
         var definition = output.Definition!;
+        Demand.That(world.Recovery is null, "NoGap", $"output {number} leaves out {from} to {to} during renewals");
         var near = world.CorrectCores.Where(core => core.Alive && world.Network.IsUp(core.Index, world.Gateway!.Index)).ToList();
         for (var position = from; position <= to; position++)
         {

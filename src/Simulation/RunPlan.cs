@@ -93,6 +93,9 @@ internal sealed record RunPlan
     /// <summary>Whether two gateways serve the MQTT clients of <see cref="BrokerDriver"/>.</summary>
     public bool HasBrokers => Scenario == Scenario.Broker;
 
+    /// <summary>The attack on a domain with wardens; null without wardens.</summary>
+    public RecoveryCase? Recovery { get; init; }
+
     /// <summary>Whether an edge is stolen and replaced.</summary>
     public bool HasTheft { get; init; }
 
@@ -125,6 +128,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Upgrade)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
+        if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
@@ -374,7 +378,7 @@ internal sealed record RunPlan
     }
 
     /// <summary>One or two edges without relays, and a few batches whose contents nobody reads: many seeds for little time.</summary>
-    private static RunPlan DrawBatches(Scenario scenario, RunSettings settings, Quorums quorums, Prng prng)
+    internal static RunPlan DrawBatches(Scenario scenario, RunSettings settings, Quorums quorums, Prng prng)
     {
         var members = DrawMembers(quorums, settings.Byzantine ?? DrawByzantine(scenario, quorums.Faults, prng), prng);
         var more = (NodeFaults)prng.Subset(prng.Subset((ulong)(NodeFaults.All & ~NodeFaults.Retention)));

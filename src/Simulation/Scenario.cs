@@ -78,6 +78,9 @@ public enum Scenario
 
     /// <summary>As <see cref="Chains"/>, with a process that raises and withdraws predictions.</summary>
     Processes,
+
+    /// <summary>Wardens renew at least six cores with k = 1, against one of the attacks in <see cref="RecoveryCase"/>.</summary>
+    Recovery,
 }
 
 /// <summary>One run of the simulated domain.</summary>
@@ -90,6 +93,9 @@ public sealed record RunSettings(ulong Seed, int Replicas, Scenario? Scenario = 
     /// Gets the number of Byzantine replicas; null: the seed decides, up to f. More than f shows that the checks can fail.
     /// </summary>
     public int? Byzantine { get; init; }
+
+    /// <summary>Gets the attack in the scenario Recovery; null: the seed picks one that the domain must survive.</summary>
+    public RecoveryCase? Recovery { get; init; }
 }
 
 /// <summary>Faults of nodes and their surroundings, beside those of <see cref="FaultKinds"/>.</summary>

@@ -108,6 +108,10 @@ public static class MetricHelp
         ]),
         new("Consensus and ordering",
         [
+            new("massif_renewals_finished", Core, [], "Finished renewals of the current cores. Only in a domain with wardens."),
+            new("massif_renewals_running", Core, [], "Cores that are away for a renewal."),
+            new("massif_renewals_overdue", Core, [], "Cores whose renewal has not started or finished in time."),
+            new("massif_replicas_accused", Core, [], "Cores with a warden that f + 1 cores suspect or have proven faulty."),
             new("massif_replicas_voting", Core, [], "Cores that can currently vote on new events, as seen by this core."),
             new("massif_replicas_voting_needed", Core, [], "Voting cores required for a quorum."),
             new("massif_votes_sent_total", Core, [], "Votes sent. Each recipient counts separately."),

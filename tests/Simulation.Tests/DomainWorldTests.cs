@@ -11,6 +11,7 @@ public sealed class DomainWorldTests
     {
         // Some scenarios have much longer runs.
         var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages or Scenario.Overload or Scenario.Paths
+            or Scenario.Recovery
             ? 1
             : 3;
         var outcome = SeedRunner.Run(seed => DomainWorld.Run(new(seed, 4, scenario)), from: 10_000, count: seeds);
@@ -59,6 +60,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Timely, 4, 30)]
     [InlineData(Scenario.Timely, 7, 6)]
     [InlineData(Scenario.Processes, 4, 20)]
+    [InlineData(Scenario.Recovery, 6, 16)]
     [InlineData(Scenario.Chains, 4, 40)]
     [InlineData(Scenario.Paths, 4, 80)]
     [InlineData(Scenario.Paths, 7, 10)]

@@ -35,16 +35,12 @@ public sealed class RenewalClient(VotingClient client, DomainDescription domain,
         if (state.Find(core) is not { } own) return new(null, $"{core} has no warden in the domain description");
         if (RenewalRules.IsAway(own, Now)) return new(own.Grant, null);
         var rules = new RenewalRules(domain, state);
-        if (own.FreshAt is not null) // Otherwise the post causes the first cut, which starts the schedule.
-        {
-            if (rules.ReasonFor(own, Now) is null) return new(null, null);
-            if (rules.Obstacle(own, Now, []) is { } obstacle) return new(null, obstacle);
-        }
-
+        if (rules.ReasonFor(own, Now) is null) return new(null, null);
+        if (rules.Obstacle(own, Now, []) is { } obstacle) return new(null, obstacle);
         var rejection = await _poster.PostAsync(RenewalApi.Topic, RenewalApi.Ask, cancel);
         return (await GetStateAsync(cancel))?.Find(core) is { } after && RenewalRules.IsAway(after, Now)
             ? new(after.Grant, null)
-            : new(null, own.FreshAt is null ? null : rejection?.Message ?? NoState);
+            : new(null, rejection?.Message ?? NoState);
     }
 
     /// <summary>Collects permits and signs the next description. Returns null if fewer than f + 1 cores permit it in this epoch.</summary>

@@ -32,6 +32,9 @@ public static class ChangeWording
         "approval.set" => $"approval rule for {c["kind"]}: admins: {c["admins"]}"
             + (c["organizations"] is "0" ? "" : $", organizations: {c["organizations"]}"),
         "approval.removed" => $"approval rule for {c["kind"]} removed",
+        "renewal.requested" => $"renewal of {c["core"]} requested",
+        "renewal.granted" => $"renewal of {c["core"]} granted ({c["reason"]})",
+        "renewal.finished" => $"renewal of {c["core"]} finished",
         "channels.reordered" => "channels reordered",
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",

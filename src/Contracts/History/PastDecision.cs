@@ -45,8 +45,10 @@ public sealed record PastDecision(
     /// <summary>Reverses <see cref="Stored"/>.</summary>
     public PastDecision Rendered() => Changes.IsDefault ? this with { Changes = [.. (Details ?? []).Select(ReleasedWording.Of)] } : this;
 
-    /// <summary>Returns the operator, followed by the administrators who approved.</summary>
-    public string Signers() => string.Join(", ", (Proof?.Approvals ?? []).Select(one => one.Operator).Prepend(Operator));
+    /// <summary>Returns the operator, followed by the administrators who approved. The permits of a renewal are left out.</summary>
+    public string Signers() => Renewal.CoreOf(Kind, Operator) is not null
+        ? Operator
+        : string.Join(", ", (Proof?.Approvals ?? []).Select(one => one.Operator).Prepend(Operator));
 
     /// <summary>Returns what changed, for people.</summary>
     public IReadOnlyList<string> Lines() => Details is null ? Changes : ChangeWording.Lines(Details);

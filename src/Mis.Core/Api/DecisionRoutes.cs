@@ -23,6 +23,8 @@ internal static class DecisionRoutes
             state.EarlierRules.Find(request.Number) is { } text ? new(text, state.Correlation.DecidedRules.Version) : null);
         api.MapQuery(DecisionApi.Users, (state, _) => new(state.People.List.Text, state.People.List.Version));
         api.MapQuery(AttestationApi.Get, (state, _) => state.Attestations?.Current ?? new(0, []));
+        api.MapQuery(RenewalApi.State, (state, _) => state.Renewals?.Current ?? new(0, 0, []));
+        api.MapJson(RenewalApi.Permit, call => api.Model.GetPermitAsync(call.Request.Core, call.Cancel));
         api.MapQuery(AssetApi.Get, (state, _) => state.Assets.Source);
         api.MapQuery(WorkspaceApi.Get, (state, _) => state.Workspace.Current);
         api.MapQuery(PolicyApi.Get, (state, _) => state.Policy.Current);

@@ -62,6 +62,9 @@ public interface ICoreReadModel
     /// <summary>Passes on the signed decision of an operator. Returns why it does not count; null if it waits to be ordered.</summary>
     Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel);
 
+    /// <summary>Returns this core's permit for new keys of a core; null unless that core has an unused grant.</summary>
+    Task<Approval?> GetPermitAsync(string core, CancellationToken cancel);
+
     /// <summary>Returns with which state an operator could restart the domain here.</summary>
     Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel);
 

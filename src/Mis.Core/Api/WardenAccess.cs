@@ -8,6 +8,8 @@ internal static class WardenAccess
     private static readonly ApiEndpoint[] Endpoints =
     [
         StatusApi.Status,
+        RenewalApi.State,
+        RenewalApi.Permit,
         LedgerApi.Status,
         DecisionApi.Submit,
         DecisionApi.NextDescription,

@@ -63,6 +63,9 @@ public sealed class AgreedOrder
     /// <summary>Returns the leader of a view of the next cut (T6).</summary>
     public ReplicaId LeaderOf(uint view) => _leaders[(int)(view % (uint)_leaders.Length)];
 
+    /// <summary>Returns whether the last cut has made a replica lose its turn as leader (T6).</summary>
+    public bool HasJustFailed(ReplicaId leader) => _skipped.Contains((leader, Height + SkippedCuts));
+
     /// <summary>Takes the value that was decided for the next cut, and returns what it orders.</summary>
     public Cut Apply(CutValue value)
     {

@@ -11,6 +11,12 @@ public enum StatementKind : byte
 
     /// <summary>A node that was unreachable is back.</summary>
     NodeUp = 2,
+
+    /// <summary>A core should be renewed (W3). The subject is its index in the domain description.</summary>
+    Suspect = 8,
+
+    /// <summary>Why a core is suspected. It must sort after <see cref="Suspect"/>.</summary>
+    SuspicionCause = 9,
 }
 
 /// <summary>An observation of a replica. Ordered applications get it when f + 1 reports of one cut contain it (T15).</summary>

@@ -8,15 +8,19 @@ public sealed partial class TotalOrder
     private const int SupportersWaitMs = 100; // Well below the shortest view.
 
     private readonly StatementExchange _statements;
+    private readonly SortedList<string, CoreStatement[]> _bySource = new(StringComparer.Ordinal);
     private Instant? _supportersDue; // Until when this leader waits for reports with a pending statement, once per cut.
 
     /// <summary>
     /// Sets the statements that this replica holds from now on. Its reports carry them until they are replaced. If there are more than
-    /// <see cref="CoreStatement.Quota"/>, the first in <see cref="CoreStatement.Order"/> are used.
+    /// <see cref="CoreStatement.Quota"/>, the first in <see cref="CoreStatement.Order"/> are used. A call replaces only the statements of
+    /// the same <paramref name="source"/>.
     /// </summary>
-    public void SetStatements(IEnumerable<CoreStatement> statements, Instant now)
+    public void SetStatements(IEnumerable<CoreStatement> statements, Instant now, string source = "")
     {
         Invariant.Holds(_options.HasStatements);
+        _bySource[source] = [.. statements];
+        statements = _bySource.Values.SelectMany(list => list);
         ImmutableArray<CoreStatement> held = [.. statements.Distinct().Order(CoreStatement.Order).Take(CoreStatement.Quota)];
         if (held.SequenceEqual(_statements.Own.Statements)) return;
         _statements.SetOwn(held, now);

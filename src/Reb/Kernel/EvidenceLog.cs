@@ -38,6 +38,9 @@ public sealed class EvidenceLog
     /// <summary>Returns the latest records, oldest first.</summary>
     public IReadOnlyList<EvidenceRecord> Latest() => [.. _byNode.Values.SelectMany(pieces => pieces).OrderBy(piece => piece.Number)];
 
+    /// <summary>Returns whether there is a record against a node.</summary>
+    public bool IsAgainst(string node) => _byNode.ContainsKey(node);
+
     /// <summary>Creates the counters for kinds of evidence, so that metrics show them with the value 0.</summary>
     public void Declare(params IEnumerable<string> kinds)
     {

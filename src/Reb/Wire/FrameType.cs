@@ -87,6 +87,9 @@ public enum FrameType : byte
     /// <summary>Whether a replica can vote, and why not.</summary>
     VoterState = 48,
 
+    /// <summary>Recent digests of the replicated state, in a domain with wardens (W3).</summary>
+    StateDigests = 49,
+
     /// <summary>A gateway has written an output up to a position (F5).</summary>
     OutputAck = 52,
 

@@ -104,8 +104,9 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
         static bool IsOf(PastDecision one, string kind) => one.Kind == kind && !IsAutomatic(one);
     }
 
-    /// <summary>Returns whether a rule or an edge caused an entry. No entry from feature level 1 has details or a proof.</summary>
+    /// <summary>Returns whether a rule, edge or warden caused an entry. No entry from feature level 1 has details or a proof.</summary>
     public static bool IsAutomatic(PastDecision one) =>
+        Renewal.CoreOf(one.Kind, one.Operator) is not null || one is { Kind: DecisionKind.Renewal, Proof: null } ||
         IsOfRule(one) || one is { Kind: DecisionKind.Commands or DecisionKind.Contexts, Details: not null, Proof: null };
 
     private int OldestToDrop()

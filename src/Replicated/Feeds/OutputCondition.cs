@@ -17,7 +17,7 @@ public sealed class OutputCondition
     private static readonly IReadOnlyList<RecordField<PastDecision>> ChangeFields = ChangeFieldsOf(
         [
             .. DecisionKind.Released, Leaf.LedgerDecision, TopicTable.DecisionKind, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind,
-            DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
+            DecisionKind.Renewal, DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
         ]);
 
     private static readonly IReadOnlyList<RecordField<NodeFault>> FaultFields =

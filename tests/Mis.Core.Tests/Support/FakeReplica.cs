@@ -138,6 +138,8 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
         return Task.FromResult(own is null ? result : (T)own);
     }
 
+    public Task<Approval?> GetPermitAsync(string core, CancellationToken cancel) => Task.FromResult<Approval?>(null);
+
     public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) =>
         Task.FromResult(new RestartPoint(new('0', 64), 7, 9, false, false));
 

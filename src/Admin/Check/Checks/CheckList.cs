@@ -19,6 +19,7 @@ internal static class CheckList
         new MachineCheck(),
         new OrganizationCheck(),
         new OutageCheck(),
+        new RenewalCheck(),
         new BlockingCheck(),
         new GeoIpCheck(),
         new EventCheck(),

@@ -55,6 +55,9 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
     /// <summary>Gets whether this replica can vote, and why not.</summary>
     public VoterState Own => _table.Own;
 
+    /// <summary>Returns whether a replica could vote at the end of the last turn, and why not.</summary>
+    public VoterState StateOf(ReplicaId replica) => _states[replica.Index].State;
+
     /// <inheritdoc />
     public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
     {

@@ -1,0 +1,36 @@
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Renewals;
+
+namespace Massif.Replicated.Handlers;
+
+/// <summary>Requests the renewal of a core (W5). The text of the decision is the core's ID.</summary>
+internal sealed class RenewalHandler(DomainDescription domain, AgreedRenewals renewals)
+    : DecisionHandler<CoreRenewal>(DecisionKind.Renewal, renewals.Name, PersonRole.Administrator)
+{
+    public override IOrderedApplication State => renewals;
+
+    protected override CoreRenewal? Parse(string text, ConfigErrors errors)
+    {
+        var core = renewals.Current.Find(text.TrimEnd('\n'));
+        if (core is null) errors.Add(Kind, 0, "", "it does not name a core that has a warden");
+        return core;
+    }
+
+    protected override Rejection? Validate(CoreRenewal request, DecisionContext context)
+    {
+        if (context.Decision.PersonName is not null) return new(RejectionCodes.Forbidden, "a console cannot request a renewal");
+        if (domain.Replicas.Count == 1) return Rejection.Invalid("a single core cannot be renewed, because no other core has its state");
+        return RenewalRules.IsAway(request, AgreedRenewals.TimeOf(context.Time))
+            ? new(RejectionCodes.Conflict, $"{request.Core} is already being renewed")
+            : null;
+    }
+
+    protected override IReadOnlyList<Change> Describe(CoreRenewal request) => [Change.Of("renewal.requested", ("core", request.Core))];
+
+    protected override void Apply(CoreRenewal request, DecisionContext context, PastDecision entry) =>
+        renewals.Request(request, context.Time);
+}
