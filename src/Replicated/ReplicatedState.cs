@@ -21,6 +21,7 @@ using Massif.Replicated.Posts;
 using Massif.Replicated.Renewals;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Scans;
+using Massif.Replicated.Signing;
 using Massif.Replicated.Topics;
 using Massif.Replicated.Users;
 using Massif.Replicated.Workspace;
@@ -75,6 +76,7 @@ public sealed class ReplicatedState
             new UsersHandler(domain, People),
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new WorkspaceHandler(Workspace)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ScansHandler(Scans)],
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new SigningHandler(domain, Signing, Ledger)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new AssetsHandler(Assets, Policy.CheckAssets)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new PolicyHandler(Policy, Assets)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ContextsHandler(Policy, authorizer)],
@@ -154,6 +156,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the team's dashboards and saved searches; empty at feature level 1.</summary>
     public AgreedWorkspace Workspace { get; } = new();
+
+    /// <summary>Gets the key that signs evidence; there is none at feature level 1.</summary>
+    public AgreedSigning Signing { get; } = new();
 
     /// <summary>Gets the assets and zones; empty at feature level 1.</summary>
     public AgreedAssets Assets { get; } = new();

@@ -86,6 +86,10 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 return PolicyReader.Parse("proposal", text, known, _errors) is { } policy ? PolicyFile.Describe(policy) : null;
             case DecisionKind.Contexts:
                 return ContextSwitch.Parse(text, _errors) is { } request ? [ChangeWording.Of(request.Describe())] : null;
+            case DecisionKind.Signing:
+                return SigningDealing.Parse(text, _errors) is { } dealing
+                    ? [ChangeWording.Of(dealing.Describe()), $"you trust {proposal.Operator} to have kept no copy of the private key"]
+                    : null;
             case DecisionKind.Alarms:
                 return AlarmAction.Parse(text, _errors)?.Describe().Select(ChangeWording.Of);
             case DecisionKind.Commands:

@@ -39,6 +39,7 @@ public static class ChangeWording
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",
         "output.retried" => $"output {c["output"]} retries rejected records",
+        "signing.dealt" => $"new key {c["key"]} for signing evidence, shared {c["threshold"]} of {c["holders"]}",
         "assets.replaced" => $"assets: {c["assets"]}, zones: {c["zones"]}, trusts: {c["trusts"]}",
         "assets.edited" => $"{c["type"]} {c["name"]} {c["action"]}",
         "assets.more" => $"and {c["count"]} more changes",

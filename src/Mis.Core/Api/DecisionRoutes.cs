@@ -26,6 +26,7 @@ internal static class DecisionRoutes
         api.MapQuery(RenewalApi.State, (state, _) => state.Renewals?.Current ?? new(0, 0, []));
         api.MapJson(RenewalApi.Permit, call => api.Model.GetPermitAsync(call.Request.Core, call.Cancel));
         api.MapQuery(AssetApi.Get, (state, _) => state.Assets.Source);
+        api.MapQuery(SigningApi.Get, (state, _) => state.Signing.Current);
         api.MapQuery(WorkspaceApi.Get, (state, _) => state.Workspace.Current);
         api.MapQuery(PolicyApi.Get, (state, _) => state.Policy.Current);
         api.MapQuery(TopicApi.Get, (state, _) =>
