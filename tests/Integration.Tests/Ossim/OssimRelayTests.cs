@@ -1,17 +1,18 @@
 using Massif.Domain;
+using Massif.Integration.Tests.BadDays;
 using Massif.Reb.Overlay;
 
-namespace Massif.Integration.Tests.BadDays;
+namespace Massif.Integration.Tests.Ossim;
 
 /// <summary>
 /// A relay under the control of an attacker: with copies over 2t + 1 paths nothing is lost, and its faults are counted.
 /// </summary>
 [Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class BadRelayTests
+public sealed class OssimRelayTests
 {
     [Fact]
-    public async Task A_relay_that_misroutes_corrupts_replays_delays_or_drops_loses_nothing_and_is_blamed()
+    public async Task SVu05_A_relay_that_misroutes_corrupts_replays_delays_or_drops_loses_nothing_and_is_blamed()
     {
         await using var domain = new LiveDomain(options => options with { Demo = true, Paths = ChannelPaths.Copies });
         await domain.StartHereAsync([.. domain.Cores, "relay2", "edge1"]);
