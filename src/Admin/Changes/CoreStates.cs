@@ -25,6 +25,9 @@ internal sealed class CoreStates
     private CoreStates(DomainDescription domain, IReadOnlyList<CoreAnswer> answers, List<CoreState> states) =>
         (_domain, _answers, _states) = (domain, answers, states);
 
+    /// <summary>Gets the cores that started with an empty disk or an old copy.</summary>
+    public IEnumerable<string> Wiped => _answers.Where(answer => !answer.HasVotes).Select(answer => answer.Core);
+
     /// <summary>Gets every incarnation that a state names.</summary>
     private IEnumerable<StreamIncarnation> Incarnations => _states.SelectMany(state => state.Tips.Keys).Distinct();
 

@@ -48,6 +48,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         // A restart is only for cores that cannot agree. So they did not agree on an earlier change either, and never will.
         var isRestart = next.RestartState is not null;
         if (!isRestart && Pending is { } pending) return await FinishAsync(pending, next, cancel);
+        if (!await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
         if (session.ReadKey() is not var (id, signature)) return ExitCodes.Usage;
         using var owned = signature;
         Explain(next);

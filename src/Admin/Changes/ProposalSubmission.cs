@@ -62,6 +62,7 @@ internal static class ProposalSubmission
         var before = session.Domain;
         var (next, errors) = NextDomain.Read(before, proposal);
         if (next is null) return Fail(session, $"The proposal cannot be submitted: {string.Join("; ", errors)}");
+        if (!await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
         if (next.RestartState is null && !force && !await LosesNothingAsync(session, next, cancel))
             return Fail(session, "To submit the proposal anyway, add --force.");
         var isOwn = session.Directory.Resume(proposal);

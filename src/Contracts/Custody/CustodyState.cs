@@ -99,7 +99,8 @@ public sealed record RepairAccount(string Core, int Count, long NextAt);
 /// <summary>A custodian's statement that it holds a share of a later sharing.</summary>
 /// <param name="Custodian">The custodian.</param>
 /// <param name="Digest">The hash of that sharing.</param>
-public sealed record RestoreVote(CustodianId Custodian, string Digest);
+/// <param name="Until">Until when it waits for other votes, in nanoseconds since 1970 UTC.</param>
+public sealed record RestoreVote(CustodianId Custodian, string Digest, long Until);
 
 /// <summary>Asks the custodians to unwrap a key and to sign a manifest.</summary>
 /// <param name="Id">Identifies the read; at most 128 characters.</param>

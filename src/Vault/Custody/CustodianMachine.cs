@@ -77,6 +77,9 @@ public sealed class CustodianMachine(CustodianId self, CustodianSecrets secrets)
         if (state.Key is not { Round: var round } key || round.IndexOf(self) < 0) return null;
         var isListed = round.Holders.Contains(round.IndexOf(self));
         if (ShareOf(key) is not null) return isListed ? null : new(CustodyAction.Confirm, round.Id, round.Attempt);
+        // Reporting a loss while a later sharing is being restored could make the domain give up the key.
+        if (Secrets.Shares.Any(share => HandoverRules.IsLater(share.Key, key)) && state.Restores.Any(vote => time < vote.Until))
+            return null;
         if (isListed) return new(CustodyAction.Lose, round.Id);
         return state.Round is null && RoundRules.MayRepair(state, self.Core, time) ? new(CustodyAction.Repair, round.Id) : null;
     }

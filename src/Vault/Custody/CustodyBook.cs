@@ -124,7 +124,7 @@ public class CustodyBook(DomainDescription domain)
             CustodyAction.Confirm => RoundRules.ConfirmLate(State, sender, body.Number),
             CustodyAction.Lose => RoundRules.Lose(State, sender),
             CustodyAction.Repair => RoundRules.Repair(State, sender, domain, time),
-            CustodyAction.Restore when body.Key is { } later => HandoverRules.Restore(State, sender, later, domain),
+            CustodyAction.Restore when body.Key is { } later => HandoverRules.Restore(State, sender, later, domain, time),
             CustodyAction.Answer => Answer(FindRead(body.Name), new(State.Key!.Round.IndexOf(sender), value)),
             CustodyAction.Toss => Reveal(FindCoin(body.Name), new(State.Key!.Round.IndexOf(sender), value)),
             _ => null,

@@ -32,12 +32,12 @@ public static class HandoverRules
     }
 
     /// <summary>Returns to a later sharing that a recovery has dropped from the state, once f + 1 custodians present it.</summary>
-    internal static CustodyState? Restore(CustodyState state, CustodianId sender, SharedKey later, DomainDescription domain)
+    internal static CustodyState? Restore(CustodyState state, CustodianId sender, SharedKey later, DomainDescription domain, long time)
     {
         if (!IsLater(later, state.Key!) || !MayRestore(state, sender)) return null;
-        var vote = new RestoreVote(sender, Convert.ToBase64String(Ristretto.Hash("restore", Encoding.UTF8.GetBytes(ApiJson.Write(later)))));
-        List<RestoreVote> votes = [.. state.Restores, vote];
-        var voters = votes.Where(other => other.Digest == vote.Digest).Select(other => later.Round.IndexOf(other.Custodian)).ToList();
+        var digest = Convert.ToBase64String(Ristretto.Hash("restore", Encoding.UTF8.GetBytes(ApiJson.Write(later))));
+        List<RestoreVote> votes = [.. state.Restores, new(sender, digest, time + (600 * RoundRules.Second))];
+        var voters = votes.Where(other => other.Digest == digest).Select(other => later.Round.IndexOf(other.Custodian)).ToList();
         if (voters.Count <= Math.Max(domain.Quorums.Faults, state.Key!.Round.Faults)) return state with { Restores = votes };
         return RoundRules.Commit(state, later with { Round = later.Round with { Holders = [.. voters.Where(index => index >= 0)] } });
     }
@@ -52,7 +52,8 @@ public static class HandoverRules
     private static bool ChangesCustodians(DomainDescription present, DomainDescription next) =>
         !CustodianId.AllOf(present).SequenceEqual(CustodianId.AllOf(next));
 
-    private static Rejection Pending(SharingRound round)
+    /// <summary>Describes a round that has not committed.</summary>
+    public static Rejection Pending(SharingRound round)
     {
         var absent = Names(round.Custodians.Where((_, index) => round.InboxOf(index) is null));
         var detail = absent.Length == 0 ? "" : $" (no response from the custodian of {absent})";

@@ -18,6 +18,7 @@ internal static class CheckList
         new MemberCheck(),
         new MachineCheck(),
         new OrganizationCheck(),
+        new CustodyCheck(),
         new OutageCheck(),
         new RenewalCheck(),
         new BlockingCheck(),
