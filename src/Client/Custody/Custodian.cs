@@ -3,6 +3,7 @@ using System.Threading.Channels;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Vault.Custody;
+using Massif.Vault.Signing;
 
 namespace Massif.Client;
 
@@ -18,7 +19,8 @@ public sealed class Custodian(string directory, DomainDescription domain, string
 
     private readonly ShareFile _file = new(directory);
     private readonly Poster _poster = new(
-        client, domain, domain.Find(core)?.EndToEndKeys == keys.Public ? Claim.NameOfCore(core) : Claim.NameOfWarden(core), keys.Signature);
+        client, domain, domain.Find(core)?.EndToEndKeys == keys.Public ? Claim.NameOfCore(core) : Claim.NameOfWarden(core),
+        keys.Signature);
 
     private CustodianMachine? _machine;
     private CustodianSecrets? _stored;
@@ -74,7 +76,9 @@ public sealed class Custodian(string directory, DomainDescription domain, string
 
         var isDone = post is null ? !_machine.IsWaiting(state) : await PostAsync(post, cancel);
         if (_machine.NextRead(state) is not { } request) return isDone;
-        return await PostAsync(_machine.Answer(state, request, [], Seed()), cancel);
+        if (await client.QueryAsync(SigningApi.Get, Empty.Value, cancel) is not { } signing) return false;
+        var signature = SigningShares.Sign(signing.Dealing, keys.Agreement, request.ManifestHash) ?? [];
+        return await PostAsync(_machine.Answer(state, request, signature, Seed()), cancel);
     }
 
     private CustodianMachine Load()
