@@ -30,12 +30,22 @@ public static class EventJsonReader
         }
 
         if (draft.Time == draft.TimeObserved) draft.Time = null; // Only written because ECS requires it.
+        SetSpan(json, draft);
+    }
+
+    /// <summary>Sets the first and last time of an aggregated event, if the object has both.</summary>
+    public static void SetSpan(JsonElement json, EventDraft draft)
+    {
+        ArgumentNullException.ThrowIfNull(draft);
         if (json.TryGetProperty(FieldNames.NameOf(EventField.TimeFirst), out var first)
             && json.TryGetProperty(FieldNames.NameOf(EventField.TimeLast), out var last)) draft.SetSpan(Time(first), Time(last));
     }
 
-    private static void Set(EventField field, JsonElement value, EventDraft draft)
+    /// <summary>Sets one field.</summary>
+    /// <exception cref="InvalidOperationException">The value is of another kind.</exception>
+    public static void Set(EventField field, JsonElement value, EventDraft draft)
     {
+        ArgumentNullException.ThrowIfNull(draft);
         switch (field)
         {
             case EventField.Time: draft.Time = Time(value); break;

@@ -64,6 +64,9 @@ public sealed record MessageFacts
     /// <summary>Gets the ledger channel of a record that the edge has signed, which is not parsed; empty for other messages.</summary>
     public ReadOnlyMemory<byte> RecordChannel { get; init; }
 
+    /// <summary>Gets the ECS record of a message that another domain has parsed; empty for other messages.</summary>
+    public ReadOnlyMemory<byte> Forwarded { get; init; }
+
     /// <summary>Gets how many bytes of a message that was too long the input has not passed on.</summary>
     public int LeftOutBytes { get; init; }
 
@@ -76,7 +79,7 @@ public sealed record MessageFacts
     /// <summary>Returns about how much memory it needs, in bytes.</summary>
     public int EstimateBytes()
     {
-        var bytes = 400 + Host.Length + PeerSubject.Length + App.Length + Text.Length + ProcId.Length + Origin.Length;
+        var bytes = 400 + Host.Length + PeerSubject.Length + App.Length + Text.Length + ProcId.Length + Origin.Length + Forwarded.Length;
         for (var i = 0; i < Labels.Count; i++) bytes += 128 + Labels[i].Name.Length + Labels[i].Value.Length;
         return bytes;
     }

@@ -69,6 +69,12 @@ public sealed class EventTranslator(ParserList parsers)
         context.Known?.AddLabelsTo(draft);
         var isPlain = !draft.Raw.ContainsAnyExceptInRange((byte)' ', (byte)'~'); // Most lines are, which saves two other passes.
         if (!isPlain && !Utf8.IsValid(draft.Raw)) draft.Flags |= EventFlags.InvalidUtf8;
+        if (context.Known is { Forwarded.IsEmpty: false } forwarded)
+        {
+            ForwardedEvent.Fill(forwarded, draft);
+            if (!context.DefersTime) AdjustTime(draft, context);
+            return;
+        }
 
         var text = draft.Raw[..SyslogTrailer.Strip(draft.Raw)];
         if (text.Length < draft.Raw.Length) draft.Flags |= EventFlags.TrailerStripped;
@@ -102,6 +108,12 @@ public sealed class EventTranslator(ParserList parsers)
     /// <summary>Applies the time zones and years of a context to the time of an event. It is the last step of a translation.</summary>
     public static void AdjustTime(EventDraft draft, in ReceiveContext context)
     {
+        if (context.Known is { Forwarded.IsEmpty: false })
+        {
+            if (context.Replay) FutureTime.Limit(draft);
+            return; // The first edge has applied its zones.
+        }
+
         if ((draft.Flags & EventFlags.Empty) != 0) return;
         context.Zones?.Apply(draft, context);
         if ((draft.Flags & EventFlags.TimeZoneName) != 0) AmbiguousZones.Apply(draft, context);

@@ -70,6 +70,7 @@ internal sealed class ParseRequest
         Optional(known.Facility);
         Optional(known.Severity);
         Bytes(known.Origin.Span);
+        Bytes(known.Forwarded.Span);
         Value(known.LeftOutBytes);
         Value(known.Labels.Count);
         for (var i = 0; i < known.Labels.Count; i++)
@@ -158,6 +159,7 @@ internal sealed class ParseRequestReader
         Facility = Optional<int>(),
         Severity = Optional<int>(),
         Origin = Bytes(),
+        Forwarded = Bytes(),
         LeftOutBytes = Value<int>(),
         Labels = ReadLabels(),
     };

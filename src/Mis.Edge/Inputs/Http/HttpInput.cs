@@ -30,7 +30,10 @@ internal sealed class HttpInput(HttpOptions options, InputContext context) : IIn
     public void Open()
     {
         _connections ??= new(options, options.Tls is { } files ? new(options.Name, files, context.Logger) : null);
-        _requests ??= new(new(options.Token), options.Messages.BytesMax, new(options.RequestMebibytesMax), context);
+        _requests ??= new(new(options.Token), options.Messages.BytesMax, new(options.RequestMebibytesMax), context)
+        {
+            Only = options.FromDomain is { } domain ? new DomainProtocol(domain) : null,
+        };
         _requests.Reset();
         _socket = TcpListenerCollector.Listen(EndPoint);
         EndPoint = (IPEndPoint)_socket.LocalEndPoint!;

@@ -22,6 +22,9 @@ public sealed record HttpOptions(string Name, IPEndPoint Address) : StreamOption
     /// <summary>Gets the tokens of senders; null if they need none.</summary>
     public TokenSource? Token { get; init; }
 
+    /// <summary>Gets the name of the domain whose gateway sends parsed events; null if log shippers send.</summary>
+    public string? FromDomain { get; init; }
+
     /// <inheritdoc />
     public override ListenAddress Listens => new($"edge.http {Name}", IsUdp: false, Address);
 
@@ -33,7 +36,7 @@ public sealed record HttpOptions(string Name, IPEndPoint Address) : StreamOption
     public static HttpOptions Read(string name, YamlMap entry)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        return new(name, entry.Listen("address"))
+        var options = new HttpOptions(name, entry.Listen("address"))
         {
             Messages = MessageOptions.Read(entry),
             AllowedSenders = AllowedSenders.Read(entry, "allowed_senders"),
@@ -41,7 +44,13 @@ public sealed record HttpOptions(string Name, IPEndPoint Address) : StreamOption
             RequestMebibytesMax = (int)entry.Integer("max_request_mib", 1, RequestMebibytesLimit, RequestMebibytesDefault),
             Tls = TlsFiles.Read(entry, required: false),
             Token = TokenSource.Read(entry),
+            FromDomain = entry.Text("from_domain", "") is { Length: > 0 } domain ? domain : null,
         };
+        if (options.FromDomain is not null && !DomainNames.IsValid(options.FromDomain))
+            entry.Error("from_domain", "is not a valid name", DomainNames.Format);
+        if (options is { FromDomain: not null, Token: null, Tls: null or { ClientCa: null } })
+            entry.Error("from_domain", "requires token, token_file or client_ca, because the sender chooses the fields of its events");
+        return options;
     }
 
     /// <inheritdoc />

@@ -24,6 +24,9 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, B
     private Task _room = Task.CompletedTask;
     private long _acknowledged;
 
+    /// <summary>Gets the only protocol of the listener; null if the path selects one.</summary>
+    public IHttpProtocol? Only { get; init; }
+
     /// <summary>Gets a task that fails when the host no longer takes messages.</summary>
     public Task Failure => _failure.Task;
 
@@ -49,7 +52,7 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, B
             return;
         }
 
-        var protocol = Protocols.Of(path);
+        var protocol = Only is null ? Protocols.Of(path) : Only.Paths.Contains(path) ? Only : null;
         if (protocol is HecProtocol && HttpMethods.IsOptions(http.Request.Method))
         {
             // Docker asks this without a token, and starts no container unless the answer is 200.
