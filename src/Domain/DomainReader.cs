@@ -30,7 +30,7 @@ internal static partial class DomainReader
     public static partial Regex Name();
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,99}\z")]
-    private static partial Regex PlaceName();
+    internal static partial Regex PlaceName();
 
     [GeneratedRegex(@"^[ -~]{1,200}\z")]
     private static partial Regex Note();

@@ -39,6 +39,9 @@ public sealed record DomainMakerOptions
     /// <summary>Gets host names or IP addresses by node id.</summary>
     public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Gets the hosts and sites of the nodes.</summary>
+    public Placement Placement { get; init; } = Placement.None;
+
     /// <summary>Gets the first port of the bus; each relay and core takes the next.</summary>
     public int BusPort { get; init; } = 7400;
 

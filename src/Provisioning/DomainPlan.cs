@@ -105,7 +105,7 @@ internal sealed class DomainPlan
         var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys[node.Id]) with
         {
             Warden = wardens.FirstOrDefault(warden => warden.Id == node.Id)?.Keys,
-        }).ToList();
+        }).Select(_options.Placement.Place).ToList();
         return new(
             _options.Name,
             FaultsOf(_options),

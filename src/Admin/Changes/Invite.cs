@@ -22,6 +22,9 @@ internal sealed record InviteOptions(string Id, NodeRole? Role, HostPort Listen,
     /// <summary>Gets the channels that an operator may read; empty for all.</summary>
     public IReadOnlyList<string> Channels { get; init; } = [];
 
+    /// <summary>Gets the host and site, where they differ from those of the replaced node.</summary>
+    public Placement Placement { get; init; } = Placement.None;
+
     /// <summary>Gets the organization; null for none, or for that of the replaced node.</summary>
     public string? Organization { get; init; }
 
@@ -182,7 +185,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         if (error.Length > 0) return null;
         node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
         node = node with { Host = old?.Host, Site = old?.Site, Warden = null }; // An invitation carries no keys of a warden.
-        return (DomainEdit.Next(domain, DomainEdit.Add(domain, node)), settings);
+        return (DomainEdit.Next(domain, DomainEdit.Add(domain, options.Placement.Place(node))), settings);
     }
 
     private int Fail(string reason, int code = ExitCodes.Failed)

@@ -11,8 +11,9 @@ internal static class Membership
     /// <summary>Adds nodes of one role.</summary>
     public static async Task<int> AddAsync(
         DomainSession session, NodeRole role, string[] ids, string[] addresses,
-        IReadOnlyDictionary<PortKind, int> requested, string? organization, bool yes, CancellationToken cancel)
+        IReadOnlyDictionary<PortKind, int> requested, string? organization, Placement placement, bool yes, CancellationToken cancel)
     {
+        if (placement.Check(ids) is { } misplaced) return Refuse(session, misplaced);
         var made = new List<NewNode>();
         try
         {
@@ -31,7 +32,8 @@ internal static class Membership
                 var node = NewNode.Make(session.Domain, others, role, id, host, kind => ports.Take(kind, host, id), edges);
                 made.Add(node);
                 if (ports.Error is { } conflict) return Refuse(session, conflict);
-                nodes = DomainEdit.Add(nodes, node.Node with { Since = session.Domain.Epoch + 1, Organization = organization });
+                var placed = placement.Place(node.Node);
+                nodes = DomainEdit.Add(nodes, placed with { Since = session.Domain.Epoch + 1, Organization = organization });
             }
 
             var cores = nodes.Count(node => node.Role == NodeRole.Core);

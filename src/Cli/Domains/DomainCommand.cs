@@ -138,6 +138,7 @@ internal static class DomainCommand
         };
         var (ports, organization) = (new PortOptions(), DomainInviteCommand.OrganizationOption());
         command.Add(organization);
+        var placement = new PlacementOptions(command, role);
         ports.AddTo(command, role);
         command.Validators.Add(result =>
         {
@@ -173,7 +174,7 @@ internal static class DomainCommand
             if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested, parse.GetValue(spare));
             var wanted = Enum.Parse<NodeRole>(parse.GetValue(role)!, ignoreCase: true);
             return await Membership.AddAsync(
-                session, wanted, names, hosts, requested, parse.GetValue(organization), parse.GetValue(yes), cancel);
+                session, wanted, names, hosts, requested, parse.GetValue(organization), placement.Read(parse), parse.GetValue(yes), cancel);
         });
         return command.WithExamples(
             "massif domain add edge edge2 --address 10.0.0.11",

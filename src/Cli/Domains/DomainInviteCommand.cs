@@ -67,6 +67,7 @@ internal static class DomainInviteCommand
         {
             role, id, address, rights, channels, organization, replace, force, listen, valid, domain,
         };
+        var placement = new PlacementOptions(command, role);
         ports.AddTo(command, role, onlyNodes: true);
         command.Validators.Add(result =>
         {
@@ -90,10 +91,12 @@ internal static class DomainInviteCommand
                 Channels = [.. (parse.GetValue(channels) ?? []).Distinct()],
                 Organization = parse.GetValue(organization),
                 Host = parse.GetValue(address),
+                Placement = placement.Read(parse),
                 Ports = ports.Read(parse),
                 Replace = parse.GetValue(replace),
                 Force = parse.GetValue(force),
             };
+            if (options.Placement.Check([options.Id]) is { } misplaced) return Reject(session, misplaced);
             return await new Invite(session, options).RunAsync(cancel);
         });
         return command.WithExamples(

@@ -22,12 +22,12 @@ internal static class DomainView
             CultureInfo.InvariantCulture,
             $"Domain {domain.Name}, epoch {domain.Epoch}: f = {domain.Quorums.Faults}, t = {domain.PathFaults}"));
         output.WriteLine();
-        var nodes = new TextTable("NODE", "ROLE", "SINCE EPOCH", "ADDRESSES", "API", "ORGANIZATION");
+        var nodes = new TextTable("NODE", "ROLE", "SINCE EPOCH", "ADDRESSES", "API", "ORGANIZATION", "HOST", "SITE");
         foreach (var node in domain.Members)
         {
             nodes.Row(
                 node.Id, Word(node.Role), node.Since.ToString(CultureInfo.InvariantCulture), string.Join(" ", node.Addresses),
-                node.ApiAddress?.ToString() ?? "", node.Organization ?? "");
+                node.ApiAddress?.ToString() ?? "", node.Organization ?? "", node.Host ?? "", node.Site ?? "");
         }
 
         nodes.Print(parse);
@@ -73,6 +73,8 @@ internal static class DomainView
             addresses = node.Addresses.Select(address => address.ToString()),
             api = node.ApiAddress?.ToString(),
             organization = node.Organization,
+            host = node.Host,
+            site = node.Site,
             key_fingerprint = KeyFingerprint.Of(node),
         }),
         channels = domain.Channels.Select(one => new

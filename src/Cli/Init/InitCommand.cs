@@ -78,6 +78,7 @@ internal static class InitCommand
             directory, name, replicas, edges, relays, gateways, faults, recovering, pathFaults, address,
             bus, api, http, syslog, replay, decisions, mqtt, days,
         };
+        var placement = new PlacementOptions(command);
         command.SetAction(parse =>
         {
             var (everyone, single) = Addresses(parse.GetValue(address)!);
@@ -96,6 +97,7 @@ internal static class InitCommand
                 PathFaults = parse.GetValue(pathFaults),
                 Address = everyone ?? defaults.Address,
                 Addresses = single,
+                Placement = placement.Read(parse),
                 BusPort = parse.GetValue(bus),
                 ApiPort = parse.GetValue(api),
                 HttpPort = parse.GetValue(http),

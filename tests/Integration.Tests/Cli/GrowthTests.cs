@@ -68,7 +68,8 @@ public sealed class GrowthTests : IDisposable
         {
             var session = OperatorAccess.OpenSession(parse, Home)!;
             var code = await Membership.AddAsync(
-                session, role, ids, [host], new Dictionary<PortKind, int>(), organization: null, yes: true, new(canceled: true));
+                session, role, ids, [host], new Dictionary<PortKind, int>(), organization: null, new([], []), yes: true,
+                new(canceled: true));
             return (code, said.ToString());
         }
         catch (OperationCanceledException)
