@@ -64,6 +64,7 @@ internal static class CommandLine
         root.Add(ProcessCommand.Create());
         root.Add(IntelCommand.Create());
         root.Add(ScanCommand.Create());
+        root.Add(DiversityCommand.Create());
         root.Add(TopicCommand.Create());
         root.Add(PubCommand.Create());
         root.Add(SubCommand.Create());

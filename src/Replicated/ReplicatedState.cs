@@ -10,6 +10,7 @@ using Massif.Replicated.Commands;
 using Massif.Replicated.Custody;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Diversity;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Handlers;
 using Massif.Replicated.Intel;
@@ -64,6 +65,7 @@ public sealed class ReplicatedState
         EdgeTroubles = new(domain);
         Outages = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, Correlation) : null;
         Renewals = Outages is null ? null : new(domain, History, Outages, Correlation);
+        Diversity = new(() => Renewals?.Current.Cores ?? [], Custody);
         DecisionHandler[] handlers =
         [
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new LedgerHandler(Ledger)],
@@ -80,6 +82,7 @@ public sealed class ReplicatedState
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new AssetsHandler(Assets, Policy.CheckAssets)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new PolicyHandler(Policy, Assets)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ContextsHandler(Policy, authorizer)],
+            .. Ledger is null ? Array.Empty<DecisionHandler>() : [new DiversityHandler(domain, Diversity)],
             new AlarmsHandler(Cases),
             new CommandsHandler(Commands),
         ];
@@ -162,6 +165,9 @@ public sealed class ReplicatedState
 
     /// <summary>Gets the assets and zones; empty at feature level 1.</summary>
     public AgreedAssets Assets { get; } = new();
+
+    /// <summary>Gets the image pool and its draws; empty at feature level 1.</summary>
+    public AgreedDiversity Diversity { get; }
 
     /// <summary>Gets the scan inventory; empty at feature level 1.</summary>
     public AgreedScans Scans { get; } = new();

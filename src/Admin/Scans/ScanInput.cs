@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Xml;
 using Massif.Configuration;
 
@@ -79,6 +80,9 @@ internal sealed class ScanInput
         return JsonSerializer.Deserialize<T>(stream, Json) ?? throw new JsonException();
     }
 
+    /// <summary>Returns the property names of the JSON object, with their case.</summary>
+    public HashSet<string> ReadKeys() => [.. ReadJson<Dictionary<string, Skipped>>().Keys];
+
     private static string? CauseOf(Exception failed) => failed switch
     {
         XmlException => $"the XML is truncated or invalid: {ScanText.Clean(failed.Message).TrimEnd('.')}",
@@ -115,5 +119,16 @@ internal sealed class ScanInput
         using var stream = Open();
         var head = new byte[16 * 1024];
         return head[..stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)];
+    }
+
+    [JsonConverter(typeof(Skipper))]
+    private readonly struct Skipped;
+
+    private sealed class Skipper : JsonConverter<Skipped>
+    {
+        public override Skipped Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            reader.TrySkip() ? default : throw new JsonException();
+
+        public override void Write(Utf8JsonWriter writer, Skipped value, JsonSerializerOptions options) => writer.WriteNullValue();
     }
 }

@@ -32,7 +32,8 @@ internal static class CheckCommand
         var command = new Command(
             "check",
             "Run an end-to-end health check of a domain. Checks replicas, versions, rules, votes, clocks, certificates, disks, links, " +
-            "paths, members, machines, and blocking. It then sends a test event through each edge and waits for f + 1 replicas to " +
+            "paths, members, shared vulnerabilities, blocking, and which losses of machines and sites the domain survives. " +
+            "It then sends a test event through each edge and waits for f + 1 replicas to " +
             "report it, for up to 10 seconds or --timeout. Each problem is printed with a remedy, and the last line is the overall " +
             "result.\n\n" +
             "Exit status:\n0: No problems were found; there may be warnings.\n1: Problems were found.\n2: Invalid arguments or " +

@@ -8,7 +8,7 @@ internal static class CommandGroups
         ("Get started", ["demo", "init", "up", "console"]),
         ("Investigate and respond", ["search", "tail", "alarm", "incident", "command", "response", "dashboard", "report"]),
         ("Configure parsing, detection, and outputs", ["get", "rules", "intel", "output", "check-config"]),
-        ("Assess and reduce risk", ["asset", "scan", "exposure", "process"]),
+        ("Assess and reduce risk", ["asset", "scan", "exposure", "process", "diversity"]),
         ("Publish and subscribe", ["topic", "pub", "sub"]),
         ("Prove what happened", ["ledger", "verify"]),
         ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore", "archive"]),

@@ -84,6 +84,11 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 CheckBase($"{replacement.Replaces}", $"{response.Revision}");
                 var known = await AssetClient.ReadAsync(client, cancel) ?? Cep.Assets.None;
                 return PolicyReader.Parse("proposal", text, known, _errors) is { } policy ? PolicyFile.Describe(policy) : null;
+            case DecisionKind.Diversity:
+                if (await DiversityClient.ReadAsync(client, cancel) is not { } images) return Unknown("the image pool");
+                if (DiversityDecision.Parse(text, _errors) is not { } pool) return null;
+                CheckBase($"{pool.Replaces}", $"{images.Revision}");
+                return pool.Describe().Select(ChangeWording.Of);
             case DecisionKind.Contexts:
                 return ContextSwitch.Parse(text, _errors) is { } request ? [ChangeWording.Of(request.Describe())] : null;
             case DecisionKind.Signing:

@@ -40,6 +40,8 @@ public static class ChangeWording
         "output.resumed" => $"output {c["output"]} resumed",
         "output.retried" => $"output {c["output"]} retries rejected records",
         "signing.dealt" => $"new key {c["key"]} for signing evidence, shared {c["threshold"]} of {c["holders"]}",
+        "diversity.replaced" => $"images in the pool: {c["images"]}; candidates: {(c["candidates"] is [_, ..] names ? names : "none")}",
+        "diversity.running" => $"{c["core"]} runs {c["image"]}",
         "assets.replaced" => $"assets: {c["assets"]}, zones: {c["zones"]}, trusts: {c["trusts"]}",
         "assets.edited" => $"{c["type"]} {c["name"]} {c["action"]}",
         "assets.more" => $"and {c["count"]} more changes",

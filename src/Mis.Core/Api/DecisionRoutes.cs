@@ -25,6 +25,7 @@ internal static class DecisionRoutes
         api.MapQuery(AttestationApi.Get, (state, _) => state.Attestations?.Current ?? new(0, []));
         api.MapQuery(RenewalApi.State, (state, _) => state.Renewals?.Current ?? new(0, 0, []));
         api.MapJson(RenewalApi.Permit, call => api.Model.GetPermitAsync(call.Request.Core, call.Cancel));
+        api.MapQuery(DiversityApi.Get, (state, _) => state.Diversity.Current);
         api.MapQuery(AssetApi.Get, (state, _) => state.Assets.Source);
         api.MapQuery(SigningApi.Get, (state, _) => state.Signing.Current);
         api.MapQuery(WorkspaceApi.Get, (state, _) => state.Workspace.Current);

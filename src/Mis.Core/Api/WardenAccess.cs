@@ -10,6 +10,7 @@ internal static class WardenAccess
         StatusApi.Status,
         RenewalApi.State,
         RenewalApi.Permit,
+        DiversityApi.Get,
         LedgerApi.Status,
         DecisionApi.Submit,
         DecisionApi.NextDescription,

@@ -2,13 +2,46 @@ using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>Finds nodes that share a machine, by their addresses in the domain description.</summary>
+/// <summary>Nodes that can fail together: those of a machine or of a site.</summary>
+internal sealed record FailureGroup(string Name, IReadOnlyList<DomainNode> Nodes)
+{
+    public IReadOnlyList<DomainNode> Cores { get; } = [.. Nodes.Where(node => node.Role == NodeRole.Core)];
+}
+
+/// <summary>Finds the machines and sites of nodes in the domain description.</summary>
 internal static class Machines
 {
-    /// <summary>Returns each address that several of the nodes have, with their ids.</summary>
-    public static IEnumerable<(string Host, string Names)> Shared(IEnumerable<DomainNode> nodes) => nodes
-        .SelectMany(node => node.Addresses.Select(address => address.Host).Distinct(), (node, host) => (node.Id, Host: host))
-        .GroupBy(node => node.Host, node => node.Id, StringComparer.OrdinalIgnoreCase)
-        .Where(machine => machine.Count() > 1)
-        .Select(machine => (machine.Key, string.Join(", ", machine)));
+    /// <summary>Groups nodes by <c>host</c>. A node without one is on the same machine as all that share an address with it.</summary>
+    public static List<FailureGroup> Of(IEnumerable<DomainNode> nodes)
+    {
+        var machines = new List<List<DomainNode>>();
+        foreach (var node in nodes.Where(node => NamesOf(node).Any()))
+        {
+            var same = machines.FindAll(machine => machine.Exists(other => AreTogether(node, other)));
+            machines.RemoveAll(same.Contains);
+            machines.Add([.. same.SelectMany(machine => machine).Append(node).OrderBy(one => one.Index.Value)]);
+        }
+
+        return [.. machines.OrderBy(machine => machine[0].Index.Value).Select(machine => new FailureGroup(NameOf(machine), machine))];
+
+        static string NameOf(List<DomainNode> machine) => machine.Find(node => node.Host is not null)?.Host ?? machine[0].Addresses[0].Host;
+    }
+
+    /// <summary>Groups nodes by <c>site</c>. A site takes whole machines with it.</summary>
+    public static List<FailureGroup> SitesOf(DomainDescription domain)
+    {
+        var machines = Of(domain.Members);
+        return
+        [
+            .. domain.Members.Where(node => node.Site is not null).GroupBy(node => node.Site!).Select(site => new FailureGroup(
+                site.Key, [.. machines.Where(machine => machine.Nodes.Any(site.Contains)).SelectMany(one => one.Nodes).Union(site)])),
+        ];
+    }
+
+    private static bool AreTogether(DomainNode one, DomainNode other) => one.Host is not null && other.Host is not null
+        ? one.Host == other.Host
+        : NamesOf(one).Intersect(NamesOf(other), StringComparer.OrdinalIgnoreCase).Any();
+
+    private static IEnumerable<string> NamesOf(DomainNode node) =>
+        node.Addresses.Select(address => address.Host).Append(node.Host).OfType<string>();
 }

@@ -28,10 +28,10 @@ internal sealed class PathCheck : StateCheck
             ];
         }
 
-        var shared = Machines.Shared(description.Relays).ToArray();
+        var shared = Machines.Of(description.Relays).Where(machine => machine.Nodes.Count > 1).ToArray();
         return shared.Length > 0 && description.PathFaults > 0
             ? [.. shared.Select(machine => Finding.Warning(
-                $"the paths through {machine.Names} are not disjoint: these relays are all at {machine.Host}",
+                $"the paths through {string.Join(", ", machine.Nodes)} are not disjoint: these relays are all at {machine.Name}",
                 "give each relay its own machine"))]
             : [Finding.Ok($"{needed} from each edge to each core, without a common node; {description.PathFaults} may be faulty")];
     }

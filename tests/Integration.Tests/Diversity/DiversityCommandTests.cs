@@ -1,0 +1,71 @@
+using System.Text.Json.Nodes;
+using Massif.Integration.Tests.Cli;
+
+namespace Massif.Integration.Tests.Diversity;
+
+public sealed class DiversityCommandTests : IDisposable
+{
+    internal const string Trivy = """
+        {"SchemaVersion":2,"Results":[{"Class":"os-pkgs","Vulnerabilities":[
+          {"VulnerabilityID":"CVE-2030-0001","PkgName":"tls","CVSS":{"nvd":{"V3Score":9.8}}},
+          {"VulnerabilityID":"CVE-2030-0001","PkgName":"libtls","Severity":"LOW"},
+          {"VulnerabilityID":"CVE-2030-0002","PkgName":"zip","Severity":"CRITICAL"},
+          {"VulnerabilityID":"CVE-2030-0003","PkgName":"zip","Severity":"UNKNOWN"}]}]}
+        """;
+
+    private const string Grype = """
+        {"matches":[
+          {"vulnerability":{"id":"GHSA-aaaa"},"artifact":{"name":"tls"}},
+          {"vulnerability":{"id":"ELSA-1"},"relatedVulnerabilities":[{"id":"CVE-2030-0002"},{"id":"CVE-2030-0003"}]}]}
+        """;
+
+    private const string Osv = """
+        {"results":[{"packages":[{"package":{"name":"tls"},"vulnerabilities":[
+          {"id":"GO-1","aliases":["GHSA-aaaa"]},
+          {"id":"GO-2","aliases":["GO-1","CVE-2030-0001"],"related":["CVE-2030-0003"]},
+          {"id":"UBUNTU-CVE-2030-0002","severity":[{"type":"CVSS_V3","score":"CVSS:3.1/AV:N/AC:L/PR:N/UI:N/S:U/C:N/I:N/A:H"}]}]}]}]}
+        """;
+
+    private readonly TemporaryDirectory _files = new();
+
+    public void Dispose() => _files.Dispose();
+
+    [Fact]
+    public async Task Common_flaws_count_once_across_scanners_and_aliases()
+    {
+        string[] arguments =
+        [
+            "diversity", _files.Write("a.json", Trivy), $"b={_files.Write("x", Grype)}", "--candidate", _files.Write("c.json", Osv),
+            "--kev", _files.Write("kev", "cveID,dateAdded\nCVE-2030-0002,2020-01-01\n"),
+        ];
+        var report = JsonNode.Parse((await CommandLineTests.Run([.. arguments, "--json"])).Output)!;
+        Assert.Equal(
+            ["a b 17.3 3 1", "a c 17.3 2 0", "b c 17.3 2 0"],
+            report["pairs"]!.AsArray().Select(pair => string.Join(' ', pair!.AsObject().Select(field => field.Value))));
+        var text = (await CommandLineTests.Run(arguments)).Output;
+        Assert.StartsWith("All cores run the same Massif", text, StringComparison.Ordinal);
+        Assert.Matches("CVE-2030-0002 +7.5 +yes +a, b .*\nCVE-2030-0001 +9.8 .*\nCVE-2030-0003 +unrated", text);
+        Assert.Matches("\ntls +a, b\n", text);
+    }
+
+    [Theory]
+    [InlineData("", "it is empty")]
+    [InlineData("{}", "it is not the JSON of Trivy")]
+    [InlineData("""{"results":[{"check_id":"x"}]}""", "it is not the JSON of Trivy")]
+    [InlineData("""{"matches":[{"vulnerability":""", "truncated")]
+    [InlineData("""{"matches":[{"vulnerability":{}}]}""", "has no ID")]
+    [InlineData("""{"matches":[{"vulnerability":{"id":"a","cvss":[{"metrics":{"baseScore":98}}]}}]}""", "not between 0 and 10")]
+    [InlineData("""{"SchemaVersion":2}""", "does not show that Trivy checked any packages")]
+    public async Task A_bad_report_is_not_a_flawless_system(string text, string cause)
+    {
+        var (code, output, error) = await CommandLineTests.Run("diversity", _files.Write("a", Trivy), _files.Write("bad", text));
+        Assert.Equal((2, ""), (code, output));
+        Assert.Matches($"bad: .*{cause}", error);
+    }
+
+    [Theory]
+    [InlineData("core9=north", "unknown node")]
+    [InlineData("core1=", "invalid name")]
+    public async Task Init_rejects_a_bad_site(string site, string cause) =>
+        Assert.Contains(cause, (await CommandLineTests.Run("init", _files["dom"], "--site", site)).Error, StringComparison.Ordinal);
+}
