@@ -71,6 +71,9 @@ public sealed record ClientOptions(
     /// <summary>Gets how many replicas answer if at most f are faulty: n - f.</summary>
     public int AllCorrect => Replicas.Count - Faults;
 
+    /// <summary>Gets whether epochs end without anybody's action, so that all cores can be briefly unavailable at any time.</summary>
+    internal bool ExpectsRenewals => Follower is { Current.HasWardens: true };
+
     /// <summary>Returns the default options for the cores of a domain description.</summary>
     public static ClientOptions For(DomainDescription domain, X509Certificate2 certificate) =>
         new(domain.Name, domain.Quorums.Faults, [.. domain.Replicas.Select(AddressOf)], certificate);

@@ -24,6 +24,15 @@ internal sealed class QuorumTimeout(ClientOptions options)
     /// </summary>
     public TimeSpan? ShortestShare { get; init; }
 
+    /// <summary>Gets whether 2f + 1 replicas have answered.</summary>
+    public bool HasMajority
+    {
+        get
+        {
+            lock (_answered) return _answered.Count > 2 * options.Faults;
+        }
+    }
+
     /// <summary>Records that a replica has answered.</summary>
     public void Answered(string replica)
     {

@@ -36,6 +36,7 @@ internal sealed class ReplicaConnection : IDisposable
     // A correct replica sends at most 8 MiB and one more event.
     private const long AnswerBytesMax = 16 * 1024 * 1024;
     private const long RefusalBytesMax = 4 * 1024;
+    private const int RestartAttempts = 25, RestartPauseMs = 200;
     private readonly ClientOptions _options;
     private readonly HttpClient _http;
     private readonly ReplicaConnection? _owner; // Of the HTTP client, if this is a view.
@@ -90,7 +91,7 @@ internal sealed class ReplicaConnection : IDisposable
     public async Task<Answer> GetAsync(string path, QuorumTimeout patience, CancellationToken cancel)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var question = AskAsync(path, end.Token);
+        var question = AskAcrossEpochsAsync(path, patience, end.Token);
         var (inTime, seconds) = await patience.WaitAsync(question, cancel);
         if (!inTime) await end.CancelAsync();
         try
@@ -193,6 +194,18 @@ internal sealed class ReplicaConnection : IDisposable
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
             return new(null, TroubleOf(exception));
+        }
+    }
+
+    // All cores restart their API when an epoch ends.
+    private async Task<Answer> AskAcrossEpochsAsync(string path, QuorumTimeout patience, CancellationToken cancel)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var answer = await AskAsync(path, cancel);
+            var isUnavailable = answer is { Document: null, Absent: false, ErrorStatus: null or HttpStatusCode.ServiceUnavailable };
+            if (!isUnavailable || !_options.ExpectsRenewals || patience.HasMajority || attempt == RestartAttempts) return answer;
+            await Task.Delay(RestartPauseMs, cancel);
         }
     }
 

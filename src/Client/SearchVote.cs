@@ -28,6 +28,14 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     /// <summary>Answers a search.</summary>
     public async Task<SearchAnswer> AskAsync(SearchRequest request, CancellationToken cancel)
     {
+        var answer = await AskOnceAsync(request, cancel);
+        // The end of an epoch interrupts the search on all cores.
+        var isInterrupted = !answer.IsFinal && answer.Replicas.Count(core => core.State == ReplicaState.Silent) > options.Faults;
+        return isInterrupted && options.ExpectsRenewals ? await AskOnceAsync(request, cancel) : answer;
+    }
+
+    private async Task<SearchAnswer> AskOnceAsync(SearchRequest request, CancellationToken cancel)
+    {
         // Replicas may have deleted the oldest of these positions meanwhile. Then the question goes on with what they have.
         if (request.Scope is { } given && await AskAsync(request, given, cancel) is { IsFinal: true } same) return same;
         var ranges = await RangesAsync(cancel);

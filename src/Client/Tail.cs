@@ -20,6 +20,9 @@ public sealed class Tail
     /// <summary>Gets the cursor with which reading can go on behind the last entry; null if it has not begun.</summary>
     public string? Next => _reached?.ToString();
 
+    private string ArchiveHint => !_options.ExpectsRenewals ? ""
+        : $" in the journals, which renewals empty; see: massif {(_request.Kind == TailKind.Alarms ? "alarm ls" : "search")}";
+
     /// <summary>Runs until cancelled.</summary>
     public async IAsyncEnumerable<TailEntry> RunAsync([EnumeratorCancellation] CancellationToken cancel)
     {
@@ -60,11 +63,11 @@ public sealed class Tail
         var silent = new List<TailEntry>();
         var found = await _queries.FindAsync(_request.From, (replica, what) => silent.Add(new(null, replica, what)), cancel);
         if (found is null) silent.Where(_told.Add).ToList().ForEach(news.Enqueue); // Otherwise the reader of each replica tells it.
-        else if (found.MayLack) news.Enqueue(new(null, null, $"gap: entries before {found.Place} are no longer retained"));
+        else if (found.MayLack) news.Enqueue(new(null, null, $"gap: entries before {found.Place} are no longer retained{ArchiveHint}"));
         return found?.Place;
     }
 
-    private static string Describe(PassedGap gap, long? events)
+    private string Describe(PassedGap gap, long? events)
     {
         var what = events switch
         {
@@ -75,7 +78,7 @@ public sealed class Tail
         var subject = $"gap: {what} between {gap.From} and {gap.To} {(events is 1 ? "is" : "are")}";
         return gap.MayBeKept
             ? $"{subject} skipped because too few cores responded; when they recover, read again from {gap.From}"
-            : $"{subject} no longer retained";
+            : $"{subject} no longer retained{ArchiveHint}";
     }
 
     private string DescribeSkipped(FeedPlace place) =>

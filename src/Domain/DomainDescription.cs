@@ -202,6 +202,9 @@ public sealed class DomainDescription
     /// <summary>Gets f of the epoch before; 0 if there was none or a single core.</summary>
     public int PreviousFaults { get; init; }
 
+    /// <summary>Gets whether a core has a warden, so that its keys change without an administrator.</summary>
+    public bool HasWardens => Replicas.Any(core => core.Warden is not null);
+
     /// <summary>
     /// Gets the hash of the state with which this epoch begins, if an operator restarted a domain that could not go on; else null.
     /// </summary>

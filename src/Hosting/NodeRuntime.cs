@@ -93,6 +93,24 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     /// <summary>Ends the node, so that it is started again with the description of the next epoch.</summary>
     public void GoOnWith(SignedText next) => _next.TrySetResult(next);
 
+    /// <summary>Continues with the last of some verified descriptions. The others are only stored, for peers and agents.</summary>
+    public void Adopt(IReadOnlyList<SignedText> descriptions)
+    {
+        ArgumentNullException.ThrowIfNull(descriptions);
+        var files = Config.Options.Descriptions;
+        try
+        {
+            foreach (var skipped in descriptions.SkipLast(1).Where(one => !files.HasAfter(one.Epoch))) files.Store(skipped);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            Fail(failure);
+            return;
+        }
+
+        OnShown(new(descriptions[^1], IsTrue: true));
+    }
+
     /// <summary>Opens the node's data directory.</summary>
     /// <param name="stopAtFreePercent">
     /// The percentage of free space at which the host stops accepting data. The disk itself keeps half of it as a reserve.
@@ -336,7 +354,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         private Inbox<TInput>[] _inboxes = []; // By the positions of the nodes, which never change.
         private LogRateLimiter _news = new(0, NewsAtOnce);
         private DomainDescription? _domain;
-        private DescriptionVotes? _shown;
+        private EpochFollower? _shown;
         private volatile bool _levelErrorLogged;
 
         public LinkInputs(NodeRuntime<TInput> node) => _node = node;
@@ -349,7 +367,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         {
             var more = domain.Nodes.Skip(_inboxes.Length).Select(peer => _node.Host.AddInbox(peer.Id, NodeLimits.FramesPerNeighbour));
             _inboxes = [.. _inboxes, .. more];
-            (_domain, _shown, _news) = (domain, new(domain), new(domain.Nodes.Count, NewsAtOnce));
+            (_domain, _shown, _news) = (domain, new(domain, _node.Config.Index), new(domain.Nodes.Count, NewsAtOnce));
         }
 
         public async ValueTask OnFrameAsync(NodeIndex from, ReadOnlyMemory<byte> frame, CancellationToken closed) =>
@@ -373,15 +391,15 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
             LogSwitched(_node._logger, _domain![change.Peer].Id, change.From, change.To, change.Cost, change.Reason);
         }
 
-        public void OnDescription(NodeIndex from, ReadOnlyMemory<byte> description)
+        public void OnDescriptions(ChainPage page)
         {
-            ShownDescription? shown;
-            lock (_node) shown = _shown!.Add(from, description.Span); // Several links may show it at once.
-            if (shown is not null) _node.OnShown(shown);
-            if (shown is not null || _levelErrorLogged || !SignedText.TryParse(description.Span, out var next)) return;
-            if (NextDomain.LevelError(_domain!, next) is not { } error) return;
+            IReadOnlyList<SignedText> adopted;
+            lock (_node) adopted = _shown!.Add(page); // Several links may show it at once.
+            if (adopted.Count > 0) _node.Adopt(adopted);
+            if (adopted.Count > 0 || _levelErrorLogged || page.After(_domain!.Epoch) is not { } next) return;
+            if (NextDomain.LevelError(_domain, next) is not { } error) return;
             _levelErrorLogged = true;
-            LogUnsupportedLevel(_node._logger, _domain![from].Id, error);
+            LogUnsupportedLevel(_node._logger, _domain[page.From].Id, error);
         }
 
         public void OnRefused(LinkRefused refused)

@@ -116,6 +116,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             node._audit = node._ledger is null ? null : new(config, logger);
             if (node._audit is not null) node._runtime.Start(node._audit.Service);
             node._runtime.Start(node._members.Service);
+            if (config.Domain.FeatureLevel >= FeatureLevels.Level2)
+                node._runtime.Start(new ChainKeeper(config, node._runtime.Links.IsUp, node._runtime.Adopt).Service);
             if (node._ledger is not null) node._runtime.Start(node._custody.Service);
             var trust = new DomainTrust(config.Domain, config.Identity.Authority);
             node._runtime.Start(await Service.OpenServerAsync(

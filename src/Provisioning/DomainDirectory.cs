@@ -21,6 +21,7 @@ public sealed class DomainDirectory(string path)
     private const string DescriptionFile = "domain.yaml";
     private const string StateFile = "restart.state";
     private const string SeenFile = "restart.seen";
+    private const int LockAttempts = 500, LockPauseMs = 20;
 
     // Folders whose folders have a copy of the description.
     private static readonly string[] Owners = ["nodes", "partners", "clients", Joined, NewWarden.FolderName];
@@ -165,6 +166,20 @@ public sealed class DomainDirectory(string path)
         Directory.Move(Staged, NameAside(number));
     }
 
+    /// <summary>Advances the directory through consecutive descriptions. Other processes may do so at the same time.</summary>
+    /// <remarks>Renewals are not written to the directories of nodes, which need the whole chain and fetch it themselves.</remarks>
+    public void Follow(IReadOnlyList<ChainStep> steps)
+    {
+        ArgumentNullException.ThrowIfNull(steps);
+        using var exclusive = Lock();
+        var epoch = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.Epoch ?? 0;
+        if (epoch < steps[0].Text.Epoch) return; // An earlier write failed. Skipping its change could lose prepared keys.
+        foreach (var step in steps.Where(step => !step.IsRenewal && step.Domain.Epoch > epoch)) Install(step.Text);
+        if (steps[^1] is not { IsRenewal: true } last || last.Domain.Epoch <= epoch) return;
+        var clients = Path.Combine(path, "clients");
+        Update(Directory.Exists(clients) ? Directory.EnumerateDirectories(clients) : [], last.Text);
+    }
+
     /// <summary>Puts the prepared change in place, after the cores have taken it. May be repeated after a crash.</summary>
     /// <param name="decision">The description that the cores have now.</param>
     public void Install(SignedText decision)
@@ -199,8 +214,7 @@ public sealed class DomainDirectory(string path)
     public void Update(SignedText decision)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        foreach (var file in MembersIn([path]).Append(path).Select(home => Path.Combine(home, DescriptionFile)).Where(File.Exists))
-            Replace(file, decision);
+        Update(MembersIn([path]), decision);
     }
 
     /// <summary>Reads the domain's certificate authority.</summary>
@@ -215,6 +229,28 @@ public sealed class DomainDirectory(string path)
         catch (CryptographicException wrong)
         {
             throw new IOException($"{key} does not match ca.pem.", wrong);
+        }
+    }
+
+    private void Update(IEnumerable<string> homes, SignedText decision)
+    {
+        foreach (var file in homes.Append(path).Select(home => Path.Combine(home, DescriptionFile)).Where(File.Exists))
+            Replace(file, decision);
+    }
+
+    private FileStream Lock()
+    {
+        var file = Path.Combine(path, ".lock");
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return new(file, FileMode.OpenOrCreate, FileAccess.Read, FileShare.None);
+            }
+            catch (IOException) when (attempt < LockAttempts && File.Exists(file))
+            {
+                Thread.Sleep(LockPauseMs);
+            }
         }
     }
 

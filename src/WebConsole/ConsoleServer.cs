@@ -50,7 +50,7 @@ public sealed class ConsoleServer : IAsyncDisposable
 
     /// <summary>
     /// Waits until the domain has got other members or keys. The console has to be started again then, with the new description; open
-    /// pages load again by themselves. That never happens without a <see cref="SigningKey"/>.
+    /// pages load again by themselves. That never happens if the options have no description.
     /// </summary>
     /// <returns>False if the console has stopped instead, because of an error that its log names.</returns>
     public async Task<bool> EpochEndsAsync(CancellationToken cancel)
@@ -160,7 +160,8 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddSingleton<DomainWatch>();
         services.AddHostedService(provider => provider.GetRequiredService<DomainWatch>());
         services.AddSingleton(provider => new EpochWatch(
-            provider.GetRequiredService<DomainWatch>(), provider.GetRequiredService<WatchOptions>(), options.Key?.Domain.Epoch));
+            provider.GetRequiredService<DomainWatch>(), provider.GetRequiredService<WatchOptions>(),
+            (options.Key?.Domain ?? options.Domain)?.Epoch));
         services.AddSingleton<AlarmWorkWatch>();
         services.AddHostedService(provider => provider.GetRequiredService<AlarmWorkWatch>());
         services.AddSingleton(new IncidentSettings(options.Assets, options.OwnRules, options.Log));

@@ -75,6 +75,12 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         {
             OnProposed?.Invoke();
             session.Directory.PutAside(); // Its new directories stay there until the cores have taken it.
+            if (RenewalSchedule.Of(session.Domain) is { } schedule && session.Domain.HasWardens && !isRestart)
+            {
+                var slot = session.Domain.Replicas.Where(core => core.Warden is not null).Min(core => schedule.NextSlot(core.Id, now));
+                session.Say(FormattableString.Invariant($"Submit the proposal before {slot:u}, when the next renewal invalidates it."));
+            }
+
             return ProposalFile.Create(session, decision);
         }
 
@@ -166,9 +172,9 @@ internal sealed class DomainChange(DomainSession session, bool yes)
 
     private bool IsOurs(SignedText decision)
     {
-        if (SignedText.TryParse(File.ReadAllText(session.DescriptionFile), out var current) && current.Digest == decision.Digest)
-            return true;
-        session.Say("Another operator changed the domain at the same time. Your change was not applied; try again.");
+        if (session.HasTaken(decision)) return true;
+        var who = session.Domain.HasWardens ? "A renewal or another operator" : "Another operator";
+        session.Say($"{who} changed the domain at the same time. Your change was not applied; try again.");
         return false;
     }
 }

@@ -9,13 +9,17 @@ namespace Massif.Admin;
 /// <summary>An operator's access to a running domain: its present description, the directory, the keys.</summary>
 internal sealed class DomainSession
 {
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(1);
+
+    private readonly HashSet<string> _changes = [];
     private readonly ITerminal _terminal;
     private readonly string _path;
     private ClientOptions _options;
+    private DateTimeOffset? _signedAt;
 
     /// <summary>Opens a session without asking the cores.</summary>
     public DomainSession(ITerminal terminal, string path, ClientOptions options, DomainDescription domain) =>
-        (_terminal, _path, _options, Domain, Directory) = (terminal, path, options, domain, new(path));
+        (_terminal, _path, _options, Domain, Directory) = (terminal, path, OptionsFor(domain, options), domain, new(path));
 
     /// <summary>Gets the destination for results.</summary>
     public TextWriter Output => _terminal.Output;
@@ -80,31 +84,40 @@ internal sealed class DomainSession
     /// <returns>Whether there was a newer one.</returns>
     public async Task<bool> CatchUpAsync(CancellationToken cancel)
     {
-        var moved = false;
-        while (true)
+        for (var moved = false; ; moved = true)
         {
-            string? next;
-            using (var client = Connect()) next = await client.GetDescriptionAfterAsync(Domain.Epoch, cancel);
-            if (next is null || !SignedText.TryParse(next, out var decision)) return moved;
-            if (!IsUnsupported && NextDomain.LevelError(Domain, decision) is { } error)
+            var pages = await ChainClient.FetchAsync(Domain, _options, cancel);
+            if (DescriptionChain.Follow(Domain, pages) is [_, ..] steps)
             {
-                IsUnsupported = true;
-                Say($"The domain has been upgraded: {error}.");
+                Take(steps);
+                continue;
             }
 
-            if (NextDomain.Read(Domain, decision).Domain is null) return moved;
-            Take(decision);
-            moved = true;
+            var errors = pages.Select(page => page.After(Domain.Epoch)).OfType<SignedText>()
+                .Select(next => NextDomain.LevelError(Domain, next)).OfType<string>().ToList();
+            if (IsUnsupported || errors.Count <= Domain.Quorums.Faults) return moved;
+            IsUnsupported = true;
+            Say($"The domain has been upgraded: {errors[0]}.");
+            return moved;
         }
     }
 
     /// <summary>Goes on to the next epoch with a description that the cores have.</summary>
-    public void Take(SignedText decision)
+    public void Take(SignedText decision) => Take([DescriptionChain.Read(Domain, decision)!]);
+
+    /// <summary>Returns whether this session has seen an administrator's change take effect.</summary>
+    public bool HasTaken(SignedText change) => _changes.Contains(change.Digest.ToString());
+
+    /// <summary>Warns if no core has been renewed for a whole period. Retired cores could be posing as the domain.</summary>
+    public void WarnIfOverdue()
     {
-        var domain = NextDomain.Read(Domain, decision).Domain!;
-        if (!IsReadOnly) Directory.Install(decision);
-        Domain = domain;
-        _options = ClientOptions.For(domain, _options.Certificate) with { OnSlow = _options.OnSlow, IsRestricted = _options.IsRestricted };
+        if (!Domain.HasWardens || RenewalSchedule.Of(Domain) is not { Settings.Every: var period }) return;
+        var time = _signedAt ?? (SignedText.TryParse(File.ReadAllText(DescriptionFile), out var signed) ? signed.Time : null);
+        if (TimeProvider.System.GetUtcNow() - time > period + ClockTolerance)
+        {
+            Say(FormattableString.Invariant($"WARNING: no renewal is known since {time:u}. Either renewals have stopped, or this ")
+                + "client does not reach the current cores. See docs/operate/membership.md");
+        }
     }
 
     /// <summary>Prints a line on standard error.</summary>
@@ -112,4 +125,25 @@ internal sealed class DomainSession
 
     /// <summary>Asks the user whether to continue. Reports it if the answer is no.</summary>
     public bool Confirm() => _terminal.Confirm();
+
+    // Clients follow new keys in memory. The session's own description changes only when it is asked to catch up.
+    private static ClientOptions OptionsFor(DomainDescription domain, ClientOptions options) =>
+        options.In(domain) with { Follower = new(domain, options.Certificate) };
+
+    private void Take(IReadOnlyList<ChainStep> steps)
+    {
+        var isOwn = !IsReadOnly && Directory.Pending() is not null;
+        try
+        {
+            if (!IsReadOnly) Directory.Follow(steps);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException && !isOwn)
+        {
+            // The directory is read-only. The next command catches up again.
+        }
+
+        _changes.UnionWith(steps.Where(step => !step.IsRenewal).Select(step => step.Text.Digest.ToString()));
+        (Domain, _signedAt) = (steps[^1].Domain, steps[^1].Text.Time);
+        _options = OptionsFor(Domain, _options);
+    }
 }

@@ -15,6 +15,11 @@ internal static class ProposalSubmission
         return proposal.Verify(domain) switch
         {
             { Code: RejectionCodes.Unauthenticated } wrong => $"{wrong.Message}. The file was edited, or is for another domain",
+            { Code: RejectionCodes.WrongEpoch } wrong when domain.HasWardens && proposal.Epoch < domain.Epoch => wrong.Message
+                + (proposal.Kind == DecisionKind.Domain
+                    ? ". Every renewal of a core invalidates a proposed domain change. Propose it again, and submit it before the next "
+                        + "renewal; see: massif warden status"
+                    : ". Since then, an administrator has changed the domain or a core has been renewed twice. Propose it again"),
             { Code: not RejectionCodes.NeedsApproval } wrong => wrong.Message,
             _ when now > proposal.Expires => Invariant($"it expired at {proposal.Expires:u}"),
             _ when proposal.IsAhead((now - DateTimeOffset.UnixEpoch).Ticks * 100) =>

@@ -89,7 +89,7 @@ internal static class AlarmCommand
     private static async Task<int> ListAsync(
         ParseResult parse, string directory, int? timeout, Listing listing, CancellationToken cancel)
     {
-        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
         using var client = new VotingClient(options.Within(timeout));
         var asked = client.GetAlarmWorkAsync(null, cancel);
         var list = await client.GetAlarmsAsync(cancel);
@@ -157,7 +157,7 @@ internal static class AlarmCommand
     private static async Task<int> ShowAsync(
         ParseResult parse, string id, string directory, int? timeout, bool json, CancellationToken cancel)
     {
-        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
         using var client = new VotingClient(options.Within(timeout));
         var (output, error) = (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error);
         if (await AlarmChoice.CompleteAsync(client, id, error.WriteLine, cancel) is not { } whole) return ExitCodes.Failed;

@@ -115,7 +115,7 @@ internal static class ExceptionCommands
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (!OperatorAccess.TryOpen(parse.GetValue(domain)!, parse, out var options)) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } options) return ExitCodes.Usage;
             using var client = new VotingClient(options.Within(parse.GetValue(timeout)));
             var work = await client.GetAlarmWorkAsync(null, cancel);
             if (!work.Answered)

@@ -56,8 +56,8 @@ internal static class CheckCommand
     private static async Task<int> RunAsync(
         ParseResult parse, string directory, string[] edges, int? timeout, bool json, CancellationToken cancel)
     {
-        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
-        var description = DomainDescription.Load(Path.Combine(directory, "domain.yaml")).Domain!;
+        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
+        var description = options.Follower!.Current;
         var named = new Dictionary<string, HostPort>(StringComparer.Ordinal);
         foreach (var text in edges)
         {

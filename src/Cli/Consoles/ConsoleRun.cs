@@ -78,6 +78,8 @@ internal sealed class ConsoleRun
         Report.Errors(errors.Items, _parse); // A mistake there must not keep people from their alarms.
         try
         {
+            if (_session.Domain.HasWardens) await _session.CatchUpAsync(cancel);
+            _session.WarnIfOverdue();
             int? port = null;
             while (true)
             {

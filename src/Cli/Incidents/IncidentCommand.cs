@@ -112,7 +112,7 @@ internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Ass
     public static async Task<(int Code, KnownIncidents? Found)> AskAsync(
         ParseResult parse, string directory, int? timeout, CancellationToken cancel, bool mergesFloods = true)
     {
-        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return (ExitCodes.Usage, null);
+        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return (ExitCodes.Usage, null);
         using var client = new VotingClient(options.Within(timeout));
         var (worked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
         var list = await client.GetAlarmsAsync(cancel);

@@ -1,6 +1,5 @@
 using Massif.Admin;
 using Massif.Client;
-using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;
 using Massif.Telemetry;
@@ -101,22 +100,26 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
     /// <summary>Installs newer descriptions before each poll, so that the keys of retired cores stop counting.</summary>
     private async Task FollowDomainAsync(CancellationToken cancel)
     {
-        while (await NextDescriptionAsync(cancel) is { } next)
+        if (await ChainClient.IsCurrentAsync(_client, _session.Domain, cancel)) return;
+        var epoch = _session.Domain.Epoch;
+        await _session.CatchUpAsync(cancel);
+        while (true)
         {
-            if (NextDomain.Read(_session.Domain, next) is (null, var errors))
-                throw new LedgerGapException($"the description of the next epoch is not valid for this program: {errors[0]}");
-            _session.Take(next);
-            _client.Dispose();
-            (_client, _ledger) = Connect();
-            _due[Copy] = 0; // The channels of this holder may have changed.
-            _session.Say(Invariant($"The domain is in epoch {_session.Domain.Epoch}."));
+            if (_session.Domain.Epoch > epoch)
+            {
+                _client.Dispose();
+                (_client, _ledger) = Connect();
+                _due[Copy] = 0; // The channels of this holder may have changed.
+                _session.Say(Invariant($"The domain is in epoch {_session.Domain.Epoch}."));
+            }
+
+            if (_session.IsUnsupported) throw new LedgerGapException("the description of the next epoch is not valid for this program");
+            var mayBeLost = _errors.ContainsKey(Cores) || !_due.ContainsKey(Reports);
+            if (!mayBeLost || await _ledger.FindRecoveryAsync(cancel) is not { } recovery) return;
+            _session.Take(recovery);
+            await _session.CatchUpAsync(cancel);
         }
     }
-
-    private async Task<SignedText?> NextDescriptionAsync(CancellationToken cancel) =>
-        await _client.GetDescriptionAfterAsync(_session.Domain.Epoch, cancel) is { } text && SignedText.TryParse(text, out var next) ? next
-        : _errors.ContainsKey(Cores) || !_due.ContainsKey(Reports) ? await _ledger.FindRecoveryAsync(cancel)
-        : null;
 
     private async Task AskWitnessesAsync(CancellationToken cancel)
     {
@@ -140,7 +143,7 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
 
     private (VotingClient, LedgerClient) Connect()
     {
-        var client = new VotingClient(_session.Client with { OnSlow = null });
+        var client = new VotingClient(_session.Client with { OnSlow = null, Follower = null });
         var ledger = new LedgerClient(client, _session.Domain);
         _holder.Connect(_session.Domain, ledger.Cores);
         return (client, ledger);

@@ -14,7 +14,7 @@ internal static class LedgerCommand
         "ledger", "Prove alarms and events to a third party, and inspect the transparency log. Requires feature level 2.")
     {
         Status(), LedgerListCommand.Create(), LedgerProveCommand.Create(), WritePolicy(), LedgerEraseCommand.Create(),
-        LedgerKeepCommand.Create(), LedgerHistoryCommand.Create(), LedgerUsageCommand.Create(),
+        LedgerKeepCommand.Create(), LedgerHistoryCommand.Create(), LedgerUsageCommand.Create(), LedgerChainCommand.Create(),
     }.WithExamples("massif ledger status", "massif ledger prove 3fa85f64 --out alarm.tlog-proof");
 
     private static Command Status() => LedgerSession.Bind(
@@ -54,7 +54,8 @@ internal static class LedgerCommand
         var command = new Command(
             "policy",
             "Write the policy that verifies proofs: the identity of the log and the public keys of the cores, f + 1 of which must " +
-            "cosign. It contains no secrets. Write a new one after cores or their keys change, and after massif domain recover.")
+            "cosign. It contains no secrets. After cores or their keys change, write a new one or use massif ledger chain. " +
+            "After massif domain recover, write a new one.")
         {
             file, holders, witnesses,
         };

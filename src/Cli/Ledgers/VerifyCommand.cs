@@ -12,6 +12,8 @@ namespace Massif.Cli;
 /// <summary><c>massif verify</c>: checks a proof offline.</summary>
 internal static class VerifyCommand
 {
+    private const long ChainBytesMax = 256 * 1024 * 1024;
+
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
@@ -22,6 +24,11 @@ internal static class VerifyCommand
             HelpName = "FILE",
             Required = true,
         };
+        var chain = new Option<string?>("--chain")
+        {
+            Description = "The file that massif ledger chain wrote, if cores were renewed or replaced after the policy was written.",
+            HelpName = "FILE",
+        };
         var json = new Option<bool>("--json") { Description = "Print what a valid proof establishes as one JSON object." };
         var edgeKey = EdgeSignature.KeyOption();
         var command = new Command(
@@ -29,14 +36,18 @@ internal static class VerifyCommand
             "Check a proof from the ledger, and print the alarm or event in it. Needs no domain and no network. Exits with 0 if the " +
             "proof is valid, and with 1 if it is not or a file cannot be read.")
         {
-            proof, policy, json, edgeKey,
+            proof, policy, chain, json, edgeKey,
         };
         command.SetAction(parse =>
         {
             try
             {
-                var trusted = Read("policy", parse.GetValue(policy)!, Policy.Parse);
+                var (trusted, saved) = Read("policy", parse.GetValue(policy)!, text => (Policy.Parse(text), text));
                 var read = Read("proof", parse.GetValue(proof)!, Proof.Parse);
+                if (parse.GetValue(chain) is { } file)
+                    trusted = PolicyChain.Follow(saved, Read("chain", file, LinesOf, ChainBytesMax), read.Checkpoint);
+                else if (trusted.Check(read.Checkpoint) is { } error && HasNewKeys(trusted, read.Checkpoint))
+                    throw new FormatException($"{error}. If cores were renewed or replaced after the policy was written, add --chain");
                 var entry = ProofVerifier.Verify(read, trusted);
                 var edge = EdgeSignature.Check(entry, parse.GetValue(edgeKey));
                 Print(parse, read, entry, [.. trusted.WitnessesOf(read.Checkpoint)], edge, parse.GetValue(json));
@@ -53,12 +64,12 @@ internal static class VerifyCommand
 
     /// <summary>Reads a proof or a policy.</summary>
     /// <exception cref="FormatException">It cannot be read; the message names the file and the cause.</exception>
-    public static T Read<T>(string what, string path, Func<string, T> parse)
+    public static T Read<T>(string what, string path, Func<string, T> parse, long bytesMax = Proof.BytesMax)
     {
         try
         {
             if (!File.Exists(path)) throw new FormatException(Directory.Exists(path) ? "it is a directory" : "it does not exist");
-            if (new FileInfo(path).Length > Proof.BytesMax) throw new FormatException(Invariant($"it exceeds {Proof.BytesMax} bytes"));
+            if (new FileInfo(path).Length > bytesMax) throw new FormatException(Invariant($"it exceeds {bytesMax} bytes"));
             return parse(TextEncodings.ReadFile(path));
         }
         catch (Exception error) when (error is FormatException or IOException or UnauthorizedAccessException)
@@ -66,6 +77,11 @@ internal static class VerifyCommand
             throw new FormatException($"the {what} {path} cannot be read: {error.Message}", error);
         }
     }
+
+    private static string[] LinesOf(string text) => text.ReplaceLineEndings("\n").Split('\n');
+
+    private static bool HasNewKeys(Policy policy, Checkpoint checkpoint) => policy.Keys.Any(key => key.Name == checkpoint.Head.Origin)
+        && checkpoint.Signatures.Any(one => policy.Keys.Any(key => key.Name == one.Name) && !policy.Keys.Any(key => key.IsNamedBy(one)));
 
     private static void Print(
         ParseResult parse, Proof proof, ProvenEntry entry, IReadOnlyList<string> witnesses, EdgeSignature? edge, bool json)

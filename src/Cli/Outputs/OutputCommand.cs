@@ -139,7 +139,7 @@ internal static class OutputCommand
         var command = new Command("ls", "List outputs with their progress, backlog, and errors.") { domain, json };
         command.SetAction(async (parse, cancel) =>
         {
-            if (!OperatorAccess.TryOpen(parse.GetValue(domain)!, parse, out var options)) return ExitCodes.Usage;
+            if (await OperatorAccess.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } options) return ExitCodes.Usage;
             return await OutputView.PrintAsync(parse, options, parse.GetValue(json), cancel);
         });
         return command.WithExamples("massif output ls", "massif output ls --json");

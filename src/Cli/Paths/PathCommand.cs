@@ -22,7 +22,7 @@ internal static class PathCommand
         {
             domain, json, timeout,
         };
-        list.SetAction(async (parse, cancel) => OperatorAccess.TryOpen(parse.GetValue(domain)!, parse, out var options)
+        list.SetAction(async (parse, cancel) => await OperatorAccess.OpenAsync(parse, parse.GetValue(domain)!, cancel) is { } options
             ? await ListAsync(parse, options.Within(parse.GetValue(timeout)), parse.GetValue(json), cancel)
             : ExitCodes.Usage);
         return new Command("path", "Show the network paths from the edges to the cores.")

@@ -43,7 +43,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         int? timeout,
         CancellationToken cancel)
     {
-        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
         using var client = new VotingClient(options.Within(timeout));
         return await new SearchPrinter(parse, client, request, limit, form).RunAsync(cancel);
     }

@@ -7,6 +7,7 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Cli;
 
@@ -72,6 +73,7 @@ internal static class OperatorAccess
         var (id, slow) = (IdIn(certificate), 0);
         options = ClientOptions.For(domain, certificate) with
         {
+            Follower = new(domain, certificate) { Remember = new DomainDirectory(directory).Follow },
             IsRestricted = domain.Operators.Any(one => one.Id == id && one.Channels.Count > 0),
             OnSlow = note =>
             {
@@ -79,6 +81,17 @@ internal static class OperatorAccess
             },
         };
         return true;
+    }
+
+    /// <summary>Like <see cref="TryOpen"/>. With wardens it catches up first, so that retired keys do not count.</summary>
+    public static async Task<ClientOptions?> OpenAsync(ParseResult parse, string directory, CancellationToken cancel)
+    {
+        if (!TryOpen(directory, parse, out var options)) return null;
+        if (options.Follower?.Current is not { HasWardens: true } domain) return options;
+        var session = new DomainSession(new CommandTerminal(parse), directory, options, domain);
+        await session.CatchUpAsync(cancel);
+        session.WarnIfOverdue();
+        return session.Client;
     }
 
     /// <summary>Explains why a request for data that belongs to no single channel has no result.</summary>
@@ -93,6 +106,7 @@ internal static class OperatorAccess
     {
         if (OpenSession(parse, path) is not { } session) return null;
         await session.CatchUpAsync(cancel);
+        session.WarnIfOverdue();
         return session;
     }
 

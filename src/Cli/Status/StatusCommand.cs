@@ -35,7 +35,7 @@ internal static class StatusCommand
 
     private static async Task<int> RunAsync(ParseResult parse, string directory, int? timeout, bool json, CancellationToken cancel)
     {
-        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
         using var client = new VotingClient(options.Within(timeout));
         var status = await client.GetFullStatusAsync(cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(status.ToJson());

@@ -87,7 +87,7 @@ internal static class TailCommand
     private static async Task<int> RunAsync(
         ParseResult parse, TailRequest request, string directory, bool json, long? count, CancellationToken cancel)
     {
-        if (!OperatorAccess.TryOpen(directory, parse, out var options)) return ExitCodes.Usage;
+        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
         using var client = new VotingClient(options);
         var (output, error) = (PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
         var tail = client.OpenTail(request);

@@ -33,7 +33,9 @@ public static class DecisionMaker
 
         return domain.FeatureLevel == FeatureLevels.Level1
             ? new Level1Submission(client, domain, kind, id, key, text).RunAsync(null, cancel)
-            : SubmitAsync(client, domain, SignedText.SignPrecise(domain, kind, id, key, TimeProvider.System.GetUtcNow(), text), cancel);
+            : SubmitAsync(client, domain, Sign(domain), Sign, cancel);
+
+        SignedText Sign(DomainDescription current) => SignedText.SignPrecise(current, kind, id, key, TimeProvider.System.GetUtcNow(), text);
     }
 
     /// <summary>Like <see cref="MakeAsync"/>, for rules. Fails if the rules are no longer the ones that the new text is based on.</summary>
@@ -48,8 +50,14 @@ public static class DecisionMaker
     }
 
     /// <summary>Like <see cref="MakeAsync"/>, for a decision that is already signed. Requires feature level 2.</summary>
+    public static Task<IReadOnlyList<string>> SubmitAsync(
+        VotingClient client, DomainDescription domain, SignedText decision, CancellationToken cancel) =>
+        SubmitAsync(client, domain, decision, null, cancel);
+
+    /// <summary>The same, with a function that signs the decision again if its epoch ends before it is ordered.</summary>
     public static async Task<IReadOnlyList<string>> SubmitAsync(
-        VotingClient client, DomainDescription domain, SignedText decision, CancellationToken cancel)
+        VotingClient client, DomainDescription domain, SignedText decision, Func<DomainDescription, SignedText>? signAgain,
+        CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentNullException.ThrowIfNull(decision);
@@ -57,7 +65,23 @@ public static class DecisionMaker
         var answers = await client.DecideAsync(decision.ToBytes(), cancel);
         while (true)
         {
-            var rejections = Submissions.Rejections(answers.Where(answer => answer.Code != RejectionCodes.Busy), domain);
+            var counted = answers.Where(answer => answer.Code != RejectionCodes.Busy).ToList();
+            if (client.Options.Follower is { } follower && counted.Count(IsWrongEpoch) > domain.Quorums.Faults)
+            {
+                await follower.CatchUpAsync(cancel);
+                var current = follower.Current;
+                if (signAgain is not null && current.Epoch > decision.Epoch && await WasNeverOrderedAsync(client, decision, cancel))
+                {
+                    (decision, wasRejected) = (signAgain(current), false);
+                    answers = await client.DecideAsync(decision.ToBytes(), cancel);
+                    continue;
+                }
+
+                // The cores are between two epochs, and a later attempt can succeed.
+                if (signAgain is not null || decision.Verify(current) is null) counted.RemoveAll(IsWrongEpoch);
+            }
+
+            var rejections = Submissions.Rejections(counted, domain);
             var isFinal = rejections.Count > 0 && Submissions.IsFinal(answers, wasRejected, domain);
             var polls = isFinal || answers.Any(answer => answer.Code == RejectionCodes.Busy) ? 1 : PollsPerSubmission;
             for (var poll = 0; poll < polls; poll++)
@@ -75,5 +99,22 @@ public static class DecisionMaker
             wasRejected = rejections.Count > 0;
             answers = await client.DecideAsync(decision.ToBytes(), cancel);
         }
+    }
+
+    private static bool IsWrongEpoch(PostAnswer answer) => answer.Code == RejectionCodes.WrongEpoch;
+
+    // A correct core in a later epoch has all receipts of the earlier one. Without this check, a decision could be applied twice.
+    private static async Task<bool> WasNeverOrderedAsync(VotingClient client, SignedText decision, CancellationToken cancel)
+    {
+        var (forEpoch, forReceipt) = (new QuorumTimeout(client.Options), new QuorumTimeout(client.Options));
+        var denials = await Task.WhenAll(client.Connections.Select(async core =>
+        {
+            using var status = (await core.GetAsync(StatusApi.Status.Path, forEpoch, cancel)).Document;
+            if (status is null || ClientJsonContext.TryRead(status) is not { } report || report.Epoch <= decision.Epoch) return false;
+            var receipt = await core.GetAsync(DecisionApi.Receipt.PathFor(new(decision.Digest.ToString())), forReceipt, cancel);
+            receipt.Document?.Dispose();
+            return receipt.Absent;
+        }));
+        return denials.Count(isDenied => isDenied) >= client.Options.OneCorrect;
     }
 }

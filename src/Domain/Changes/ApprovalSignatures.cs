@@ -23,7 +23,7 @@ public static class ApprovalSignatures
     public static SignedText Add(DomainDescription domain, SignedText proposal, string id, Key key)
     {
         ArgumentNullException.ThrowIfNull(proposal);
-        var signature = SignatureAlgorithm.Ed25519.Sign(key, MessageFor(domain, id, proposal.Digest.ToString()));
+        var signature = SignatureAlgorithm.Ed25519.Sign(key, MessageFor(domain, proposal.Epoch, id, proposal.Digest.ToString()));
         var all = proposal.Approvals.Where(one => one.Operator != id).Append(new(id, Convert.ToBase64String(signature)));
         return proposal with { Approvals = [.. all.OrderBy(one => one.Operator, StringComparer.Ordinal)] };
     }
@@ -43,7 +43,8 @@ public static class ApprovalSignatures
             if (domain.Operators.FirstOrDefault(known => known.Id == id) is not { Role: OperatorRole.Admin } admin)
                 return new(RejectionCodes.Forbidden, $"\"{id}\" is not an administrator of this domain, and cannot approve");
             if (signers.Contains(admin)) return new(RejectionCodes.Malformed, $"\"{id}\" has signed twice");
-            if (!SignatureAlgorithm.Ed25519.Verify(admin.Key, MessageFor(domain, id, digest), Convert.FromBase64String(signature)))
+            var message = MessageFor(domain, decision.Epoch, id, digest);
+            if (!SignatureAlgorithm.Ed25519.Verify(admin.Key, message, Convert.FromBase64String(signature)))
                 return new(RejectionCodes.Unauthenticated, $"the approval is not that of \"{id}\"");
             signers.Add(admin);
         }
@@ -80,6 +81,6 @@ public static class ApprovalSignatures
         return true;
     }
 
-    private static byte[] MessageFor(DomainDescription domain, string id, string digest) =>
-        CryptoContext.Of("massif approval 1", domain, [], Encoding.UTF8.GetBytes($"{id}\n{digest}"));
+    private static byte[] MessageFor(DomainDescription domain, uint epoch, string id, string digest) =>
+        CryptoContext.InEpoch("massif approval 1", domain.Name, epoch, [], Encoding.UTF8.GetBytes($"{id}\n{digest}"));
 }

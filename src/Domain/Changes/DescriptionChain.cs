@@ -52,7 +52,7 @@ public static class DescriptionChain
     /// <summary>Checks who signed a description and what it changes, but not that it was ordered. Null if it is invalid.</summary>
     public static ChainStep? Read(DomainDescription present, SignedText next) =>
         next is { Kind: DecisionKind.Domain } && NextDomain.Read(present, next).Domain is { } domain
-            ? new(next, domain, present.Operators.All(one => one.Id != next.Signer))
+            ? new(next, domain, Renewal.CoreOf(next) is not null)
             : null;
 
     private static ChainStep? Next(DomainDescription known, DomainDescription present, IReadOnlyCollection<ChainPage> pages)

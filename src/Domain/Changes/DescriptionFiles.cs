@@ -129,6 +129,8 @@ public sealed class DescriptionFiles(string dataDirectory)
     private static string? CheckSigners(string text, DomainDescription known, uint epoch)
     {
         if (!SignedText.TryParse(text, out var signed) || signed.Kind != DecisionKind.Domain) return "it is not signed";
+        if (known.Epoch == epoch) return signed.Refusal(known);
+        if (Renewal.CoreOf(signed) is not null) return "it is a renewal, which can be checked only against the description before it";
         var (f, k, t) = (known.Quorums.Faults, known.Quorums.Recovering, known.PathFaults);
         return signed.Refusal(
             new(known.Name, f, k, t, epoch, known.Demo, known.Nodes, known.Channels, known.Protocol, known.FeatureLevel)

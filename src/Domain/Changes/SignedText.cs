@@ -10,7 +10,15 @@ namespace Massif.Domain;
 /// <summary>The signature of a core that has everything up to the end of its epoch (T13).</summary>
 /// <param name="Core">Id of the core.</param>
 /// <param name="Signature">Over <see cref="OrderStatements.OfEnd"/>.</param>
-public readonly record struct EndSignature(string Core, ReadOnlyMemory<byte> Signature);
+public readonly record struct EndSignature(string Core, ReadOnlyMemory<byte> Signature)
+{
+    /// <summary>Returns whether a key made this signature for a description of the named domain.</summary>
+    public bool IsValid(string domain, SignedText next, PublicKey key)
+    {
+        var bytes = CryptoContext.InEpoch(StatementSigner.Use, domain, next.Epoch, [Core], OrderStatements.OfEnd(next.Epoch, next.Digest));
+        return SignatureAlgorithm.Ed25519.Verify(key, bytes, Signature.Span);
+    }
+}
 
 /// <summary>A text that an operator signed: a decision that all replicas put into their one order.</summary>
 /// <remarks>
@@ -147,7 +155,7 @@ public sealed record SignedText(
     public Rejection? Verify(DomainDescription domain)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        if (Epoch != domain.Epoch)
+        if (Epoch != domain.Epoch && !OutlastsRenewals(domain))
         {
             return new(RejectionCodes.WrongEpoch, string.Create(
                 CultureInfo.InvariantCulture, $"it was signed for epoch {Epoch}, and the domain is in epoch {domain.Epoch}"));
@@ -190,6 +198,13 @@ public sealed record SignedText(
 
     /// <summary>Returns the text with the lines of the signature and the approvals.</summary>
     public override string ToString() => WithOwnSignature() + ApprovalSignatures.Write(Approvals);
+
+    // A proposal stays valid while each later epoch is the one in which a supervised core got its current keys. Its signers are checked
+    // against the current description, and its receipt prevents a replay. A proposed description would restore retired keys.
+    private bool OutlastsRenewals(DomainDescription domain) =>
+        Expires is not null && Kind != DecisionKind.Domain && Epoch < domain.Epoch && domain.RestartState is null
+        && domain.Replicas.Where(core => core.Warden is not null && core.Since > Epoch).DistinctBy(core => core.Since).Count()
+            == domain.Epoch - Epoch;
 
     private string WithOwnSignature()
     {
@@ -246,6 +261,6 @@ public sealed record SignedText(
         if (Expires is { } end)
             (use, time, content) = ("massif proposal 1", Time.UtcTicks - DateTime.UnixEpoch.Ticks, $"{Format(end)}\n{TextSha256}");
         var message = string.Create(CultureInfo.InvariantCulture, $"{Kind}\n{Operator}\n{time}\n{content}");
-        return CryptoContext.Of(use, domain, [], Encoding.UTF8.GetBytes(message));
+        return CryptoContext.InEpoch(use, domain.Name, Expires is null ? domain.Epoch : Epoch, [], Encoding.UTF8.GetBytes(message));
     }
 }

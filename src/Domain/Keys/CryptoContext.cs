@@ -21,11 +21,19 @@ internal static class CryptoContext
     public static byte[] Of(
         string use, DomainDescription domain, ReadOnlySpan<NodeIndex> nodes, ReadOnlySpan<byte> data, bool everyEpoch = false)
     {
+        var ids = new string[nodes.Length];
+        for (var i = 0; i < ids.Length; i++) ids[i] = domain[nodes[i]].Id;
+        return InEpoch(use, domain.Name, everyEpoch ? 0 : domain.Epoch, ids, data);
+    }
+
+    /// <summary>The same for an epoch whose description is not at hand.</summary>
+    public static byte[] InEpoch(string use, string domain, uint epoch, ReadOnlySpan<string> nodes, ReadOnlySpan<byte> data)
+    {
         var bytes = new List<byte>();
         AddText(bytes, use);
-        AddText(bytes, domain.Name);
-        AddNumber(bytes, everyEpoch ? 0 : domain.Epoch);
-        foreach (var node in nodes) AddText(bytes, domain[node].Id);
+        AddText(bytes, domain);
+        AddNumber(bytes, epoch);
+        foreach (var node in nodes) AddText(bytes, node);
         AddNumber(bytes, (uint)data.Length);
         bytes.AddRange(data);
         return [.. bytes];

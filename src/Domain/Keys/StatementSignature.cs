@@ -15,6 +15,8 @@ public class StatementSigner(DomainDescription domain, NodeIndex self, Key key)
     /// <summary>Length of a signature in bytes.</summary>
     public const int SignatureLength = 64;
 
+    internal const string Use = "massif statement 1";
+
     /// <summary>Returns the signature of a statement of this node, valid only in this domain and epoch.</summary>
     public virtual byte[] Sign(ReadOnlySpan<byte> statement) =>
         SignatureAlgorithm.Ed25519.Sign(key, MessageOf(domain, self, statement));
@@ -34,7 +36,7 @@ public class StatementSigner(DomainDescription domain, NodeIndex self, Key key)
     /// purpose or another domain is never valid here.
     /// </summary>
     internal static byte[] MessageOf(DomainDescription domain, NodeIndex node, ReadOnlySpan<byte> statement) =>
-        CryptoContext.Of("massif statement 1", domain, [node], statement);
+        CryptoContext.Of(Use, domain, [node], statement);
 }
 
 /// <summary>Verifies statements of <see cref="StatementSigner"/> against the keys of the domain.</summary>

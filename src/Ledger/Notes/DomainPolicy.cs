@@ -14,6 +14,8 @@ public static class DomainPolicy
     /// <summary>The start of the key names of all cores and holders.</summary>
     public const string NamePrefix = "massif/";
 
+    internal const string EpochMark = "with the cores of epoch ", CoreGroup = "Cores";
+
     /// <summary>Returns the holders of a domain.</summary>
     public static IReadOnlyList<DomainOperator> HoldersOf(DomainDescription domain)
     {
@@ -50,10 +52,10 @@ public static class DomainPolicy
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(holders);
         ArgumentNullException.ThrowIfNull(witnesses);
-        List<string> lines = [Invariant($"# Ledger of the Massif domain {domain.Name}, with the cores of epoch {domain.Epoch}.")];
+        List<string> lines = [Invariant($"# Ledger of the Massif domain {domain.Name}, {EpochMark}{domain.Epoch}.")];
         lines.AddRange(domain.Replicas.Select(core => $"log {new NoteKey(origin, NoteKeyType.Log, core.EndToEndKeys.Signature)}"));
         var groups = new List<string>();
-        Add("Cores", domain.Quorums.OneCorrect, [.. domain.Replicas.Select(core => Member(core.Id, core.EndToEndKeys.Signature))]);
+        Add(CoreGroup, domain.Quorums.OneCorrect, [.. domain.Replicas.Select(core => Member(core.Id, core.EndToEndKeys.Signature))]);
         Add("Holders", (holders.Count / 2) + 1, [.. holders.Select(holder => Member(holder.Id, holder.Key))]);
         Add("Witnesses", (witnesses.Count / 2) + 1, [.. witnesses.Select(key => (key.Name, key))]);
         lines.Add("");

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Domain;
 using static System.FormattableString;
 
 namespace Massif.Ledger;
@@ -20,6 +21,12 @@ public sealed class Policy
 
     /// <summary>Gets the keys of all logs and witnesses.</summary>
     public IEnumerable<NoteKey> Keys => _logs.Concat(_witnesses.Values);
+
+    /// <summary>Gets the keys of the cores, and how many must cosign.</summary>
+    internal (int Threshold, IReadOnlyList<NoteKey> Keys) Cores =>
+        _groups.TryGetValue(DomainPolicy.CoreGroup, out var group) && group.Members.All(_witnesses.ContainsKey)
+            ? (group.Threshold, [.. group.Members.Select(name => _witnesses[name])])
+            : throw new FormatException($"the policy has no group {DomainPolicy.CoreGroup} of witnesses");
 
     /// <summary>Reads a policy.</summary>
     /// <exception cref="FormatException">It is invalid; the message names the line.</exception>
@@ -68,6 +75,21 @@ public sealed class Policy
     public IEnumerable<string> WitnessesOf(Checkpoint checkpoint) => _witnesses
         .Where(witness => checkpoint.Signatures.Any(signature => witness.Value.Verifies(signature, checkpoint.Head)))
         .Select(witness => witness.Key);
+
+    /// <summary>Returns this policy with the cores of another epoch. It never requires fewer of them.</summary>
+    internal Policy WithCores(DomainDescription domain)
+    {
+        var (next, old) = (DomainPolicy.OfCores(domain, _logs[0].Name), _groups[DomainPolicy.CoreGroup]);
+        var cores = next._groups[DomainPolicy.CoreGroup];
+        next._groups[DomainPolicy.CoreGroup] = cores with { Threshold = Math.Max(cores.Threshold, old.Threshold) };
+        // A core must not stand in for a holder or a group by taking its name.
+        if (cores.Members.Except(old.Members).FirstOrDefault(IsDefined) is { } taken)
+            throw new FormatException($"the chain has a core {taken}, and the policy uses that name for another signer");
+        foreach (var (name, key) in _witnesses.Where(one => !old.Members.Contains(one.Key))) next._witnesses.Add(name, key);
+        foreach (var (name, group) in _groups) next._groups.TryAdd(name, group);
+        next._quorum = _quorum;
+        return next;
+    }
 
     private string Explain(string name, HashSet<string> met)
     {

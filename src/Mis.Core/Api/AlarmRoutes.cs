@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Mis.Core.Ledgers;
 using Massif.Replicated.Alarms;
 using Microsoft.AspNetCore.Http;
 
@@ -9,7 +10,7 @@ namespace Massif.Mis.Core.Api;
 /// <summary>Serves <see cref="AlarmApi"/>.</summary>
 internal static class AlarmRoutes
 {
-    public static void Map(ApiRouter api)
+    public static void Map(ApiRouter api, CoreLedger? ledger)
     {
         api.Map(AlarmApi.List, call => ListAsync(api, call));
         api.Map(AlarmApi.Get, async call =>
@@ -17,7 +18,7 @@ internal static class AlarmRoutes
             if (await FindAsync(api, call) is { } alarm)
                 await api.Responses.AnswerAsync(call.Context, json => AlarmJson.Write(json, alarm), call.Cancel);
         });
-        api.Map(AlarmApi.Events, call => EventsAsync(api, call));
+        api.Map(AlarmApi.Events, call => EventsAsync(api, new(api.Model, ledger), call));
         api.MapJson(AlarmApi.Cases, async call =>
             ToResponse(await api.Model.QueryAsync(state => state.Cases.After(call.Request.After), call.Cancel)));
     }
@@ -31,14 +32,13 @@ internal static class AlarmRoutes
             call.Context, json => JsonSerializer.Serialize(json, ToResponse(page, call.Scope), ApiJson.Options), call.Cancel);
     }
 
-    private static async Task EventsAsync(ApiRouter api, ApiCall<AlarmRequest> call)
+    private static async Task EventsAsync(ApiRouter api, EventLookup events, ApiCall<AlarmRequest> call)
     {
         if (await FindAsync(api, call) is not { } alarm) return;
         await api.Responses.AnswerAsync(
             call.Context,
             json => ApiAnswers.WriteEventsAsync(
-                json, alarm, id => api.Model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, call.Cancel),
-                () => api.Responses.IsFull(json)),
+                json, alarm, id => events.FindBatchAsync(id, call.Cancel), () => api.Responses.IsFull(json)),
             call.Cancel);
     }
 

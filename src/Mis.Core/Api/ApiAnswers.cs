@@ -4,6 +4,7 @@ using System.Text.Json;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Ledger;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;
@@ -47,10 +48,10 @@ internal static class ApiAnswers
     /// <param name="find">Finds the batch of an event. Few are in memory at a time, because an alarm can refer to a thousand.</param>
     /// <param name="isFull">Returns whether the answer has reached its largest size.</param>
     public static async ValueTask WriteEventsAsync(
-        Utf8JsonWriter json, Alarm alarm, Func<EventId, Task<DeliveredBatch?>> find, Func<bool> isFull)
+        Utf8JsonWriter json, Alarm alarm, Func<EventId, Task<BatchPart[]>> find, Func<bool> isFull)
     {
         var missing = new List<EventId>();
-        var held = new (EventId First, DeliveredBatch? Batch)[BatchesHeld];
+        var held = new (EventId First, BatchPart[] Parts)[BatchesHeld];
         json.WriteStartObject();
         json.WriteString("alarm", alarm.Id.ToString());
         json.WriteStartArray("events");
@@ -58,8 +59,8 @@ internal static class ApiAnswers
         {
             var first = id with { Index = 0 };
             var place = alarm.Edges.IndexOf(id.Edge) % BatchesHeld; // Events of two edges alternate: each edge keeps its last batch.
-            if (held[place].First != first) held[place] = (first, isFull() ? null : (await find(id))?.Unpack());
-            if (!isFull() && held[place].Batch is { } batch && HasEvent(batch, id.Index)) WriteEvent(json, batch, id.Index);
+            if (held[place].First != first) held[place] = (first, isFull() ? [] : await find(id));
+            if (!isFull() && EventLookup.Locate(held[place].Parts, id, ReadScope.All) is { } found) EventLookup.Write(json, found, id);
             else missing.Add(id);
         }
 
@@ -69,14 +70,5 @@ internal static class ApiAnswers
         json.WriteEndArray();
         json.WriteNumber("omitted", alarm.EventsOmitted);
         json.WriteEndObject();
-    }
-
-    public static bool HasEvent(DeliveredBatch batch, int index) =>
-        BatchReader.TryOpen(batch.Batch.Unpack().Bytes.Span, out var reader, out _) && index < reader.Count;
-
-    public static void WriteEvent(Utf8JsonWriter json, DeliveredBatch batch, int index)
-    {
-        if (BatchReader.TryOpen(batch.Batch.Unpack().Bytes.Span, out var reader, out _))
-            EventJson.Write(json, reader[index], new(batch.Stream.Edge, batch.Stream.Incarnation, batch.Seq, index));
     }
 }

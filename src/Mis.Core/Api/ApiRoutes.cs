@@ -20,13 +20,13 @@ internal static class ApiRoutes
         api.Map(FeedApi.Page, new FeedPages(api.Model, api.Responses).AnswerAsync);
         api.Map(FeedApi.Follow, new FeedStreams(api.Model, api.Limits, api.CountRejection).AnswerAsync);
         api.Map(FeedApi.Batches, new BatchExport(api.Model, api.Limits).AnswerAsync);
-        EventRoutes.Map(api);
+        EventRoutes.Map(api, ledger);
         new SearchRoutes(archive, api.Responses, api.Limits, api.CountRejection).Map(api);
         new LedgerRoutes(api, ledger).Map();
         StatusRoutes.Map(api);
         ProcessRoutes.Map(api);
         CustodyRoutes.Map(api);
-        AlarmRoutes.Map(api);
+        AlarmRoutes.Map(api, ledger);
         IntelRoutes.Map(api);
         ScanRoutes.Map(api);
         CommandRoutes.Map(api);

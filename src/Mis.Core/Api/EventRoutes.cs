@@ -1,20 +1,18 @@
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Mis.Core.Ledgers;
 
 namespace Massif.Mis.Core.Api;
 
 /// <summary>Serves single events.</summary>
 internal static class EventRoutes
 {
-    public static void Map(ApiRouter api) => api.MapJson(FeedApi.Event, async call =>
+    public static void Map(ApiRouter api, CoreLedger? ledger) => api.MapJson(FeedApi.Event, async call =>
     {
         var (edge, incarnation, seq, index) = call.Request;
-        var batch = (await api.Model.FindBatchAsync(edge, incarnation, seq, call.Cancel))?.Unpack();
-        return batch is not null && IsReadable(batch, index, call.Scope)
-            ? ApiAnswers.Raw<EventRecord>(json => ApiAnswers.WriteEvent(json, batch, index))
+        var id = new EventId(edge, incarnation, seq, index);
+        return EventLookup.Locate(await new EventLookup(api.Model, ledger).FindBatchAsync(id, call.Cancel), id, call.Scope) is { } place
+            ? ApiAnswers.Raw<EventRecord>(json => EventLookup.Write(json, place, id))
             : null;
     });
-
-    private static bool IsReadable(DeliveredBatch batch, int index, ReadScope scope) =>
-        BatchReader.TryOpen(batch.Batch.Bytes.Span, out var events, out _) && index < events.Count && scope.Allows(events[index]);
 }

@@ -93,7 +93,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
     {
         try
         {
-            return [.. ledger.Archive()?.View.Read(position).Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers)) ?? []];
+            return EventLookup.ReadArchived(ledger, position);
         }
         catch (IOException)
         {

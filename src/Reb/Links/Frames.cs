@@ -30,7 +30,7 @@ public static class Frames
     /// <summary>Keep-alive; no body, no answer. On a link with several uplinks, a Ping with a body is a control frame.</summary>
     public const byte Ping = 3;
 
-    /// <summary>The signed description of the epoch after that of the peer, which missed its end. The connection then ends.</summary>
+    /// <summary>A signed description that the peer has missed. From feature level 2 more may follow. Then the connection ends.</summary>
     public const byte Description = 4;
 
     /// <summary>First type that links pass on without reading the body.</summary>

@@ -28,9 +28,9 @@ public interface ILinkObserver
     ValueTask OnDownAsync(NodeIndex peer, string reason);
 
     /// <summary>
-    /// A peer of a later epoch shows the signed description that follows the present one here. The connection did not become a link.
+    /// A peer of a later epoch shows the signed descriptions that follow the present one here. The connection did not become a link.
     /// </summary>
-    void OnDescription(NodeIndex from, ReadOnlyMemory<byte> description)
+    void OnDescriptions(ChainPage page)
     {
     }
 

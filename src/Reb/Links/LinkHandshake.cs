@@ -50,6 +50,8 @@ internal sealed class LinkHandshake
         _hello = Hello.Of(domain, options.StartNonce, options.Machine);
     }
 
+    private int PageCount => _domain.FeatureLevel >= FeatureLevels.Level2 ? ChainPage.CountMax : 1;
+
     /// <summary>Authenticates a node that connected here.</summary>
     /// <exception cref="LinkRefusedException">The node is refused.</exception>
     public async Task<AuthenticatedConnection> AcceptAsync(Socket socket, string remote, CancellationToken cancel)
@@ -88,6 +90,12 @@ internal sealed class LinkHandshake
         try
         {
             await AuthenticateAsync(() => tls.AuthenticateAsClientAsync(ClientOptions(peer, seen), cancel), seen, cancel);
+            if (seen.Refusal is { } refusal)
+            {
+                await AskStrangerAsync(peer, tls, cancel);
+                throw new LinkRefusedException(refusal, "", peer);
+            }
+
             await tls.WriteAsync((_hello with { Uplink = announced }).ToFrame(Frames.Hello), cancel);
             await tls.FlushAsync(cancel);
             var theirs = await ReadHelloAsync(tls, Frames.HelloAck, peer, cancel);
@@ -113,26 +121,55 @@ internal sealed class LinkHandshake
     {
         if (_hello.Compare(theirs) is not { } difference) return;
         if (difference == LinkRefusal.Epoch && theirs.Epoch < _hello.Epoch) await ShowNextAsync(theirs.Epoch, tls, cancel);
-        if (difference == LinkRefusal.Epoch && theirs.Epoch > _hello.Epoch) await TakeNextAsync(peer, tls, cancel);
+        if (difference == LinkRefusal.Epoch && theirs.Epoch > _hello.Epoch) await TakeNextAsync(peer, peer.PublicKey, tls, cancel);
         throw new LinkRefusedException(difference, "", peer);
     }
 
-    private async Task TakeNextAsync(DomainNode peer, SslStream tls, CancellationToken cancel)
+    /// <summary>Asks a core with an unknown key, which may have been renewed, for later descriptions. It never becomes a link.</summary>
+    private async Task AskStrangerAsync(DomainNode peer, SslStream tls, CancellationToken cancel)
     {
         try
         {
-            _observer.OnDescription(peer.Index, await ReadFrameAsync(tls, Frames.Description, SignedText.BytesMax, peer, cancel));
+            await tls.WriteAsync(_hello.ToFrame(Frames.Hello), cancel);
+            await tls.FlushAsync(cancel);
+            if ((await ReadHelloAsync(tls, Frames.HelloAck, peer, cancel)).Epoch > _hello.Epoch)
+                await TakeNextAsync(peer, default, tls, cancel);
+        }
+        catch (Exception e) when (e is LinkRefusedException or IOException)
+        {
+            // The unknown key is the reason that is reported.
+        }
+    }
+
+    private async Task TakeNextAsync(DomainNode peer, ReadOnlyMemory<byte> key, SslStream tls, CancellationToken cancel)
+    {
+        var descriptions = new List<SignedText>();
+        try
+        {
+            for (var bytes = 0; descriptions.Count < PageCount && bytes < ChainPage.BytesMax;)
+            {
+                var body = await ReadFrameAsync(tls, Frames.Description, SignedText.BytesMax, peer, cancel);
+                if (!SignedText.TryParse(body, out var description)) break;
+                descriptions.Add(description);
+                bytes += body.Length;
+            }
         }
         catch (LinkRefusedException)
         {
-            // It has no description to show. Another peer may have it.
+            // It has no more to show.
+        }
+        finally
+        {
+            // Also after a timeout, so that a slow link makes progress.
+            if (descriptions.Count > 0) _observer.OnDescriptions(new(peer.Index, key, descriptions));
         }
     }
 
     private async Task ShowNextAsync(uint epoch, SslStream tls, CancellationToken cancel)
     {
-        if (_options.DescriptionAfter(epoch) is not { } description) return;
-        await tls.WriteAsync(Frames.Make(Frames.Description, description.Span), cancel);
+        var page = ChainPage.Read(_options.DescriptionAfter, epoch).Take(PageCount).ToList();
+        if (page.Count == 0) return;
+        foreach (var description in page) await tls.WriteAsync(Frames.Make(Frames.Description, description.Span), cancel);
         await tls.ShutdownAsync();
         var closed = await tls.ReadAsync(new byte[1], cancel) == 0; // By the peer, when it has everything: closing here could lose the end.
         if (!closed) throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "unexpected data");
@@ -232,6 +269,8 @@ internal sealed class LinkHandshake
     {
         seen.Refusal = _trust.CheckNode(certificate as X509Certificate2, isServer, out var node);
         seen.Node = node;
+        // ConnectAsync rejects it after asking for later descriptions.
+        if (seen is { Refusal: LinkRefusal.WrongKey, Expected.Role: NodeRole.Core }) return _domain.FeatureLevel >= FeatureLevels.Level2;
         if (seen.Refusal is not null) return false;
         var fits = isServer ? node == seen.Expected : _domain.Dials(node!.Index, _self);
         if (!fits) seen.Refusal = LinkRefusal.UnexpectedPeer;

@@ -1,0 +1,71 @@
+using Massif.Client;
+using Massif.Domain;
+using Massif.Hosting;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Copies the earlier descriptions that a core lacks, and looks for later ones while the core has too few peers.</summary>
+/// <remarks>The bus cannot help a core whose peers have all been renewed, because the first core only accepts links.</remarks>
+/// <param name="config">The core's configuration.</param>
+/// <param name="isLinked">Returns whether the link to a peer is up.</param>
+/// <param name="adopt">Receives verified later descriptions.</param>
+internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLinked, Action<IReadOnlyList<SignedText>> adopt)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2), LongestPause = TimeSpan.FromHours(1);
+
+    private readonly DomainDescription _domain = config.Domain;
+    private readonly DescriptionFiles _files = config.Options.Descriptions;
+
+    /// <summary>Gets the service that does the work.</summary>
+    public Service Service => new("chain", RunAsync) { ShowsInHealth = false };
+
+    private ClientOptions Options => ClientOptions.For(_domain, config.Identity.Certificate);
+
+    private async Task RunAsync(CancellationToken cancel)
+    {
+        var (isComplete, backoff, due) = (await CopyAsync(cancel), Pause, 0L);
+        while (true)
+        {
+            await Task.Delay(Pause, cancel);
+            if (_domain.Replicas.Count(core => isLinked(core.Index)) < 2 * _domain.Quorums.Faults)
+            {
+                var steps = DescriptionChain.Follow(_domain, await ChainClient.FetchAsync(_domain, Options, cancel));
+                if (steps.Count > 0) adopt([.. steps.Select(step => step.Text)]);
+            }
+            else if (!isComplete && Environment.TickCount64 >= due)
+            {
+                isComplete = await CopyAsync(cancel);
+                due = Environment.TickCount64 + (long)backoff.TotalMilliseconds;
+                if (backoff < LongestPause) backoff *= 2; // Cores that were replaced at feature level 1 took their copies with them.
+            }
+        }
+    }
+
+    /// <summary>Copies what f + 1 cores have. Returns whether the chain is complete.</summary>
+    private async Task<bool> CopyAsync(CancellationToken cancel)
+    {
+        using var client = new VotingClient(Options);
+        var (pages, isComplete) = ((IReadOnlyList<ChainPage>)[], true);
+        // When one core grows to several, it alone has the chain, as it alone has the state.
+        var sole = _domain.PreviousFaults == 0 && _domain.Replicas.Where(core => core.Since < _domain.Epoch).ToList() is [var one]
+            ? one.Index
+            : (NodeIndex?)null;
+        for (var epoch = 1u; epoch < _domain.Epoch; epoch++)
+        {
+            if (_files.HasAfter(epoch)) continue;
+            var before = _files.After(epoch - 1) is { } bytes && SignedText.TryParse(bytes.Span, out var stored)
+                ? DomainDescription.Parse(stored.Text).Domain
+                : null;
+            // The pages of different cores end at different epochs.
+            if (pages.Count(page => page.After(epoch) is not null) <= 2 * _domain.Quorums.Faults)
+                pages = await ChainClient.ReadAsync(client, _domain, epoch, cancel);
+            if (pages.Count <= _domain.Quorums.Faults) return false;
+            var copy = ChainCopy.Merge(pages, _domain.Quorums.Faults, epoch, before)
+                ?? ChainCopy.Merge(pages.Where(page => page.From == sole), 0, epoch, before);
+            if (copy is null) isComplete = false;
+            else _files.StoreCopy(copy);
+        }
+
+        return isComplete;
+    }
+}
