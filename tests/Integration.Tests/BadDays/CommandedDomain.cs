@@ -77,9 +77,14 @@ public sealed class CommandedDomain : IAsyncLifetime
     }
 
     /// <summary>Asks an edge for all its blocks, as a remediation component of CrowdSec does at its start.</summary>
-    internal async Task<(HttpStatusCode Status, string Text)> AskAsync(string edge, string? key = null)
+    internal Task<(HttpStatusCode Status, string Text)> AskAsync(string edge, string? key = null) =>
+        AskAsync(Domain, edge, key);
+
+    /// <summary>The same for an edge of another domain.</summary>
+    internal static async Task<(HttpStatusCode Status, string Text)> AskAsync(
+        LiveDomain domain, string edge, string? key = null)
     {
-        var options = EdgeOptions.Of(Domain[edge]).Commands.Enforcers.OfType<DecisionsOptions>().Single();
+        var options = EdgeOptions.Of(domain[edge]).Commands.Enforcers.OfType<DecisionsOptions>().Single();
         using var request = new HttpRequestMessage(HttpMethod.Get, $"http://{options.Address}/v1/decisions/stream?startup=true");
         request.Headers.Add("X-Api-Key", key ?? File.ReadLines(options.KeyFile).First(line => !line.StartsWith('#')).Split(' ')[1]);
         try
