@@ -129,6 +129,9 @@ public sealed record RuleDefinition
     /// <summary>Gets what happens without a person when the rule raises an alarm; null for nothing.</summary>
     public RuleReaction? Reaction { get; init; }
 
+    /// <summary>Gets how long its alarms are kept in resilient storage, such as <c>7y</c>; null if they are not.</summary>
+    public string? Keep { get; init; }
+
     /// <summary>Gets examples, which are checked before the rule is applied. They have no influence on alarms.</summary>
     public IReadOnlyList<RuleExample> Examples { get; init; } = [];
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
+using System.Text;
 using Massif.Cep.Intel;
 
 namespace Massif.Cep;
@@ -19,7 +20,8 @@ public sealed class RuleSet
         (IsComplete, ChainOrder) = (chains.IsComplete, [.. chains.Order]);
         Counting = (from rule in rules.Index() from part in rule.Item.AlarmParts from id in part.Rules select (id, rule.Index, part))
             .ToLookup(one => one.id, one => (one.Index, one.part), StringComparer.Ordinal);
-        Digest = [.. SHA256.HashData(rules.SelectMany(rule => rule.Digest.Concat(rule.Definition.Reaction?.Digest() ?? [])).ToArray())];
+        Digest = [.. SHA256.HashData(rules.SelectMany(rule => rule.Digest.Concat(rule.Definition.Reaction?.Digest() ?? [])
+            .Concat(Encoding.UTF8.GetBytes(rule.Definition.Keep ?? ""))).ToArray())];
     }
 
     /// <summary>Gets a set without rules.</summary>

@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Api;
@@ -7,6 +8,7 @@ using Massif.Mis.Core.Outputs;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Evidence;
 using Massif.Replicated.Rules;
 using Massif.Telemetry;
 
@@ -42,8 +44,10 @@ internal static class CoreMemory
         bound.Add("latest alarms and decisions of the feed", 1, FeedLog.RecentBytesMax);
         bound.Add("alarm triage state, with a copy of it", 2, AlarmCases.BytesMax * 2L); // As JSON and as objects.
         bound.Add("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner, ReceiptLog.MaxBytes);
-        bound.Add("indicator lists, with their index and copies in checkpoints", 4, Contracts.IntelEdit.TotalBytesMax);
+        bound.Add("indicator lists, with their index and copies in checkpoints", 4, IntelEdit.TotalBytesMax);
         bound.Add("scan inventory, with its index and copies in checkpoints", 8, Analysis.Inventory.ScanTable.BytesMax);
+        bound.Add("index of kept evidence, with its copies", 5, (EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog);
+        bound.Add("a kept record that is being built or rebuilt", 8, EvidenceLimits.MaxRecordBytes);
         bound.Add("earlier rules, with a copy of them", 2, EarlierRules.LengthMax * 2L);
         bound.Add("stored alarms, with their copies in snapshots and checkpoints", 3, AlarmStore.BytesDefault + AlarmBytes);
     }

@@ -31,6 +31,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly CoreLedger? _ledger;
     private CoreAudit? _audit;
     private CoreApi? _api;
+    private CoreEvidence? _evidence;
     private ArchiveKeeper? _archive;
     private VoterState _said = VoterState.Starting;
 
@@ -118,6 +119,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             node._runtime.Start(node._members.Service);
             if (config.Domain.FeatureLevel >= FeatureLevels.Level2)
                 node._runtime.Start(new ChainKeeper(config, node._runtime.Links.IsUp, node._runtime.Adopt).Service);
+            var evidence = node._evidence = node._ledger is null ? null : new(config, model, node._ledger, logger);
+            if (evidence is not null) node._runtime.Start(new("evidence", evidence.RunAsync) { ShowsInHealth = false });
             if (node._ledger is not null) node._runtime.Start(node._custody.Service);
             var trust = new DomainTrust(config.Domain, config.Identity.Authority);
             node._runtime.Start(await Service.OpenServerAsync(
@@ -129,6 +132,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                     model,
                     operators: node._operators,
                     audit: node._audit?.Queue,
+                    pieces: evidence is null ? null : evidence.Store.Serve,
                     archive: node._archive is { } keeper ? () => keeper.Archive : null,
                     ledger: node._ledger)));
             return node;
@@ -145,6 +149,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     {
         await _runtime.DisposeAsync();
         _audit?.Dispose();
+        _evidence?.Dispose();
         _ledger?.Dispose();
         _keys.Dispose();
     }
@@ -205,6 +210,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         .. _members.Metrics(),
         .. _audit?.Metrics() ?? [],
         .. _ledger?.Metrics() ?? [],
+        .. _evidence?.Metrics() ?? [],
         .. _archive?.Metrics() ?? [],
         .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],
     ];

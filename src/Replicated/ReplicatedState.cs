@@ -11,6 +11,7 @@ using Massif.Replicated.Custody;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Diversity;
+using Massif.Replicated.Evidence;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Handlers;
 using Massif.Replicated.Intel;
@@ -34,6 +35,7 @@ namespace Massif.Replicated;
 public sealed class ReplicatedState
 {
     private readonly DomainDescription _domain;
+    private readonly RuleKeeper? _keeper;
     private Reactions _reactions = new(RuleSet.Empty);
 
     /// <summary>Creates the applications without state.</summary>
@@ -54,6 +56,8 @@ public sealed class ReplicatedState
         Audit = Ledger is null ? null : new(domain, Ledger, counters);
         feed.Topics = Topics = Ledger is null ? null : new(domain, counters);
         Custody = new(domain);
+        Evidence = Ledger is null ? null : new(domain, Ledger, Custody.Want);
+        _keeper = Evidence is null ? null : new(Evidence);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);
         Cases = new(counters, domain);
@@ -77,6 +81,8 @@ public sealed class ReplicatedState
             .. Renewals is null ? Array.Empty<DecisionHandler>() : [new RenewalHandler(domain, Renewals)],
             new UsersHandler(domain, People),
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new WorkspaceHandler(Workspace)],
+            .. Evidence is null ? Array.Empty<DecisionHandler>() : [new EvidenceHandler(Evidence, Cases.Store, Custody)],
+            .. Evidence is null ? Array.Empty<DecisionHandler>() : [new RetentionHandler(domain, Evidence)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new ScansHandler(Scans)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new SigningHandler(domain, Signing, Ledger)],
             .. Ledger is null ? Array.Empty<DecisionHandler>() : [new AssetsHandler(Assets, Policy.CheckAssets)],
@@ -175,6 +181,9 @@ public sealed class ReplicatedState
     /// <summary>Gets the feed, which also holds the definitions of the outputs.</summary>
     public AgreedFeed Feed { get; }
 
+    /// <summary>Gets resilient storage; null at feature level 1.</summary>
+    internal AgreedEvidence? Evidence { get; }
+
     /// <summary>Returns the application that a handler brought along (<see cref="DecisionHandler.State"/>).</summary>
     public T Get<T>()
         where T : IOrderedApplication => Applications.OfType<T>().Single();
@@ -184,6 +193,7 @@ public sealed class ReplicatedState
     {
         Feed.Add(_domain.FeatureLevel >= FeatureLevels.Level2 ? alarm.WithAttack(rules) : alarm);
         Policy.OnAlarm(alarm);
+        _keeper?.OnAlarm(alarm, rules);
         if (_reactions.Rules != rules) _reactions = new(rules, _domain.Demo);
         if (_reactions.OrderOf(alarm) is { } order && Cases.Find(order.Alarm) is not { State: AlarmState.Closed }) Commands.React(order);
     }

@@ -51,6 +51,7 @@ public static class RuleFileWriter
         if (rule.Unless is { } unless) Write(text, unless, $"{indent}    ", $"{indent}    ");
         Add("window_seconds", Number(rule.WindowSeconds), rule.Process is null);
         Add("close_seconds", Number(rule.CloseSeconds), rule.Process is null);
+        Add("keep", rule.Keep ?? "", rule.Keep is not null);
         Add("reaction", "", rule.Reaction is not null);
         if (rule.Reaction is { } reaction) Write(text, reaction, $"{indent}    ");
 

@@ -19,6 +19,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     private readonly IntelDecisions? _intel = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private readonly PolicyDecisions? _policy = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private readonly ScanDecisions? _scans = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
+    private readonly EvidenceDriver? _evidence = world.Plan.HasEvidence ? new(world, prng.Fork()) : null;
     private int _left = world.Plan.EpochChanges;
     private int _levelWithDecisions; // In an upgrade, the last feature level at which decisions were required.
     private (SignedText Restart, ReadOnlyMemory<byte> State)? _givenUp;
@@ -57,6 +58,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (world.Plan.HasUpgrade) Upgrade();
         var isAllowed = world.Outages?.AllowsEpochChange != false && world.Overload?.AllowsEpochChange != false;
         var isDue = world.Brokers?.IsMidway ?? !world.HasHealed;
+        if (_evidence is not null) isDue = _evidence.Missing() is null; // V11
         if (_pending.Count == 0 && _left > 0 && isDue && isAllowed && prng.Chance(40)) Sign();
         if (world.Plan.HasGivenUpRestart) GiveUp();
         foreach (var signed in _pending) Submit(signed);
@@ -67,6 +69,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (_intel?.Next() is { } indicators) Submit(indicators);
         if (_policy?.Next() is { } response) Submit(response);
         if (_scans?.Next() is { } scan) Submit(scan);
+        foreach (var signed in _evidence?.Next(mayKeep: _pending.Count == 0) ?? []) Submit(signed);
         if (world.Brokers?.NextDecision() is { } topics) Submit(topics);
     }
 
@@ -74,6 +77,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     public string? Missing()
     {
         if (_pending.Exists(signed => signed.Epoch == world.Domain.Epoch)) return $"epoch {world.Domain.Epoch} does not end";
+        if (_evidence is not null && (_evidence.Missing() ?? (_left > 0 ? "the epoch has not changed" : null)) is { } open) return open;
         if (world.Plan.HasUpgrade && _levelWithDecisions < FeatureLevels.Newest) return "the domain is not upgraded";
         var isComplete = world.Domain.Replicas.All(node => world.Cores.Any(core => core.Index == node.Index.Value)) && !ToInstall().Any();
         return isComplete ? Outputs?.Missing() ?? Rules?.Missing() ?? People?.Missing() : "a machine has to be installed";

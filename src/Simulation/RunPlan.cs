@@ -60,6 +60,9 @@ internal sealed record RunPlan
     /// <summary>Gets whether operators also edit a saved search and an indicator list.</summary>
     public bool HasWorkspace { get; init; }
 
+    /// <summary>Gets whether operators keep alarms in resilient storage.</summary>
+    public bool HasEvidence { get; init; }
+
     /// <summary>Whether Byzantine replicas have a restart that an operator signed and gave up.</summary>
     public bool HasGivenUpRestart { get; init; }
 
@@ -132,6 +135,8 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
+        if (settings.Scenario == Scenario.Evidence)
+            return Draw(settings with { Scenario = Scenario.Chains }, prng) with { HasEvidence = true, EpochChanges = 2 };
         if (settings.Scenario == Scenario.Processes)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains() with { HasProcesses = true };
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.

@@ -81,6 +81,9 @@ public enum Scenario
 
     /// <summary>Wardens renew at least six cores with k = 1, against one of the attacks in <see cref="RecoveryCase"/>.</summary>
     Recovery,
+
+    /// <summary>Alarms are kept in resilient storage, while cores crash, forge pieces and are replaced.</summary>
+    Evidence,
 }
 
 /// <summary>One run of the simulated domain.</summary>

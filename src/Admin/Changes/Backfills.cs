@@ -9,7 +9,7 @@ internal static class Backfills
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1), Pause = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Waits until no other core is back-filling. Returns false after printing why it has given up.</summary>
+    /// <summary>Waits until no other core is back-filling or rebuilding pieces. Returns false after printing why it has given up.</summary>
     public static async Task<bool> EndAsync(DomainSession session, string leaving, CancellationToken cancel)
     {
         if (session.Domain.FeatureLevel < FeatureLevels.Level2) return true;
@@ -18,14 +18,16 @@ internal static class Backfills
         while (true)
         {
             var cores = (await client.GetStatusAsync(cancel)).Replicas;
-            var busy = string.Join(
-                ", ", cores.Where(core => core.Id != leaving && core.Report?.Archive?.Backfilling is true).Select(core => core.Id));
+            var lacking = (await client.QueryAsync(EvidenceApi.Status, Empty.Value, cancel))?.Lacking.Select(one => one.Core) ?? [];
+            var copying = cores
+                .Where(core => core.Report is { } report && (report.Archive?.Backfilling is true || lacking.Contains(core.Id)));
+            var busy = string.Join(", ", copying.Select(core => core.Id).Where(core => core != leaving));
             if (busy.Length == 0) return !MayBeLastCopy(session, cores, leaving);
             var waited = TimeProvider.System.GetElapsedTime(began);
             if (waited > Timeout)
             {
                 session.Say($"Nothing was changed: earlier events are still being copied to {busy}, and may depend on {leaving}. " +
-                    "Try again when massif status no longer shows this, or risk losing them with --force.");
+                    "Try again when massif status and massif check no longer show this, or risk losing archived events with --force.");
                 return false;
             }
 

@@ -57,6 +57,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
             && next.Operators.Count(one => one.Role == OperatorRole.Admin) == rule.Admins && next.Approvals != session.Domain.Approvals)
             session.Say("Warning: the rule needs every administrator. If one key is lost, the domain can never be changed or recovered.");
         if (!yes && !session.Confirm()) return ExitCodes.Failed;
+        if (!await EvidenceGuard.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
 
         var (now, text) = (TimeProvider.System.GetUtcNow(), DomainText.Of(next));
         var decision = session.NeedsApproval(DecisionKind.Domain, id)

@@ -70,6 +70,7 @@ internal static class ProposalSubmission
         if (!await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
         if (next.RestartState is null && !force && !await LosesNothingAsync(session, next, cancel))
             return Fail(session, "To submit the proposal anyway, add --force.");
+        if (!await EvidenceGuard.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
         var isOwn = session.Directory.Resume(proposal);
         if (next.RestartState is null)
         {

@@ -89,6 +89,10 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 if (DiversityDecision.Parse(text, _errors) is not { } pool) return null;
                 CheckBase($"{pool.Replaces}", $"{images.Revision}");
                 return pool.Describe().Select(ChangeWording.Of);
+            case DecisionKind.Retention:
+                return RetentionDecision.Parse(text, _errors) is { } retention
+                    ? retention.Release?.Select(id => $"permanently delete record {id}") ?? ChangeWording.Lines(retention.Describe())
+                    : null;
             case DecisionKind.Contexts:
                 return ContextSwitch.Parse(text, _errors) is { } request ? [ChangeWording.Of(request.Describe())] : null;
             case DecisionKind.Signing:

@@ -25,6 +25,10 @@ public static class EvidenceApi
             VersionOf = status => status.Version,
         };
 
+    /// <summary>Gets <c>GET /v1/evidence/risk</c>.</summary>
+    public static ApiEndpoint<RiskRequest, EvidenceRisk> Risk { get; } =
+        new("getEvidenceRisk", "/v1/evidence/risk", "Count the records that depend on some cores") { VersionOf = risk => risk.Version };
+
     /// <summary>Gets <c>GET /v1/evidence/records/{id}</c>.</summary>
     public static ApiEndpoint<RecordRequest, EvidenceRecord> Get { get; } =
         new("getEvidenceRecord", "/v1/evidence/records/{id}", "Get a record with its manifest")
@@ -67,9 +71,19 @@ public sealed record EvidencePage(long Version, IReadOnlyList<EvidenceRecord> Re
 /// <param name="Unsafe">How many sealed records have a piece on fewer than n - f cores.</param>
 /// <param name="Lacking">The cores that lack pieces.</param>
 /// <param name="Rejected">What was not kept, for the 64 most recent owners and reasons.</param>
+/// <param name="Lost">How many of the unsafe records have fewer than f + 1 pieces left.</param>
 public sealed record EvidenceStatus(
     long Version, EvidenceLimits Limits, EvidenceAmount Used, int Building, int Unsafe, IReadOnlyList<LackingPieces> Lacking,
-    IReadOnlyList<RejectedKeeps> Rejected);
+    IReadOnlyList<RejectedKeeps> Rejected, int Lost = 0);
+
+/// <summary>Selects cores.</summary>
+/// <param name="Without">Their IDs, separated by commas.</param>
+public sealed record RiskRequest(string Without = "");
+
+/// <summary>What the loss of some cores would destroy.</summary>
+/// <param name="Version">Rises with every change of the store.</param>
+/// <param name="Records">How many records have fewer than f + 1 pieces on the other cores, apart from those that are lost.</param>
+public sealed record EvidenceRisk(long Version, int Records);
 
 /// <summary>A core that lacks pieces.</summary>
 /// <param name="Core">Its ID.</param>

@@ -47,7 +47,7 @@ public sealed partial record Person(string Name, PersonRole Role)
     public bool MayDecide(string kind) => Channels.Count == 0 && kind switch
     {
         DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands or DecisionKind.Contexts => Role >= PersonRole.Analyst,
-        DecisionKind.Workspace or DecisionKind.Intel or DecisionKind.Scans => Role >= PersonRole.Analyst,
+        DecisionKind.Workspace or DecisionKind.Intel or DecisionKind.Scans or DecisionKind.Evidence => Role >= PersonRole.Analyst,
         DecisionKind.Outputs => Role >= PersonRole.Operator,
         DecisionKind.People or DecisionKind.Policy => Role >= PersonRole.Administrator,
         _ => false, // Members and keys are never decided through a console.

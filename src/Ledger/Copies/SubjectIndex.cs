@@ -29,6 +29,19 @@ public sealed class SubjectIndex(LedgerFiles files)
         }
     }
 
+    /// <summary>Returns the bundles that may have batches of an event's edge and incarnation, with their lowest and highest seq.</summary>
+    public IEnumerable<(long Bundle, ulong Low, ulong High)> FindBundles(EventId id, long size, CancellationToken cancel)
+    {
+        var (wanted, full) = (KeyOf($"{id}"), size / Tile.FullWidth);
+        for (var bundle = 0L; bundle < full; bundle++)
+        {
+            cancel.ThrowIfCancellationRequested();
+            if (RangeOf(Summarize(bundle), wanted) is var (low, high)) yield return (bundle, low, high);
+        }
+
+        yield return (full, 0, ulong.MaxValue);
+    }
+
     /// <summary>Returns the summary of a full bundle, and stores it if necessary.</summary>
     public string Summarize(long bundle)
     {
@@ -52,11 +65,14 @@ public sealed class SubjectIndex(LedgerFiles files)
 
     private static Digest ChecksumOf(string name, ReadOnlySpan<byte> summary) => Digest.Of([.. Encoding.UTF8.GetBytes(name), .. summary]);
 
-    private static bool Covers(string summary, Key key)
+    private static bool Covers(string summary, Key key) => RangeOf(summary, key) is var (low, high) && low <= key.Seq && key.Seq <= high;
+
+    private static (ulong Low, ulong High)? RangeOf(string summary, Key key)
     {
         var start = summary.IndexOf($"\n{key.Name} ", StringComparison.Ordinal);
         return start >= 0 && summary[(start + 1)..].Split('\n', 2)[0].Split(' ') is [_, var low, var high]
-            && ulong.Parse(low, CultureInfo.InvariantCulture) <= key.Seq && key.Seq <= ulong.Parse(high, CultureInfo.InvariantCulture);
+            ? (ulong.Parse(low, CultureInfo.InvariantCulture), ulong.Parse(high, CultureInfo.InvariantCulture))
+            : null;
     }
 
     private static Key KeyOf(string id) =>

@@ -33,6 +33,9 @@ public static class LeafKind
     /// <summary>A fault of a node.</summary>
     public const string Fault = "fault";
 
+    /// <summary>The manifest of a record in resilient storage. The field is the ID of the record.</summary>
+    public const string Evidence = "evidence";
+
     /// <summary>What a core or a console says that someone did.</summary>
     public const string Audit = "audit";
 
@@ -43,7 +46,7 @@ public static class LeafKind
     public const string Erase = "erase";
 
     /// <summary>Gets all kinds.</summary>
-    public static IReadOnlyList<string> All { get; } = [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Fault, Restart, Seal];
+    public static IReadOnlyList<string> All { get; } = [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Restart, Seal];
 }
 
 /// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>
@@ -66,8 +69,9 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
     public string? Channel => Kind == LeafKind.Event && Fields is [var channel, ..] ? channel : null;
 
     /// <summary>Gets whether an erasure applies to it. What establishes trust, or explains an erasure, cannot be erased.</summary>
-    public bool IsErasable => Commitment is not null && Kind is not (LeafKind.Seal or LeafKind.Epoch)
-        && !(Kind is LeafKind.Decision or LeafKind.Change && Fields is [DecisionKind.Domain or DecisionKind.Signing or LedgerDecision, ..]);
+    public bool IsErasable => Commitment is not null && Kind is not (LeafKind.Seal or LeafKind.Epoch or LeafKind.Evidence)
+        && !(Kind is LeafKind.Decision or LeafKind.Change
+            && Fields is [DecisionKind.Domain or DecisionKind.Signing or DecisionKind.Retention or LedgerDecision, ..]);
 
     /// <summary>Gets the indexes that it erases.</summary>
     public IEnumerable<long> Erases => Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count).Select(NumberAt) : [];

@@ -14,7 +14,8 @@ internal static class ApiRoutes
     /// <param name="api">The router.</param>
     /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
     /// <param name="ledger">The ledger; null at feature level 1.</param>
-    public static void Map(WebApplication web, ApiRouter api, Func<EventArchive?>? archive, CoreLedger? ledger)
+    /// <param name="pieces">Reads the pieces of kept records; null at feature level 1.</param>
+    public static void Map(WebApplication web, ApiRouter api, Func<EventArchive?>? archive, CoreLedger? ledger, PieceReader? pieces)
     {
         web.Use((context, next) => ReportFailures(context, next, api.CountRejection));
         api.Map(FeedApi.Page, new FeedPages(api.Model, api.Responses).AnswerAsync);
@@ -23,6 +24,7 @@ internal static class ApiRoutes
         EventRoutes.Map(api, ledger);
         new SearchRoutes(archive, api.Responses, api.Limits, api.CountRejection).Map(api);
         new LedgerRoutes(api, ledger).Map();
+        new EvidenceRoutes(api, pieces).Map();
         StatusRoutes.Map(api);
         ProcessRoutes.Map(api);
         CustodyRoutes.Map(api);

@@ -71,6 +71,7 @@ public sealed class CoreApi : IAsyncDisposable
     /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
     /// <param name="ledger">The ledger; null at feature level 1.</param>
     /// <param name="audit">Takes the records of reads; null at feature level 1.</param>
+    /// <param name="pieces">Reads the pieces of kept records; null at feature level 1.</param>
     /// <param name="cancel">Ends the attempt.</param>
     /// <exception cref="IOException">The address cannot be used, for example because another program uses the port.</exception>
     public static async Task<CoreApi> StartAsync(
@@ -83,6 +84,7 @@ public sealed class CoreApi : IAsyncDisposable
         Func<EventArchive?>? archive = null,
         CoreLedger? ledger = null,
         AuditQueue? audit = null,
+        PieceReader? pieces = null,
         CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(identity);
@@ -110,7 +112,7 @@ public sealed class CoreApi : IAsyncDisposable
         {
             Audit = audit is null ? null : new(audit, TimeProvider.System),
         };
-        ApiRoutes.Map(api._web, router, archive, ledger);
+        ApiRoutes.Map(api._web, router, archive, ledger, pieces);
         api.Endpoints = router.Endpoints;
         try
         {

@@ -111,6 +111,10 @@ public sealed class AlarmStore
     /// <summary>Returns whether a revision of an alarm is stored.</summary>
     public bool Has(AlarmId id) => _byId.ContainsKey(id);
 
+    /// <summary>Returns the stored revisions of an alarm, oldest first.</summary>
+    internal IReadOnlyList<StoredAlarm> RevisionsOf(AlarmId id) =>
+        [.. _byId.GetValueOrDefault(id)?.Revisions.Select(one => one.Value) ?? []];
+
     /// <summary>Returns the target of a stored alarm; null if it has none.</summary>
     public AlarmKeyField? TargetOf(AlarmId id) => _byId.TryGetValue(id, out var alarm) ? alarm.Latest.Read().Target : null;
 

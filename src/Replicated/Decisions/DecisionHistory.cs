@@ -28,7 +28,7 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     private static readonly string[] FrequentKinds =
     [
         IntelEdit.DecisionKind, WorkspaceEdit.DecisionKind, DecisionKind.Alarms, DecisionKind.Commands, TopicTable.DecisionKind,
-        DecisionKind.Contexts, DecisionKind.Scans,
+        DecisionKind.Contexts, DecisionKind.Scans, DecisionKind.Evidence,
     ];
 
     private ImmutableList<PastDecision> _decisions = [];

@@ -54,6 +54,9 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     /// <remarks>After an upgrade or a recovery, the new origin must not wait for the next event.</remarks>
     public long? Deadline => IsEpochPending && domain.Epoch > 1 ? _state.Time + 1 : _state.ClosesAt;
 
+    /// <summary>Gets the agreed time of the latest cut.</summary>
+    internal long Time => _state.Time;
+
     private bool IsEpochPending => _state.Epoch != domain.Epoch;
 
     /// <inheritdoc />
@@ -119,6 +122,15 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
         _salted.Advance(Body.SaltLength);
         _salted.Write(body);
         Append(kind, fields, _salted.WrittenSpan);
+    }
+
+    /// <summary>Returns a secret of 32 bytes that is equal on all cores, and that no salt or later state reveals.</summary>
+    internal byte[] NextSecret()
+    {
+        var secret = new byte[2 * Body.SaltLength];
+        _salts.Next(secret);
+        _salts.Next(secret.AsSpan(Body.SaltLength));
+        return secret;
     }
 
     /// <summary>Appends the leaf that erases the bodies of others.</summary>

@@ -88,6 +88,7 @@ public sealed record RuleChanges(
         ("close_seconds", rule.Process is null ? $"{rule.CloseSeconds}" : ""),
         .. ProcessText.Properties(rule.Process),
         ("reaction", rule.Reaction is null ? "" : ReactionText(rule.Reaction)),
+        ("keep", rule.Keep ?? ""),
     ];
 
     /// <summary>Returns everything about a reaction in words, such as <c>simulated: deny source.ip for 1 h at all edges</c>.</summary>

@@ -53,6 +53,7 @@ public static class RuleFile
     {
         { Definition.Process: not null } => "process",
         { CountsAlarms: true } => "alarms_of",
+        { Definition.Keep: not null } => "keep",
         { Definition.Reaction: { Deny: null } reaction } => $"reaction.{reaction.Action.Key}",
         { Lists.IsEmpty: false } => "where.listed_in",
         _ => rule.Definition.Examples.Any(example => example.Indicators.Count > 0) ? "examples.indicators" : null,

@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Cep.Intel;
 using Massif.Configuration;
+using Massif.Contracts;
 
 namespace Massif.Replicated.Rules;
 
@@ -49,6 +50,7 @@ internal static class RuleReader
                 RuleDefinition.CloseSecondsMax,
                 4 * 3600),
             Reaction = map.Map("reaction", required: false) is { } reaction ? ReactionReader.Read(reaction) : null,
+            Keep = KeepOf(map),
             Examples = [.. map.Maps("examples", 0, ExamplesMax).Select(ExampleOf)],
         };
         map.End();
@@ -64,6 +66,15 @@ internal static class RuleReader
         var steps = map.Maps("sequence", 0, RuleDefinition.StepsMax);
         if (steps.Count == 0) steps = map.Maps("all_of", 0, RuleDefinition.StepsMax);
         return step <= steps.Count ? steps[step - 1] : map.Map("unless", required: false) ?? map;
+    }
+
+    private static string? KeepOf(YamlMap map)
+    {
+        const string Key = "keep";
+        if (!map.Has(Key)) map.Refuse(Key, "is empty; name a period such as 7y");
+        var period = map.Text(Key, "");
+        if (map.Has(Key) && !KeepPeriod.IsValid(period)) map.Error(Key, $"must be {KeepPeriod.Syntax}");
+        return period.Length > 0 ? period : null;
     }
 
     private static bool HasAmount(YamlMap map) => map.Has("sum") || map.Has("average") || map.Has("percentile");

@@ -18,7 +18,7 @@ internal sealed class KeyOwner(SigningKey? key) : Visitor
     {
         OperatorRole.Admin => true,
         OperatorRole.Analyst => kind is DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands or WorkspaceEdit.DecisionKind
-            or IntelEdit.DecisionKind or DecisionKind.Scans or DecisionKind.Contexts,
+            or IntelEdit.DecisionKind or DecisionKind.Scans or DecisionKind.Evidence or DecisionKind.Contexts,
         _ => false,
     };
 

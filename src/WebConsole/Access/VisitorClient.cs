@@ -18,7 +18,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     [
         DecisionKind.Alarms, DecisionKind.Commands, DecisionKind.Outputs, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind,
         DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
-        DecisionKind.Diversity,
+        DecisionKind.Diversity, DecisionKind.Evidence,
     ];
 
     // The cores enforce the limit as well. The console still filters, because cores of version 0.1.0 ignore the user's name.

@@ -25,6 +25,7 @@ internal static class CheckList
         new RenewalCheck(),
         new BlockingCheck(),
         new GeoIpCheck(),
+        new EvidenceCheck(),
         new EventCheck(),
         new OrderCheck(), // After EventCheck, whose events it follows.
         new OutputCheck(),

@@ -1,0 +1,60 @@
+using Massif.Events;
+using Massif.Ledger;
+using Massif.Mis.Core.Ledgers;
+
+namespace Massif.Mis.Core.Evidence;
+
+/// <summary>Finds batches in the archive, at the positions that the ledger's seals give. It serves one record.</summary>
+internal sealed class ArchivedBatches(CoreLedger ledger)
+{
+    private readonly Dictionary<ulong, SealedBatch> _sealed = [];
+    private List<(long Bundle, ulong Low, ulong High)> _bundles = [];
+    private EventId _stream;
+    private long _loaded;
+
+    /// <summary>Gets whether a batch that was not found may turn up soon, because the archive or the ledger was not ready.</summary>
+    public bool WasUnready { get; private set; }
+
+    public FoundBatch? Find(EventId batch, CancellationToken cancel)
+    {
+        try
+        {
+            var view = (ledger.Archive() ?? throw new IOException("the archive is not open")).View;
+            if (FindSealed(batch, cancel) is { } item && view.Read(item.Position) is [_, ..] parts)
+            {
+                return new(
+                    [.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))], item.Channels.Sum(one => one.Events));
+            }
+
+            WasUnready |= !ledger.Scrubber.IsChecked;
+        }
+        catch (Exception error) when (error is IOException or LedgerGapException or FormatException)
+        {
+            WasUnready = true;
+        }
+
+        return null;
+    }
+
+    private SealedBatch? FindSealed(EventId batch, CancellationToken cancel)
+    {
+        var files = ledger.Scrubber.Files;
+        if (_stream != batch with { Seq = 0 })
+        {
+            _bundles = [.. new SubjectIndex(files).FindBundles(batch, ledger.Current.Reader.Tree.Head.Size, cancel)];
+            (_stream, _loaded) = (batch with { Seq = 0 }, -1);
+            _sealed.Clear();
+        }
+
+        foreach (var (bundle, low, high) in _bundles)
+        {
+            if (batch.Seq < low || batch.Seq > high || bundle == _loaded || _sealed.ContainsKey(batch.Seq)) continue;
+            _sealed.Clear();
+            _loaded = bundle;
+            foreach (var item in files.ReadBodies(bundle, ofSeals: true).SelectMany(body => Seal.BatchesOf(body.Data.Span)))
+                if (item.Batch with { Seq = 0 } == _stream) _sealed[item.Batch.Seq] = item;
+        }
+
+        return _sealed.GetValueOrDefault(batch.Seq);
+    }
+}

@@ -1,0 +1,192 @@
+using System.Buffers;
+using System.Text;
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Posts;
+using static System.FormattableString;
+
+namespace Massif.Replicated.Evidence;
+
+/// <summary>Resilient storage: which records exist, and who holds their pieces (docs/internals/protocols/evidence.md).</summary>
+/// <param name="domain">The domain in its current epoch.</param>
+/// <param name="ledger">Provides the salts, and gets the manifests.</param>
+/// <param name="wantKey">Asks the custodians for the domain's key.</param>
+internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledger, Action wantKey) : IOrderedApplication, IPostHandler
+{
+    public const long Second = 1_000_000_000;
+
+    private const long AgreementTimeout = 60 * Second;
+    private const int MaxRejections = 64;
+
+    private EvidenceTable _table = new();
+
+    /// <summary>Gets or sets the state. It refers to the current cores even before the first cut of an epoch.</summary>
+    public EvidenceTable Table
+    {
+        get => _table.Head.Version == 0 ? _table : _table.In(domain);
+        set => Use(value.In(domain));
+    }
+
+    /// <summary>Gets or sets what is called when the state has changed.</summary>
+    public Action<EvidenceTable>? Changed { get; set; }
+
+    /// <summary>Gets the agreed time. The ledger has it even after a restore in the middle of a cut.</summary>
+    public long Time => ledger.Time;
+
+    public long? Deadline { get; private set; }
+
+    public string Name => "evidence";
+
+    public string Topic => EvidencePost.Topic;
+
+    public byte Version => 1;
+
+    public bool LeavesOutEmptyState => true;
+
+    public bool IsStoredWhenEmpty => false;
+
+    public static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / 100);
+
+    /// <summary>Returns the record with another revision of an alarm, and with quota reserved for its events.</summary>
+    public static StoredRecord WithAlarm(StoredRecord record, Alarm alarm)
+    {
+        var bytes = alarm.ToBytes();
+        var estimate = Math.Min(record.Info.Bytes + (4L * bytes.Length) + (1024L * alarm.Events.Length), EvidenceLimits.MaxRecordBytes);
+        return record with
+        {
+            Info = record.Info with { Bytes = estimate },
+            Draft = record.Draft! with { Alarms = record.Draft.Alarms.Add(bytes) },
+        };
+    }
+
+    /// <summary>Returns the ID of the next record. It says nothing about the content, and a recovery does not repeat it.</summary>
+    public string NextId() => Digest.Of(Encoding.UTF8.GetBytes(Invariant($"{ledger.Origin} {_table.Head.Last + 1}"))).ToString()[..32];
+
+    /// <summary>Returns the next record, without alarms. Changes nothing.</summary>
+    public StoredRecord Draft(KeepRequest request, string owner, long time) => new(
+        new(NextId(), _table.Head.Last + 1, request.Label, request.Subject(), owner, TimeOf(time),
+            KeepPeriod.EndOf(request.Period, TimeOf(time))!.Value, RecordState.Building, [], 0),
+        0,
+        new([], [], request.Events ?? [], []));
+
+    /// <summary>Returns why a new or changed record exceeds a quota, or null.</summary>
+    public string? CheckQuota(StoredRecord record) => _table.Usage.Check(_table.Find(record.Info.Id), record, _table.Head.Limits);
+
+    /// <summary>Stores a draft. A new one gets its salt (V2).</summary>
+    public void Put(StoredRecord record)
+    {
+        if (record.Draft is { Salt: [] } draft) record = record with { Draft = draft with { Salt = ledger.NextSecret() } };
+        Table = Table.With(record);
+        wantKey();
+    }
+
+    /// <summary>Ends the settling of a record.</summary>
+    public void StartBuilding(StoredRecord record) =>
+        Put(record with { Info = record.Info with { State = RecordState.Building }, Draft = record.Draft! with { Due = null } });
+
+    public void CountRejection(string owner, string reason)
+    {
+        var all = Table.Head.Rejected;
+        var earlier = all.Find(one => one.Owner == owner && one.Reason == reason);
+        all = earlier is not null ? all.Remove(earlier) : all.Count == MaxRejections ? all.RemoveAt(0) : all;
+        Table = Table.With(Table.Head with { Rejected = all.Add(new(owner, reason, (earlier?.Count ?? 0) + 1, TimeOf(Time))) });
+    }
+
+    public Rejection? Check(Post post, long time) => post.IsFromWarden || _table.Head.Last == 0 || EvidencePost.Read(post.Body) is null
+        ? Rejection.Invalid("it is not a core's report about records")
+        : null;
+
+    public void Apply(Post post, long time)
+    {
+        var (built, held, lost) = EvidencePost.Read(post.Body)!;
+        foreach (var header in built) Propose(post.Node.Id, header);
+        foreach (var id in held) SetHolder(id, post.Node.Id, holds: true);
+        foreach (var id in lost) SetHolder(id, post.Node.Id, holds: false);
+    }
+
+    public void BeginCut(long time)
+    {
+        if (_table.Head.Version > 0 && _table.Head.Epoch != domain.Epoch) Use(Table);
+        if (!_table.Drafts.IsEmpty) wantKey(); // A recovery can lose it.
+        if (Deadline is null || time < Deadline) return;
+        foreach (var record in _table.Drafts.Values.Where(record => record.Draft!.Due <= time))
+        {
+            if (record.Info.State == RecordState.Settling) StartBuilding(record);
+            else if (Agreed(record.Draft!, _table.Head.Needed) is { } header) Seal(record, header);
+            else KeepAlarmsOnly(record, "no_agreement"); // V4
+        }
+    }
+
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
+
+    public void EndCut()
+    {
+    }
+
+    public void Snapshot(IBufferWriter<byte> destination) => _table.Write(destination);
+
+    public void Restore(ReadOnlySpan<byte> state) => Use(EvidenceTable.Read(state));
+
+    private static RecordHeader? Agreed(RecordDraft draft, int cores) => draft.Proposals.GroupBy(one => one.Header)
+        .Where(alike => alike.Count() >= cores).Select(alike => alike.Key).MaxBy(header => header.ReadManifest()!.Events);
+
+    private void Use(EvidenceTable table)
+    {
+        if (table.Drafts != _table.Drafts) Deadline = table.Drafts.Values.Min(record => record.Draft!.Due);
+        _table = table;
+        Changed?.Invoke(table);
+    }
+
+    // V3. A faulty core and a new one must not seal a record without events that the others have.
+    private void Propose(string core, RecordHeader header)
+    {
+        var manifest = header.ReadManifest()!;
+        if (_table.Find(manifest.Id) is not { Info.State: RecordState.Building, Draft: { } draft } record) return;
+        if (manifest.AlarmsOnly != draft.AlarmsOnly || draft.Proposals.Exists(one => one.Core == core)) return;
+        draft = draft with { Proposals = draft.Proposals.Add(new(core, header)) };
+        var isFinal = manifest.Missing == 0 || draft.AlarmsOnly is not null || draft.Proposals.Count == domain.Replicas.Count;
+        if (Agreed(draft, isFinal ? _table.Head.Needed : _table.SafeHolders) is { } agreed
+            && (agreed == header || draft.Proposals.Count == domain.Replicas.Count))
+        {
+            Seal(record, agreed);
+            return;
+        }
+
+        // The time starts only when a correct core has proposed, so that waiting for the domain's key costs no events.
+        if (draft.Proposals.Count >= _table.Head.Needed) draft = draft with { Due = draft.Due ?? Time + AgreementTimeout };
+        Table = Table.With(record with { Draft = draft });
+    }
+
+    private void Seal(StoredRecord record, RecordHeader header)
+    {
+        var info = record.Info with { Header = header, Bytes = header.Bytes, LedgerIndex = ledger.Size };
+        var done = record with { Info = info, Draft = null, IsRecoding = true };
+        if (record.Draft!.AlarmsOnly is null && CheckQuota(done) is { } reason)
+        {
+            CountRejection(info.Owner, reason);
+            KeepAlarmsOnly(record, "quota");
+            return;
+        }
+
+        ledger.Add(LeafKind.Evidence, [info.Id], header.ManifestBytes());
+        Table = Table.With(done);
+    }
+
+    private void KeepAlarmsOnly(StoredRecord record, string reason) =>
+        Put(record with { Draft = record.Draft! with { AlarmsOnly = record.Draft.AlarmsOnly ?? reason, Proposals = [], Due = null } });
+
+    private void SetHolder(string id, string core, bool holds)
+    {
+        if (_table.Find(id) is not { Draft: null, Info: var info } record || info.Holders.Contains(core) == holds) return;
+        var holders = holds ? info.Holders.Append(core) : info.Holders.Where(holder => holder != core);
+        Table = Table.With(record with { Info = info with { Holders = [.. holders.Order(StringComparer.Ordinal)] } });
+    }
+}

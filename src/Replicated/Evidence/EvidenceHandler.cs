@@ -1,0 +1,128 @@
+using System.Buffers;
+using System.Text.Json;
+using Massif.Cep;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Custody;
+using Massif.Replicated.Decisions;
+using Massif.Vault;
+
+namespace Massif.Replicated.Evidence;
+
+/// <summary>Keeps alarms (V1), and puts reads on record (V7).</summary>
+internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms, AgreedCustody custody)
+    : DecisionHandler<EvidenceDecision>(DecisionKind.Evidence, evidence.Name, PersonRole.Analyst)
+{
+    private const int MaxAlarmBytes = 1024 * 1024, MaxReads = 256, MaxReadsPerReader = 16;
+
+    public override IOrderedApplication State => evidence;
+
+    /// <summary>Returns the line of an alarm in a record. The default escaping does not depend on the runtime's Unicode version.</summary>
+    public static byte[] JsonOf(Alarm alarm)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(bytes)) AlarmJson.Write(json, alarm);
+        return bytes.WrittenSpan.ToArray();
+    }
+
+    protected override EvidenceDecision? Parse(string text, ConfigErrors errors) => EvidenceDecision.Parse(text, errors);
+
+    protected override Rejection? Validate(EvidenceDecision request, DecisionContext context)
+    {
+        if (request.Keep is { } keep) return FindSame(keep) is null ? Rejection.Invalid(CheckEvents(keep) ?? CheckNew(keep, context)) : null;
+        return evidence.Table.Find(request.Read!.Id) switch
+        {
+            null => Rejection.Invalid($"there is no record {request.Read.Id}"),
+            { Info.Header: null } => new(RejectionCodes.Busy, "the record is not sealed yet"),
+            _ => custody.CheckRequest(RequestOf(request.Read)),
+        };
+    }
+
+    protected override IReadOnlyList<Change> Describe(EvidenceDecision request) => request.Keep is { } keep
+        ? [Change.Of("evidence.kept", ("id", FindSame(keep)?.Info.Id ?? evidence.NextId()), ("label", keep.Label), ("period", keep.Period))]
+        : [Change.Of("evidence.read", ("id", request.Read!.Id))];
+
+    protected override void Apply(EvidenceDecision request, DecisionContext context, PastDecision entry)
+    {
+        if (request.Keep is not { } keep) Read(request.Read!, context);
+        else if (FindSame(keep) is null) evidence.Put(Draft(keep, context));
+        else Extend(keep, context);
+    }
+
+    private static string? CheckEvents(KeepRequest keep)
+    {
+        if (keep.Events?.FirstOrDefault(text => EventRange.Parse(text) is null) is { } invalid)
+            return $"'{invalid[..Math.Min(invalid.Length, 256)]}' is not an event ID, or FIRST..LAST of one edge and incarnation";
+        return keep.Events?.Sum(text => EventRange.Parse(text)!.Value.Batches) > KeepRequest.MaxEvents
+            ? "the further events span more than 10,000 batches"
+            : null;
+    }
+
+    private string? CheckNew(KeepRequest keep, DecisionContext context)
+    {
+        if (keep.Alarms.FirstOrDefault(id => RevisionsOf(id).Count == 0) is { } unknown) return $"the cores have no alarm {unknown}";
+        var revisions = keep.Alarms.Distinct().SelectMany(RevisionsOf).ToList();
+        if (revisions.Sum(one => one.Bytes.Length) > MaxAlarmBytes
+            || revisions.Sum(one => JsonOf(one.Read()).Length + 1) > RecordBuilder.MaxAlarmBytes)
+        {
+            return "the alarms are too large for one record; keep them separately";
+        }
+
+        var record = Draft(keep, context);
+        return evidence.CheckQuota(record) is { } reason
+            ? $"{record.Info.Owner} cannot keep this: {RejectedKeeps.Explain(reason)}; see: massif evidence ls"
+            : null;
+    }
+
+    private IReadOnlyList<StoredAlarm> RevisionsOf(string id) => AlarmId.TryParse(id, out var alarm) ? alarms.RevisionsOf(alarm) : [];
+
+    private List<long> LatestRevisions(KeepRequest keep) =>
+        [.. keep.Alarms.Distinct().Select(id => RevisionsOf(id) is [.., var last] ? last.Revision : 0L)];
+
+    private IEnumerable<StoredRecord> WithSubject(string subject) => evidence.Table.Records.Values.Where(one => one.Info.Subject == subject);
+
+    // A new revision makes a new record, and so does a retry after the events were left out. Neither is possible without the alarms.
+    private StoredRecord? FindSame(KeepRequest keep)
+    {
+        var (newest, latest) = (WithSubject(keep.Subject()).MaxBy(record => record.Info.Number), LatestRevisions(keep));
+        var isCurrent = newest?.Revisions == latest.Sum() && newest.Info.Header?.ReadManifest()!.AlarmsOnly is null;
+        return isCurrent || latest.Contains(0) ? newest : null;
+    }
+
+    private StoredRecord Draft(KeepRequest keep, DecisionContext context)
+    {
+        var owner = context.Decision.PersonName is { } user ? $"user/{user}" : $"operator/{context.Decision.Operator}";
+        var empty = evidence.Draft(keep, owner, context.Time) with { Revisions = LatestRevisions(keep).Sum() };
+        return keep.Alarms.Distinct().SelectMany(RevisionsOf).OrderBy(one => one.Ordinal).Select(one => one.Read())
+            .Aggregate(empty, AgreedEvidence.WithAlarm);
+    }
+
+    private void Extend(KeepRequest keep, DecisionContext context)
+    {
+        var until = KeepPeriod.EndOf(keep.Period, AgreedEvidence.TimeOf(context.Time))!.Value;
+        foreach (var record in WithSubject(keep.Subject()))
+        {
+            var longer = until > record.Info.Until ? record with { Info = record.Info with { Until = until } } : record;
+            if (record.Info.State == RecordState.Settling) evidence.StartBuilding(longer);
+            else evidence.Table = evidence.Table.With(longer);
+        }
+    }
+
+    private CustodyRequest RequestOf(ReadRequest read)
+    {
+        var header = evidence.Table.Records[read.Id].Info.Header!;
+        return new(read.CustodyId(), header.WrapBytes(), Convert.FromBase64String(read.ReaderKey), header.ManifestHash());
+    }
+
+    private void Read(ReadRequest read, DecisionContext context)
+    {
+        var (head, reader, now) = (evidence.Table.Head, context.Decision.Operator, AgreedEvidence.TimeOf(context.Time));
+        var reads = head.Reads.RemoveAll(one => one.Until <= now).Add(new(reader, read.Id, now.AddHours(1)));
+        if (reads.FindAll(one => one.Reader == reader) is { Count: > MaxReadsPerReader } own) reads = reads.Remove(own[0]);
+        evidence.Table = evidence.Table.With(head with { Reads = reads.Count > MaxReads ? reads.RemoveAt(0) : reads });
+        custody.Ask(RequestOf(read), reader, context.Time);
+    }
+}

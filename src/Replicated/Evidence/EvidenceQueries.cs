@@ -1,0 +1,47 @@
+using Massif.Contracts;
+
+namespace Massif.Replicated.Evidence;
+
+/// <summary>Answers the API's queries about resilient storage.</summary>
+internal static class EvidenceQueries
+{
+    public static EvidencePage Page(this EvidenceTable table, EvidenceQuery query)
+    {
+        var found = table.Records.Values.Select(record => record.Info)
+            .Where(info => info.Number < (query.Before ?? long.MaxValue) && (query.Match is not { } match
+                || info.Label == match || info.Subject == match || info.Id.StartsWith(match, StringComparison.Ordinal)))
+            .OrderByDescending(info => info.Number).Take(EvidenceApi.PageSize + 1).ToList();
+        return new(table.Head.Version, [.. found.Take(EvidenceApi.PageSize)], found.Count > EvidenceApi.PageSize ? found[^2].Number : null);
+    }
+
+    public static EvidenceStatus Status(this EvidenceTable table)
+    {
+        var readable = Readable(table).ToList();
+        var lacking = table.Head.Cores.Select(core => new LackingPieces(core.Id, readable.Count(info => !info.Holders.Contains(core.Id))));
+        return new(
+            table.Head.Version, table.Head.Limits, table.Usage.Total, table.Drafts.Count - table.Settling.Count,
+            table.Records.Values.Count(record => record.Info.State == RecordState.Sealed), [.. lacking.Where(core => core.Records > 0)],
+            table.Head.Rejected, table.Records.Count - table.Drafts.Count - readable.Count);
+    }
+
+    public static EvidenceRisk RiskWithout(this EvidenceTable table, IReadOnlyCollection<string> cores) =>
+        new(table.Head.Version, table.CountDependingOn(cores, table.Head.Needed));
+
+    /// <summary>Returns why a core must not be renewed yet, or null (V11). f cores cannot block it by denying their pieces.</summary>
+    public static string? RenewalObstacle(this EvidenceTable table, string core) =>
+        table.CountDependingOn([core], Math.Clamp(table.SafeHolders - 1, table.Head.Needed, (2 * table.Head.Needed) - 1)) > 0
+            ? "other cores are still rebuilding their pieces of kept evidence"
+            : null;
+
+    /// <summary>Counts the records of which the other cores hold fewer than a number of pieces (V11).</summary>
+    public static int CountDependingOn(this EvidenceTable table, IReadOnlyCollection<string> cores, int pieces) =>
+        Readable(table).Count(info => info.Holders.Count(holder => !cores.Contains(holder)) < pieces);
+
+    /// <summary>Returns whether a read of a record by this operator, or <c>console/user</c>, is on record (V7).</summary>
+    public static bool MayRead(this EvidenceTable table, string reader, string id, DateTimeOffset now) =>
+        table.Head.Reads.Exists(read => read.Reader == reader && read.Id == id && now < read.Until);
+
+    // A record that is lost already must not block changes of the domain forever.
+    private static IEnumerable<EvidenceRecord> Readable(EvidenceTable table) => table.Records.Values
+        .Where(record => record.IsRecoding || record.Info.Holders.Count >= table.Head.Needed).Select(record => record.Info);
+}

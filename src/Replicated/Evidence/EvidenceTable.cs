@@ -1,0 +1,125 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Replicated.Evidence;
+
+/// <summary>A core, the epoch of its keys, and the row of the erasure code that it stores.</summary>
+internal sealed record CoreRow(string Id, uint Since, int Row);
+
+/// <summary>A read on record, which lets an operator or a console's user fetch pieces.</summary>
+internal sealed record ReadPermit(string Reader, string Id, DateTimeOffset Until);
+
+/// <summary>The state of the store apart from its records. <c>Needed</c> is f + 1, and <c>Last</c> the last record number.</summary>
+internal sealed record EvidenceHead(
+    long Version, long Last, uint Epoch, int Needed, EvidenceLimits Limits, ImmutableList<CoreRow> Cores, ImmutableList<ReadPermit> Reads,
+    ImmutableList<RejectedKeeps> Rejected);
+
+/// <summary>The replicated state of resilient storage. It is immutable, so other threads can read it.</summary>
+internal sealed record EvidenceTable
+{
+    // A checkpoint serializes only what has changed since the previous one.
+    private static readonly ConditionalWeakTable<object, byte[]> Lines = [];
+
+    private static readonly ImmutableSortedDictionary<string, StoredRecord> NoRecords =
+        ImmutableSortedDictionary.Create<string, StoredRecord>(StringComparer.Ordinal);
+
+    public EvidenceHead Head { get; private init; } = new(0, 0, 0, 1, EvidenceLimits.Default, [], [], []);
+
+    /// <summary>Gets all records by ID.</summary>
+    public ImmutableSortedDictionary<string, StoredRecord> Records { get; private init; } = NoRecords;
+
+    /// <summary>Gets the records that are not sealed, by ID.</summary>
+    public ImmutableSortedDictionary<string, StoredRecord> Drafts { get; private init; } = NoRecords;
+
+    /// <summary>Gets the records that are settling, by the ID of their alarm.</summary>
+    public ImmutableSortedDictionary<string, StoredRecord> Settling { get; private init; } = NoRecords;
+
+    /// <summary>Gets the IDs of the latest released records. A core deletes the files of these only (V10).</summary>
+    public ImmutableList<string> Released { get; private init; } = [];
+
+    public EvidenceUsage Usage { get; private init; } = EvidenceUsage.None;
+
+    /// <summary>Gets n - f.</summary>
+    public int SafeHolders => Head.Cores.Count - Head.Needed + 1;
+
+    /// <exception cref="FormatException">The bytes are not a snapshot.</exception>
+    public static EvidenceTable Read(ReadOnlySpan<byte> state)
+    {
+        if (state.IsEmpty) return new();
+        var table = new EvidenceTable { Head = ReadLine<EvidenceHead>(ref state), Released = ReadLine<ImmutableList<string>>(ref state) };
+        while (!state.IsEmpty) table = table.Replace(null, ReadLine<StoredRecord>(ref state));
+        return table;
+    }
+
+    public void Write(IBufferWriter<byte> destination)
+    {
+        if (Head.Version == 0) return;
+        foreach (var part in new object[] { Head, Released }.Concat(Records.Values))
+            destination.Write(Lines.GetValue(part, static value => Encoding.UTF8.GetBytes(ApiJson.Write(value) + "\n")));
+    }
+
+    public StoredRecord? Find(string id) => Records.GetValueOrDefault(id);
+
+    public EvidenceTable With(EvidenceHead head) => this with { Head = head with { Version = Head.Version + 1 } };
+
+    /// <summary>Adds or replaces a record.</summary>
+    public EvidenceTable With(StoredRecord record)
+    {
+        var info = record.Info with { Version = Head.Version + 1 };
+        var isSafe = info.Holders.Count >= SafeHolders; // V5
+        if (record.Draft is null) info = info with { State = isSafe ? RecordState.Safe : RecordState.Sealed };
+        return With(Head with { Last = Math.Max(Head.Last, info.Number) })
+            .Replace(Find(info.Id), record with { Info = info, IsRecoding = record.IsRecoding && !isSafe });
+    }
+
+    public EvidenceTable Release(string id) => With(Head).Replace(Records[id], null) with
+    {
+        Released = (Released.Count == EvidenceLimits.MaxRecords ? Released.RemoveAt(0) : Released).Add(id),
+    };
+
+    /// <summary>Returns the table for the cores of an epoch (V6).</summary>
+    public EvidenceTable In(DomainDescription domain)
+    {
+        if (Head.Epoch == domain.Epoch) return this;
+        var same = Head.Cores.RemoveAll(core => domain.Find(core.Id) is not { Role: NodeRole.Core } node || node.Since != core.Since);
+        var staying = same.Select(core => core.Id).ToHashSet();
+        var rows = Enumerable.Range(0, domain.Replicas.Count).Except(same.Select(core => core.Row));
+        var added = domain.Replicas.Where(node => !staying.Contains(node.Id)).Zip(rows, (node, row) => new CoreRow(node.Id, node.Since, row));
+        var next = With(Head with { Epoch = domain.Epoch, Needed = domain.Quorums.Faults + 1, Cores = same.AddRange(added) });
+        var isRecoded = next.Head.Needed != Head.Needed;
+        if (!isRecoded && next.Head.Cores.SequenceEqual(Head.Cores)) return next;
+        return Records.Values.Aggregate(next, (table, record) => table.With(record with
+        {
+            Info = record.Info with { Holders = isRecoded ? [] : [.. record.Info.Holders.Where(staying.Contains)] },
+            Draft = record.Draft is { } draft ? draft with { Proposals = draft.Proposals.FindAll(one => staying.Contains(one.Core)) } : null,
+            IsRecoding = record.IsRecoding || (isRecoded && record.Info.Holders.Count(staying.Contains) >= Head.Needed),
+        }));
+    }
+
+    private static T ReadLine<T>(ref ReadOnlySpan<byte> state)
+        where T : class
+    {
+        var line = state[..(state.IndexOf((byte)'\n') + 1)];
+        var value = ApiJson.TryRead<T>(line) ?? throw new FormatException("The state of the evidence store cannot be read.");
+        Lines.AddOrUpdate(value, line.ToArray());
+        state = state[line.Length..];
+        return value;
+    }
+
+    private EvidenceTable Replace(StoredRecord? before, StoredRecord? after)
+    {
+        var info = (after ?? before)!.Info;
+        var settling = before is { Info.State: RecordState.Settling } ? Settling.Remove(info.Label) : Settling;
+        return this with
+        {
+            Records = after is null ? Records.Remove(info.Id) : Records.SetItem(info.Id, after),
+            Drafts = after?.Draft is null ? Drafts.Remove(info.Id) : Drafts.SetItem(info.Id, after),
+            Settling = after is { Info.State: RecordState.Settling } ? settling.Add(info.Label, after) : settling,
+            Usage = Usage.After(before, after),
+        };
+    }
+}

@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using Massif.Contracts;
+
+namespace Massif.Replicated.Evidence;
+
+/// <summary>The replicated state of one record.</summary>
+/// <param name="Info">What the API shows.</param>
+/// <param name="Revisions">The sum of the latest revision numbers of its alarms; 0 if it continues an earlier record.</param>
+/// <param name="Draft">What the cores need to build it; null once it is sealed.</param>
+/// <param name="IsRecoding">Whether it still depends on whole copies, or on pieces for an earlier f.</param>
+internal sealed record StoredRecord(EvidenceRecord Info, long Revisions, RecordDraft? Draft = null, bool IsRecoding = false);
+
+/// <summary>A record that is not sealed yet.</summary>
+/// <param name="Salt">The secret from which its salts and its key are derived.</param>
+/// <param name="Alarms">The revisions of its alarms, in binary form.</param>
+/// <param name="Events">The further events, as <see cref="EventRange"/> texts.</param>
+/// <param name="Proposals">The latest proposal of each core.</param>
+/// <param name="Due">The agreed time at which settling or the wait for agreement ends.</param>
+/// <param name="AlarmsOnly">Why its events are left out; null if they are not.</param>
+internal sealed record RecordDraft(
+    byte[] Salt, ImmutableList<byte[]> Alarms, IReadOnlyList<string> Events, ImmutableList<CoreProposal> Proposals, long? Due = null,
+    string? AlarmsOnly = null)
+{
+    /// <summary>Returns roughly how many bytes of replicated state it takes, with room for proposals.</summary>
+    public long Weight() => 4096 + Alarms.Sum(alarm => (long)alarm.Length) + Events.Sum(range => (long)range.Length);
+}
+
+/// <summary>The header of a record as one core has built it.</summary>
+internal sealed record CoreProposal(string Core, RecordHeader Header);
+
+/// <summary>A post of a core.</summary>
+/// <param name="Built">Records that it has built, and of which it has synced a whole copy.</param>
+/// <param name="Held">Records of which it has synced its piece.</param>
+/// <param name="Lost">Records whose piece it no longer has.</param>
+internal sealed record EvidencePost(IReadOnlyList<RecordHeader> Built, IReadOnlyList<string> Held, IReadOnlyList<string> Lost)
+{
+    public const string Topic = "evidence";
+
+    public const int MaxBuilt = 32, MaxIds = 256;
+
+    private const int MaxHeaderLength = 2048;
+
+    /// <summary>Reads a post; null if it is malformed or too large.</summary>
+    public static EvidencePost? Read(string body) =>
+        ApiJson.TryRead<EvidencePost>(System.Text.Encoding.UTF8.GetBytes(body)) is
+        { Built.Count: <= MaxBuilt, Held.Count: <= MaxIds, Lost.Count: <= MaxIds } post
+        && post.Built.All(header => ApiJson.Write(header).Length <= MaxHeaderLength && header.ReadManifest() is not null)
+            ? post
+            : null;
+}
