@@ -1,13 +1,13 @@
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Evidence;
 using Massif.Mis.Core.Ledgers;
 using Massif.Replicated.Evidence;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
+using EventId = Massif.Events.EventId;
 
 namespace Massif.Mis.Core;
 

@@ -2,12 +2,12 @@ using System.Collections.Concurrent;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Events;
 using Massif.Mis.Core.Ledgers;
 using Massif.Replicated.Evidence;
 using Massif.Vault;
 using Massif.Vault.Sharing;
 using Microsoft.Extensions.Logging;
+using EventId = Massif.Events.EventId;
 
 namespace Massif.Mis.Core.Evidence;
 

@@ -22,7 +22,7 @@ public sealed class MutantListTests
             .. DiversityMutants.Mutants,
             .. ApprovalMutants.Mutants, .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
             .. AssetMutants.Mutants,
-            .. PolicyMutants.Mutants,
+            .. PolicyMutants.Mutants, .. EvidenceMutants.Mutants,
             .. IntelMutants.Mutants, .. ScanMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants,

@@ -1,0 +1,169 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Integration.Tests.BadDays;
+using Massif.Integration.Tests.Cli;
+using Massif.Vault;
+using NSec.Cryptography;
+using Xunit.Abstractions;
+
+namespace Massif.Integration.Tests.Evidence;
+
+/// <summary>The cores' side of resilient storage, on real nodes.</summary>
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+public sealed class ResilientStorageTests(ITestOutputHelper output)
+{
+    private const string Marker = "topsecretmarker";
+
+    [Fact]
+    public async Task A_record_outlives_journal_and_archive_and_a_damaged_piece_is_rebuilt()
+    {
+        await using var it = await StartAsync(replicas: 4);
+        var alarm = await RaiseAsync(it);
+        await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.Numbered(Marker, 1_000));
+        await Wait.UntilAsync(async () => (await RunAsync(it, "search", Marker, "--count")) == "1000\n", () => "lines are missing");
+        var ids = (await it.CommandAsync("search", Marker, "--json")).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(line => EventId.Parse(JsonElement.Parse(line).GetProperty("event.id").GetString()!))
+            .OrderBy(id => (id.Seq, id.Index)).ToList();
+        var record = await KeepAsync(it, alarm, $"{ids[0]}..{ids[^1]}");
+        await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core) is [var only] && new FileInfo(only).Length < record.Bytes));
+        var pieces = it.Cores.Select(core => File.ReadAllBytes(PiecesOf(it, core)[0])).ToList();
+        Assert.InRange(pieces.Sum(piece => piece.Length), 2 * record.Bytes, 2.02 * record.Bytes);
+        Assert.All(pieces, piece => Assert.DoesNotContain(Marker, Encoding.Latin1.GetString(piece), StringComparison.Ordinal));
+        Assert.Null(await PieceClient.GetAsync(it.Client, "core1", record.Id, default));
+        var damaged = PiecesOf(it, "core1")[0];
+        await KeepAsync(it, alarm, $"{ids[1]}..{ids[^1]}");
+
+        await Wait.UntilAsync(
+            async () =>
+            {
+                var noise = Enumerable.Range(0, 1_000).Select(_ => $"<14>1 - h a - - - {RandomNumberGenerator.GetHexString(6_000)}");
+                await Senders.SendAsync(it.Listener("syslog-tcp"), noise);
+                return await it.Client.QueryAsync(FeedApi.Event, new(ids[^1].Edge, ids[^1].Incarnation, ids[^1].Seq, 0), default) is null;
+            },
+            () => "the journal still has the events");
+        var archived = await KeepAsync(it, alarm, [.. ids.Select(id => $"{id}")]);
+        foreach (var core in it.Cores)
+        {
+            await it.StopHereAsync(core);
+            Directory.Delete(Path.Combine(it.DataOf(core), "archive"), recursive: true);
+        }
+
+        await File.WriteAllBytesAsync(damaged, pieces[0][..^1]);
+        await it.StartHereAsync(it.Cores);
+        await it.ReadyAsync(it.Cores);
+        await it.MetricAsync("core1", all => all.Sum("massif_vault_rebuilt_pieces_total") > 0, "the piece is not rebuilt");
+        Assert.Equal(pieces[0], await File.ReadAllBytesAsync(damaged));
+        Assert.True((await KeepAsync(it, alarm, $"{ids[0]}")).Header!.ReadManifest() is { Events: 0, Missing: > 1 });
+        var events = await ReadAsync(it, record, "core1", "core4");
+        Assert.Equal(1_000, events.Count(line => line.Contains(Marker, StringComparison.Ordinal)));
+        Assert.Equal(events[1..], (await ReadAsync(it, archived, "core2", "core3"))[1..]); // The first line has the salt.
+    }
+
+    [Fact]
+    public async Task The_only_core_cannot_be_replaced_by_force_and_its_records_are_recoded_for_four()
+    {
+        await using var it = await StartAsync(replicas: 1);
+        var record = await KeepAsync(it, await RaiseAsync(it));
+        Assert.Contains("does not override", await RunAsync(it, "domain", "replace", "core1", "--yes", "--force"), StringComparison.Ordinal);
+        await RunAsync(it, "domain", "add", "core", "core2", "core3", "core4", "--address", $"{OwnAddress.Value}", "--yes");
+        it.ReadDescription();
+        await it.StartHereAsync(["core2", "core3", "core4"]);
+        await StatusAsync(it, status => status.Lacking.Count == 0);
+        await Wait.UntilAsync(() => PiecesOf(it, "core1").Length == 1);
+        Assert.Contains("Failed password", (await ReadAsync(it, record, "core3", "core4"))[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_flood_stops_at_the_quota_of_its_rule_and_only_a_release_deletes_pieces()
+    {
+        await using var it = await StartAsync(replicas: 4);
+        var first = await KeepAsync(it, await RaiseAsync(it));
+        await DecideAsync(it, DecisionKind.Retention, new RetentionDecision(Limits: EvidenceLimits.Default with { Rule = new(100, 1 << 30) }));
+        await DecideAsync(it, DecisionKind.Rules,
+            "rules: [{id: each, version: 1, title: Each, where: exists source.ip, key: [source.ip], close_seconds: 0, keep: 1s}]\n");
+        await Senders.SendAsync(
+            it.Listener("syslog-tcp"), Enumerable.Range(0, 2_000).Select(i => Senders.BruteForce($"198.18.{i >> 8}.{i & 255}").First()));
+        await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core).Length >= 101));
+        await StatusAsync(it, status => status is { Used.Records: 101, Building: 0, Lacking: [], Rejected: [{ Count: 1_900 }] });
+        Assert.Contains("rule/each: 1,900 not kept", await RunAsync(it, "check"), StringComparison.Ordinal);
+        var all = (await it.Client.QueryAsync(EvidenceApi.List, new(), default))!.Records;
+        await DecideAsync(it, DecisionKind.Retention, new RetentionDecision([.. all.Select(one => one.Id).Except([first.Id])]));
+        await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core).Length == 1));
+        Assert.NotEmpty(await ReadAsync(it, first, "core1", "core2"));
+    }
+
+    private static async Task<LiveDomain> StartAsync(int replicas)
+    {
+        var it = new LiveDomain(options => options with { Replicas = replicas, Relays = 0, PathFaults = 0, DiskLimitMebibytes = 32 });
+        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        return it;
+    }
+
+    private static async Task<string> RaiseAsync(LiveDomain it)
+    {
+        await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
+        await it.AgreeAsync(alarms: 1);
+        return JsonElement.Parse((await it.CommandAsync("alarm", "ls", "--json")).Output).GetProperty("id").GetString()!;
+    }
+
+    private async Task<EvidenceRecord> KeepAsync(LiveDomain it, string alarm, params string[] events)
+    {
+        var (request, watch) = (new KeepRequest("case", [alarm], Events: events), Stopwatch.StartNew());
+        await DecideAsync(it, DecisionKind.Evidence, new EvidenceDecision(request));
+        EvidencePage? page = null;
+        await Wait.UntilAsync(
+            async () => (page = await it.Client.QueryAsync(EvidenceApi.List, new(Match: request.Subject()), default))?.Records is [var one]
+                && one.Holders.Count == it.Cores.Count(),
+            () => ApiJson.Write(page));
+        output.WriteLine($"on all cores after {watch.ElapsedMilliseconds} ms: {page!.Records[0].Header!.Manifest}");
+        return page.Records[0];
+    }
+
+    private static async Task<string[]> ReadAsync(LiveDomain it, EvidenceRecord record, params string[] cores)
+    {
+        using var reader = Key.Create(KeyAgreementAlgorithm.X25519);
+        var read = new ReadRequest(record.Id, Convert.ToBase64String(reader.PublicKey.Export(KeyBlobFormat.RawPublicKey)));
+        await DecideAsync(it, DecisionKind.Evidence, new EvidenceDecision(Read: read));
+        var joiner = new PieceJoiner(record.Header!);
+        foreach (var core in cores)
+        {
+            byte[]? piece = null;
+            await Wait.UntilAsync(async () => (piece = await PieceClient.GetAsync(it.Client, core, record.Id, default)) is not null, () => core);
+            joiner.Add(core, piece);
+        }
+
+        var answers = await new CustodyClient(it.Client).CollectAsync(read.CustodyId(), reader, _ => true, Wait.Hang, default);
+        return Encoding.UTF8.GetString(RecordCodec.Open(record.Header!, joiner.Ciphertext, answers.Key).Files[1].Content.Span).Split('\n');
+    }
+
+    private static async Task DecideAsync(LiveDomain it, string kind, object text)
+    {
+        Assert.True(OperatorKeys.TryReadSignatureKey(await File.ReadAllTextAsync(Path.Combine(it.Home, "operator", "operator.key")), out var key));
+        using (key) Assert.Empty(await DecisionMaker.MakeAsync(it.Client, it.Description, kind, "operator", key, $"{text}", default));
+    }
+
+    private static Task StatusAsync(LiveDomain it, Func<EvidenceStatus, bool> holds)
+    {
+        EvidenceStatus? status = null;
+        return Wait.UntilAsync(
+            async () => (status = await it.Client.QueryAsync(EvidenceApi.Status, Empty.Value, default)) is not null && holds(status),
+            () => ApiJson.Write(status));
+    }
+
+    private static string[] PiecesOf(LiveDomain it, string core) =>
+        Directory.GetFiles(Path.Combine(it.DataOf(core), Piece.DirectoryName), $"*{Piece.Extension}");
+
+    private static async Task<string> RunAsync(LiveDomain it, params string[] arguments)
+    {
+        var (code, printed, error) = await CommandLineTests.Run([.. arguments, "--domain", it.Home]);
+        return code == 0 ? printed : printed + error;
+    }
+}
