@@ -107,5 +107,5 @@ internal sealed class CoreEvidence : IDisposable
     }
 
     private async Task<FoundBatch?> FindInJournalAsync(EventId id, CancellationToken cancel) =>
-        await _model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel) is { } stored ? FoundBatch.Of(stored.Batch.Unpack().Bytes) : null;
+        await _model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel) is { } one ? FoundBatch.Of(one.Batch.Unpack().Bytes) : null;
 }

@@ -68,7 +68,10 @@ public sealed class ReplicatedState
         feed.Unpacked = Correlation.MatchEarly;
         EdgeTroubles = new(domain);
         Outages = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, Correlation) : null;
-        Renewals = Outages is null ? null : new(domain, History, Outages, Correlation);
+        Renewals = Outages is null ? null : new(domain, History, Outages, Correlation)
+        {
+            StorageObstacle = core => Evidence!.Table.RenewalObstacle(core),
+        };
         Diversity = new(() => Renewals?.Current.Cores ?? [], Custody);
         DecisionHandler[] handlers =
         [

@@ -28,7 +28,7 @@ internal static class EvidenceGuard
 
         session.Say(risk is null
             ? "Nothing was changed: too few cores confirm that kept evidence would survive. See: massif status"
-            : Invariant($"Nothing was changed: kept evidence cannot be rebuilt without {string.Join(", ", without)} (records: {risk.Records}). ")
+            : Invariant($"Nothing was changed: kept records ({risk.Records}) cannot be rebuilt without {string.Join(", ", without)}. ")
                 + "Start or add cores, and wait until massif check reports no missing pieces. --force does not override this.");
         return false;
     }

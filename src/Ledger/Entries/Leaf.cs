@@ -46,7 +46,8 @@ public static class LeafKind
     public const string Erase = "erase";
 
     /// <summary>Gets all kinds.</summary>
-    public static IReadOnlyList<string> All { get; } = [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Restart, Seal];
+    public static IReadOnlyList<string> All { get; } =
+        [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Restart, Seal];
 }
 
 /// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>

@@ -20,7 +20,8 @@ internal sealed class EvidenceRoutes(ApiRouter api, PieceReader? pieces)
         api.Map(EvidenceApi.Piece, ServePieceAsync);
     }
 
-    private Task<EvidenceTable> GetTableAsync(CancellationToken cancel) => api.Model.QueryAsync(state => state.Evidence?.Table ?? new(), cancel);
+    private Task<EvidenceTable> GetTableAsync(CancellationToken cancel) =>
+        api.Model.QueryAsync(state => state.Evidence?.Table ?? new(), cancel);
 
     private async Task ServePieceAsync(ApiCall<RecordRequest> call)
     {

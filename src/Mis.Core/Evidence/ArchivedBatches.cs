@@ -23,7 +23,8 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
             if (FindSealed(batch, cancel) is { } item && view.Read(item.Position) is [_, ..] parts)
             {
                 return new(
-                    [.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))], item.Channels.Sum(one => one.Events));
+                    [.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))],
+                    item.Channels.Sum(one => one.Events));
             }
 
             WasUnready |= !ledger.Scrubber.IsChecked;

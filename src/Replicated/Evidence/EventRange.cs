@@ -17,7 +17,8 @@ internal readonly record struct EventRange(EventId First, EventId Last)
     public static EventRange? Parse(string text) =>
         text.Length <= MaxLength && text.Split("..") is { Length: <= 2 } ends
         && EventId.TryParse(ends[0], out var first) && EventId.TryParse(ends[^1], out var last)
-        && (first.Edge, first.Incarnation) == (last.Edge, last.Incarnation) && (first.Seq, first.Index).CompareTo((last.Seq, last.Index)) <= 0
+        && (first.Edge, first.Incarnation) == (last.Edge, last.Incarnation)
+        && (first.Seq, first.Index).CompareTo((last.Seq, last.Index)) <= 0
             ? new(first, last)
             : null;
 

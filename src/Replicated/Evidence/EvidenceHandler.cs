@@ -32,7 +32,8 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
 
     protected override Rejection? Validate(EvidenceDecision request, DecisionContext context)
     {
-        if (request.Keep is { } keep) return FindSame(keep) is null ? Rejection.Invalid(CheckEvents(keep) ?? CheckNew(keep, context)) : null;
+        if (request.Keep is { } keep)
+            return FindSame(keep) is null ? Rejection.Invalid(CheckEvents(keep) ?? CheckNew(keep, context)) : null;
         return evidence.Table.Find(request.Read!.Id) switch
         {
             null => Rejection.Invalid($"there is no record {request.Read.Id}"),
@@ -82,7 +83,8 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
     private List<long> LatestRevisions(KeepRequest keep) =>
         [.. keep.Alarms.Distinct().Select(id => RevisionsOf(id) is [.., var last] ? last.Revision : 0L)];
 
-    private IEnumerable<StoredRecord> WithSubject(string subject) => evidence.Table.Records.Values.Where(one => one.Info.Subject == subject);
+    private IEnumerable<StoredRecord> WithSubject(string subject) =>
+        evidence.Table.Records.Values.Where(one => one.Info.Subject == subject);
 
     // A new revision makes a new record, and so does a retry after the events were left out. Neither is possible without the alarms.
     private StoredRecord? FindSame(KeepRequest keep)

@@ -88,14 +88,15 @@ internal sealed record EvidenceTable
         var same = Head.Cores.RemoveAll(core => domain.Find(core.Id) is not { Role: NodeRole.Core } node || node.Since != core.Since);
         var staying = same.Select(core => core.Id).ToHashSet();
         var rows = Enumerable.Range(0, domain.Replicas.Count).Except(same.Select(core => core.Row));
-        var added = domain.Replicas.Where(node => !staying.Contains(node.Id)).Zip(rows, (node, row) => new CoreRow(node.Id, node.Since, row));
+        var added = domain.Replicas.Where(node => !staying.Contains(node.Id))
+            .Zip(rows, (node, row) => new CoreRow(node.Id, node.Since, row));
         var next = With(Head with { Epoch = domain.Epoch, Needed = domain.Quorums.Faults + 1, Cores = same.AddRange(added) });
         var isRecoded = next.Head.Needed != Head.Needed;
         if (!isRecoded && next.Head.Cores.SequenceEqual(Head.Cores)) return next;
         return Records.Values.Aggregate(next, (table, record) => table.With(record with
         {
             Info = record.Info with { Holders = isRecoded ? [] : [.. record.Info.Holders.Where(staying.Contains)] },
-            Draft = record.Draft is { } draft ? draft with { Proposals = draft.Proposals.FindAll(one => staying.Contains(one.Core)) } : null,
+            Draft = record.Draft is { } open ? open with { Proposals = open.Proposals.FindAll(one => staying.Contains(one.Core)) } : null,
             IsRecoding = record.IsRecoding || (isRecoded && record.Info.Holders.Count(staying.Contains) >= Head.Needed),
         }));
     }

@@ -34,6 +34,9 @@ public sealed class AgreedRenewals : IOrderedApplication, IPostHandler
     /// <summary>Gets the rules for that state.</summary>
     public RenewalRules Rules { get; private set; } = null!;
 
+    /// <summary>Gets the function that says why kept evidence still depends on a core; it returns null if none does.</summary>
+    internal Func<string, string?> StorageObstacle { get; init; } = static _ => null;
+
     /// <inheritdoc />
     public long? Deadline { get; private set; }
 
@@ -73,7 +76,8 @@ public sealed class AgreedRenewals : IOrderedApplication, IPostHandler
 
         if (Rules.ReasonFor(core, TimeOf(time)) is null) return Rejection.Invalid($"no renewal of {core.Core} is due");
         var down = _domain.Replicas.Where(node => _outages.PhaseOf(node.Index.Value).IsDown).Select(node => node.Id);
-        return Rules.Obstacle(core, TimeOf(time), down) is { } obstacle ? new(RejectionCodes.Conflict, obstacle) : null;
+        var obstacle = Rules.Obstacle(core, TimeOf(time), down) ?? StorageObstacle(core.Core);
+        return obstacle is null ? null : new(RejectionCodes.Conflict, obstacle);
     }
 
     /// <inheritdoc />

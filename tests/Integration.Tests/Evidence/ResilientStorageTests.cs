@@ -71,7 +71,8 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     {
         await using var it = await StartAsync(replicas: 1);
         var record = await KeepAsync(it, await RaiseAsync(it));
-        Assert.Contains("does not override", await RunAsync(it, "domain", "replace", "core1", "--yes", "--force"), StringComparison.Ordinal);
+        Assert.Contains(
+            "does not override", await RunAsync(it, "domain", "replace", "core1", "--yes", "--force"), StringComparison.Ordinal);
         await RunAsync(it, "domain", "add", "core", "core2", "core3", "core4", "--address", $"{OwnAddress.Value}", "--yes");
         it.ReadDescription();
         await it.StartHereAsync(["core2", "core3", "core4"]);
@@ -85,7 +86,8 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     {
         await using var it = await StartAsync(replicas: 4);
         var first = await KeepAsync(it, await RaiseAsync(it));
-        await DecideAsync(it, DecisionKind.Retention, new RetentionDecision(Limits: EvidenceLimits.Default with { Rule = new(100, 1 << 30) }));
+        await DecideAsync(
+            it, DecisionKind.Retention, new RetentionDecision(Limits: EvidenceLimits.Default with { Rule = new(100, 1 << 30) }));
         await DecideAsync(it, DecisionKind.Rules,
             "rules: [{id: each, version: 1, title: Each, where: exists source.ip, key: [source.ip], close_seconds: 0, keep: 1s}]\n");
         await Senders.SendAsync(
@@ -136,7 +138,8 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
         foreach (var core in cores)
         {
             byte[]? piece = null;
-            await Wait.UntilAsync(async () => (piece = await PieceClient.GetAsync(it.Client, core, record.Id, default)) is not null, () => core);
+            await Wait.UntilAsync(
+                async () => (piece = await PieceClient.GetAsync(it.Client, core, record.Id, default)) is not null, () => core);
             joiner.Add(core, piece);
         }
 
@@ -146,7 +149,8 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
 
     private static async Task DecideAsync(LiveDomain it, string kind, object text)
     {
-        Assert.True(OperatorKeys.TryReadSignatureKey(await File.ReadAllTextAsync(Path.Combine(it.Home, "operator", "operator.key")), out var key));
+        var pem = await File.ReadAllTextAsync(Path.Combine(it.Home, "clients", "operator", "key.pem"));
+        Assert.True(OperatorKeys.TryReadSignatureKey(pem, out var key));
         using (key) Assert.Empty(await DecisionMaker.MakeAsync(it.Client, it.Description, kind, "operator", key, $"{text}", default));
     }
 

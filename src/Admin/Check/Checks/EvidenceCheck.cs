@@ -40,7 +40,7 @@ internal sealed class EvidenceCheck : IDomainCheck
         if (used.Records * 10 >= most.Records * 9 || used.Bytes * 10 >= most.Bytes * 9)
         {
             yield return Finding.Warning(
-                Invariant($"the store has {used.Records:N0} of {most.Records:N0} records, and {used.Bytes >> 20:N0} of {most.Bytes >> 20:N0} MiB"),
+                Invariant($"used: {used.Records:N0} of {most.Records:N0} records, {used.Bytes >> 20:N0} of {most.Bytes >> 20:N0} MiB"),
                 MakeRoom);
         }
 

@@ -161,7 +161,8 @@ public sealed class AgreedEvidenceTests
         Assert.Null(Release("ann", "bob"));
         Assert.Equal((2, new EvidenceAmount(0, 0)), (_rig.Table.Released.Distinct().Count(), _rig.Table.Usage.Total));
 
-        Rejection? Release(string who, params string[] more) => _rig.Decide(DecisionKind.Retention, who, new RetentionDecision([Last.Id]), more);
+        Rejection? Release(string who, params string[] more) =>
+            _rig.Decide(DecisionKind.Retention, who, new RetentionDecision([Last.Id]), more);
     }
 
     [Theory]

@@ -85,7 +85,8 @@ internal sealed class EvidenceRig
 
     private static DomainDescription DomainOf(uint epoch, uint[] since, int admins)
     {
-        static DomainNode Node(int index, string id, NodeRole role) => new(new((ushort)index), id, role, [], null, default, NodePublicKeys.None);
+        static DomainNode Node(int index, string id, NodeRole role) =>
+            new(new((ushort)index), id, role, [], null, default, NodePublicKeys.None);
         DomainNode[] nodes =
             [Node(0, "edge1", NodeRole.Edge), .. since.Select((at, i) => Node(i + 1, $"core{i + 1}", NodeRole.Core) with { Since = at })];
         return new("test", (since.Length - 1) / 3, 0, 0, epoch, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), 2)

@@ -99,9 +99,11 @@ public sealed class PieceKeeperTests
 
     private static EvidenceTable Table(int needed, int holders = 0)
     {
-        var (empty, cores) = (new EvidenceTable(), Enumerable.Range(0, (3 * needed) - 2).Select(row => new CoreRow($"core{row}", 1, row)).ToList());
+        var empty = new EvidenceTable();
+        var cores = Enumerable.Range(0, (3 * needed) - 2).Select(row => new CoreRow($"core{row}", 1, row)).ToList();
         var info = new EvidenceRecord(Id, 1, "", "", "ann", default, default, default, [.. cores.Take(holders).Select(one => one.Id)], 1);
-        return empty.With(empty.Head with { Needed = needed, Cores = [.. cores] }).With(new StoredRecord(info with { Header = Sealed.Header }, 1));
+        return empty.With(empty.Head with { Needed = needed, Cores = [.. cores] })
+            .With(new StoredRecord(info with { Header = Sealed.Header }, 1));
     }
 
     private sealed class Machine : IPieceFiles, IRecordSource
