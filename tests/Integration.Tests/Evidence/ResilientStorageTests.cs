@@ -67,18 +67,20 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task The_only_core_cannot_be_replaced_by_force_and_its_records_are_recoded_for_four()
+    public async Task Records_are_recoded_when_f_grows_and_force_cannot_destroy_them()
     {
         await using var it = await StartAsync(replicas: 1);
         var record = await KeepAsync(it, await RaiseAsync(it));
-        Assert.Contains(
-            "does not override", await RunAsync(it, "domain", "replace", "core1", "--yes", "--force"), StringComparison.Ordinal);
         await RunAsync(it, "domain", "add", "core", "core2", "core3", "core4", "--address", $"{OwnAddress.Value}", "--yes");
         it.ReadDescription();
         await it.StartHereAsync(["core2", "core3", "core4"]);
         await StatusAsync(it, status => status.Lacking.Count == 0);
         await Wait.UntilAsync(() => PiecesOf(it, "core1").Length == 1);
         Assert.Contains("Failed password", (await ReadAsync(it, record, "core3", "core4"))[0], StringComparison.Ordinal);
+        await it.StopHereAsync("core2");
+        await it.StopHereAsync("core3");
+        Assert.Contains(
+            "does not override", await RunAsync(it, "domain", "replace", "core1", "--yes", "--force"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -29,7 +29,7 @@ internal sealed class EvidenceCheck : IDomainCheck
         {
             yield return Finding.Problem(
                 Invariant($"records with fewer than f + 1 pieces: {status.Lost:N0}"),
-                "copy data/evidence from the disks of former cores to the current ones, and restart them");
+                "copy data/evidence of each former core to the core that replaced it, and restart that");
         }
 
         foreach (var (core, records) in status.Lacking)
