@@ -15,6 +15,7 @@ namespace Massif.Mis.Core;
 internal sealed class CoreEvidence : IDisposable
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), RoundPause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan PostWait = TimeSpan.FromSeconds(1), PostTimeout = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim _changed = new(0);
     private readonly ICoreReadModel _model;
@@ -91,13 +92,21 @@ internal sealed class CoreEvidence : IDisposable
                 cancel);
             if (await _keeper.RunRoundAsync(table, cancel) is not { } post)
                 return _keeper.Missing > 0 || table.Drafts.Count > table.Settling.Count;
-            await _poster.PostAsync(EvidencePost.Topic, ApiJson.Write(post), cancel); // The next round repeats what was not applied.
+            // The next round repeats what was not applied, so it need not wait for a core that hangs.
+            await Task.WhenAny(PostAsync(post, cancel), Task.Delay(PostWait, cancel));
             return true;
         }
         catch (StateMissingException)
         {
             return true;
         }
+    }
+
+    private async Task PostAsync(EvidencePost post, CancellationToken cancel)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(PostTimeout);
+        await _poster.PostAsync(EvidencePost.Topic, ApiJson.Write(post), timeout.Token);
     }
 
     private void OnChanged(EvidenceTable table)

@@ -58,7 +58,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (world.Plan.HasUpgrade) Upgrade();
         var isAllowed = world.Outages?.AllowsEpochChange != false && world.Overload?.AllowsEpochChange != false;
         var isDue = world.Brokers?.IsMidway ?? !world.HasHealed;
-        if (_evidence is not null) isDue = _evidence.Missing() is null; // V11
+        if (_evidence is not null) isDue = _evidence.Missing() is null; // E11
         if (_pending.Count == 0 && _left > 0 && isDue && isAllowed && prng.Chance(40)) Sign();
         if (world.Plan.HasGivenUpRestart) GiveUp();
         foreach (var signed in _pending) Submit(signed);

@@ -327,9 +327,10 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Trace.Write("Faults heal.");
         _networkFaults.Heal();
         _processFaults.Heal();
+        var limit = Plan.Trouble + (ProgressWithin * (Plan.HasEvidence ? 5 : 1)); // Rule E4 can take a minute in each epoch.
         while (Missing() is { } missing)
         {
-            if (Time.Now > Plan.Trouble + ProgressWithin) throw new PropertyViolationException("Progress", missing);
+            if (Time.Now > limit) throw new PropertyViolationException("Progress", missing);
             RunUntil(Time.Now + PollEvery);
         }
 

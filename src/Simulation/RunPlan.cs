@@ -136,7 +136,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
         if (settings.Scenario == Scenario.Evidence)
-            return Draw(settings with { Scenario = Scenario.Chains }, prng) with { HasEvidence = true, EpochChanges = 2 };
+            return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasEvidence = true };
         if (settings.Scenario == Scenario.Processes)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains() with { HasProcesses = true };
         // The level depends on the seed instead of a draw, which would shift all later draws of pinned seeds.

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace Massif.Admin;
 
-/// <summary>Stops a change of the domain that would destroy kept records (V11). No option overrides it.</summary>
+/// <summary>Stops a change of the domain that would destroy kept records (E11). No option overrides it.</summary>
 internal static class EvidenceGuard
 {
     private const int Attempts = 10;

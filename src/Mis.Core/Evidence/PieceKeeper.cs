@@ -39,7 +39,7 @@ internal sealed class PieceKeeper(string self, PieceStore store, IRecordSource s
         if (table.Head.Cores.Find(core => core.Id == self) is not { Row: var row }) return null;
         foreach (var id in table.Released)
         {
-            store.Delete(id); // V10: never because a record is unknown, which it also is after a rollback.
+            store.Delete(id); // E10: never because a record is unknown, which it also is after a rollback.
             _verified.Remove(id);
             _failedIn.Remove(id);
         }
@@ -49,13 +49,13 @@ internal sealed class PieceKeeper(string self, PieceStore store, IRecordSource s
         await RepairAsync(records.Where(record => !Holds(record)), table.Head.Needed, row, cancel);
         var held = records.ToLookup(Holds);
         Missing = held[false].Count();
-        foreach (var record in held[true].Where(record => record.State == RecordState.Safe)) store.Delete(record.Id, NameOf(record)); // V5
+        foreach (var record in held[true].Where(record => record.State == RecordState.Safe)) store.Delete(record.Id, NameOf(record)); // E5
         var post = new EvidencePost(built, Unreported(holds: true), Unreported(holds: false));
         return post is { Built: [], Held: [], Lost: [] } ? null : post;
 
         string NameOf(EvidenceRecord record) => PieceStore.NameOf(record.Id, record.Header!, table.Head.Needed, row);
 
-        // V6: a file from before a renewal can be an intruder's, with a valid checksum.
+        // E6: a file from before a renewal can be an intruder's, with a valid checksum.
         bool Holds(EvidenceRecord record) =>
             store.Has(record.Id, NameOf(record)) && (record.Holders.Contains(self) || _verified.Contains(record.Id));
 
@@ -75,7 +75,7 @@ internal sealed class PieceKeeper(string self, PieceStore store, IRecordSource s
             var key = (record.Info.Id, record.Draft!.AlarmsOnly);
             if (!_built.ContainsKey(key) && await source.BuildAsync(record, cancel) is var (header, ciphertext))
             {
-                // V2: this may be the only correct core among the f + 1 that seal the record.
+                // E2: this may be the only correct core among the f + 1 that seal the record.
                 if (!TryWrite(key.Id, new(header, 1, 0, ciphertext))) break;
                 (_built[key], bytes) = (header, bytes + ciphertext.Length);
             }

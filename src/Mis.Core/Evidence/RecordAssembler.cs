@@ -15,7 +15,7 @@ internal sealed record FoundBatch(IReadOnlyList<BatchPart> Parts, int Events)
         BatchReader.TryOpen(unpacked.Span, out var events, out _) ? new([new(unpacked, default)], events.Count) : null;
 }
 
-/// <summary>Builds the plaintext of a record. The result is the same from the journal and from the archive (V2).</summary>
+/// <summary>Builds the plaintext of a record. The result is the same from the journal and from the archive (E2).</summary>
 internal static class RecordAssembler
 {
     /// <param name="domain">The name of the domain.</param>

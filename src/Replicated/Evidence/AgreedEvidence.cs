@@ -78,7 +78,7 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     /// <summary>Returns why a new or changed record exceeds a quota, or null.</summary>
     public string? CheckQuota(StoredRecord record) => _table.Usage.Check(_table.Find(record.Info.Id), record, _table.Head.Limits);
 
-    /// <summary>Stores a draft. A new one gets its salt (V2).</summary>
+    /// <summary>Stores a draft. A new one gets its salt (E2).</summary>
     public void Put(StoredRecord record)
     {
         if (record.Draft is { Salt: [] } draft) record = record with { Draft = draft with { Salt = ledger.NextSecret() } };
@@ -119,7 +119,7 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         {
             if (record.Info.State == RecordState.Settling) StartBuilding(record);
             else if (Agreed(record.Draft!, _table.Head.Needed) is { } header) Seal(record, header);
-            else KeepAlarmsOnly(record, "no_agreement"); // V4
+            else KeepAlarmsOnly(record, "no_agreement"); // E4
         }
     }
 
@@ -145,7 +145,7 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         Changed?.Invoke(table);
     }
 
-    // V3. A faulty core and a new one must not seal a record without events that the others have.
+    // E3. A faulty core and a new one must not seal a record without events that the others have.
     private void Propose(string core, RecordHeader header)
     {
         var manifest = header.ReadManifest()!;

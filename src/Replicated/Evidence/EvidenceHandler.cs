@@ -12,7 +12,7 @@ using Massif.Vault;
 
 namespace Massif.Replicated.Evidence;
 
-/// <summary>Keeps alarms (V1), and puts reads on record (V7).</summary>
+/// <summary>Keeps alarms (E1), and puts reads on record (E7).</summary>
 internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms, AgreedCustody custody)
     : DecisionHandler<EvidenceDecision>(DecisionKind.Evidence, evidence.Name, PersonRole.Analyst)
 {

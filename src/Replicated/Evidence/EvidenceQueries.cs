@@ -27,17 +27,17 @@ internal static class EvidenceQueries
     public static EvidenceRisk RiskWithout(this EvidenceTable table, IReadOnlyCollection<string> cores) =>
         new(table.Head.Version, table.CountDependingOn(cores, table.Head.Needed));
 
-    /// <summary>Returns why a core must not be renewed yet, or null (V11). f cores cannot block it by denying their pieces.</summary>
+    /// <summary>Returns why a core must not be renewed yet, or null (E11). f cores cannot block it by denying their pieces.</summary>
     public static string? RenewalObstacle(this EvidenceTable table, string core) =>
         table.CountDependingOn([core], Math.Clamp(table.SafeHolders - 1, table.Head.Needed, (2 * table.Head.Needed) - 1)) > 0
             ? "other cores are still rebuilding their pieces of kept evidence"
             : null;
 
-    /// <summary>Counts the records of which the other cores hold fewer than a number of pieces (V11).</summary>
+    /// <summary>Counts the records of which the other cores hold fewer than a number of pieces (E11).</summary>
     public static int CountDependingOn(this EvidenceTable table, IReadOnlyCollection<string> cores, int pieces) =>
         Readable(table).Count(info => info.Holders.Count(holder => !cores.Contains(holder)) < pieces);
 
-    /// <summary>Returns whether a read of a record by this operator, or <c>console/user</c>, is on record (V7).</summary>
+    /// <summary>Returns whether a read of a record by this operator, or <c>console/user</c>, is on record (E7).</summary>
     public static bool MayRead(this EvidenceTable table, string reader, string id, DateTimeOffset now) =>
         table.Head.Reads.Exists(read => read.Reader == reader && read.Id == id && now < read.Until);
 

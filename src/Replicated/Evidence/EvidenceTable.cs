@@ -38,7 +38,7 @@ internal sealed record EvidenceTable
     /// <summary>Gets the records that are settling, by the ID of their alarm.</summary>
     public ImmutableSortedDictionary<string, StoredRecord> Settling { get; private init; } = NoRecords;
 
-    /// <summary>Gets the IDs of the latest released records. A core deletes the files of these only (V10).</summary>
+    /// <summary>Gets the IDs of the latest released records. A core deletes the files of these only (E10).</summary>
     public ImmutableList<string> Released { get; private init; } = [];
 
     public EvidenceUsage Usage { get; private init; } = EvidenceUsage.None;
@@ -70,7 +70,7 @@ internal sealed record EvidenceTable
     public EvidenceTable With(StoredRecord record)
     {
         var info = record.Info with { Version = Head.Version + 1 };
-        var isSafe = info.Holders.Count >= SafeHolders; // V5
+        var isSafe = info.Holders.Count >= SafeHolders; // E5
         if (record.Draft is null) info = info with { State = isSafe ? RecordState.Safe : RecordState.Sealed };
         return With(Head with { Last = Math.Max(Head.Last, info.Number) })
             .Replace(Find(info.Id), record with { Info = info, IsRecoding = record.IsRecoding && !isSafe });
@@ -81,7 +81,7 @@ internal sealed record EvidenceTable
         Released = (Released.Count == EvidenceLimits.MaxRecords ? Released.RemoveAt(0) : Released).Add(id),
     };
 
-    /// <summary>Returns the table for the cores of an epoch (V6).</summary>
+    /// <summary>Returns the table for the cores of an epoch (E6).</summary>
     public EvidenceTable In(DomainDescription domain)
     {
         if (Head.Epoch == domain.Epoch) return this;

@@ -3,7 +3,7 @@ using Massif.Contracts;
 
 namespace Massif.Replicated.Evidence;
 
-/// <summary>What the store, the rules and each owner use of their quotas (V8). Immutable, and derived from the records.</summary>
+/// <summary>What the store, the rules and each owner use of their quotas (E8). Immutable, and derived from the records.</summary>
 internal sealed class EvidenceUsage(ImmutableDictionary<string, (int Records, long Bytes, long Backlog)> scopes)
 {
     /// <summary>The start of an owner that is a rule.</summary>

@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace Massif.Replicated.Evidence;
 
-/// <summary>Releases records (V10), and sets the quotas.</summary>
+/// <summary>Releases records (E10), and sets the quotas.</summary>
 internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence evidence)
     : DecisionHandler<RetentionDecision>(DecisionKind.Retention, evidence.Name, PersonRole.Administrator)
 {

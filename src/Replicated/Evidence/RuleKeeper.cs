@@ -3,7 +3,7 @@ using Massif.Contracts;
 
 namespace Massif.Replicated.Evidence;
 
-/// <summary>Keeps the alarms of rules with <c>keep</c>. Each revision enters a record, or is counted as rejected (V9).</summary>
+/// <summary>Keeps the alarms of rules with <c>keep</c>. Each revision enters a record, or is counted as rejected (E9).</summary>
 internal sealed class RuleKeeper(AgreedEvidence evidence)
 {
     // Revisions of a long attack are up to 10 minutes apart, and should share a record.

@@ -9,24 +9,24 @@ public sealed class EvidenceMutants
 
     internal static readonly Mutant[] Mutants =
     [
-        Of("V1: a period is shortened", "EvidenceHandler", "until > record.Info.Until", "until != record.Info.Until", Again),
-        Of("V2: a record has no secret", "AgreedEvidence", "ledger.NextSecret()", "new byte[32]", Again),
-        Of("V3: f + 1 cores leave out events", "AgreedEvidence", "manifest.Missing == 0", "manifest.Missing >= 0",
+        Of("E1: a period is shortened", "EvidenceHandler", "until > record.Info.Until", "until != record.Info.Until", Again),
+        Of("E2: a record has no secret", "AgreedEvidence", "ledger.NextSecret()", "new byte[32]", Again),
+        Of("E3: f + 1 cores leave out events", "AgreedEvidence", "manifest.Missing == 0", "manifest.Missing >= 0",
             "Two_cores_cannot_leave_out_events_that_the_others_have"),
-        Of("V4: one core starts the timeout", "AgreedEvidence", "Count >= _table.Head.Needed", "Count > 0",
+        Of("E4: one core starts the timeout", "AgreedEvidence", "Count >= _table.Head.Needed", "Count > 0",
             "Without_agreement_in_a_minute_the_alarms_are_kept_alone"),
-        Of("V5: f + 1 pieces are safe", "EvidenceTable", ">= SafeHolders", ">= Head.Needed",
+        Of("E5: f + 1 pieces are safe", "EvidenceTable", ">= SafeHolders", ">= Head.Needed",
             "A_record_is_sealed_by_two_cores_and_safe_on_three"),
-        Of("V6: a renewed core still holds its pieces", "EvidenceTable", "node.Since != core.Since", "node.Since < core.Since", Epochs),
-        Of("V7: a read permits everybody", "EvidenceQueries", "read.Reader == reader && ", "",
+        Of("E6: a renewed core still holds its pieces", "EvidenceTable", "node.Since != core.Since", "node.Since < core.Since", Epochs),
+        Of("E7: a read permits everybody", "EvidenceQueries", "read.Reader == reader && ", "",
             "A_read_permits_one_reader_one_record_for_a_while"),
-        Of("V8: rules fill the store", "EvidenceUsage", "limits.Rules,", "limits.Store,",
+        Of("E8: rules fill the store", "EvidenceUsage", "limits.Rules,", "limits.Store,",
             "A_flood_is_counted_and_leaves_room_for_operators"),
-        Of("V9: later revisions are not kept", "RuleKeeper", "var quiet =", "if (!isFirst) return; var quiet =",
+        Of("E9: later revisions are not kept", "RuleKeeper", "var quiet =", "if (!isFirst) return; var quiet =",
             "A_rule_keeps_a_settled_alarm_and_later_revisions_in_another_record"),
-        Of("V10: one administrator releases early", "RetentionHandler", "Admins: >= 2", "Admins: >= 1",
+        Of("E10: one administrator releases early", "RetentionHandler", "Admins: >= 2", "Admins: >= 1",
             "An_early_release_needs_a_rule_of_two_administrators"),
-        Of("V11: pieces of a leaving core count", "EvidenceQueries", "!cores.Contains(holder)", "true", Epochs),
+        Of("E11: pieces of a leaving core count", "EvidenceQueries", "!cores.Contains(holder)", "true", Epochs),
     ];
 
     private static readonly NamedTests Tests =

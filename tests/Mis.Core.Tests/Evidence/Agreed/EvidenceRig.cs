@@ -11,6 +11,7 @@ namespace Massif.Mis.Core.Tests.Evidence.Agreed;
 internal sealed class EvidenceRig
 {
     private static readonly RuleSet Rules = RuleSet.Of(Rule("one"), Rule("two"));
+    private static readonly NodeKeys Keys = NodeKeys.Create();
 
     private DomainDescription _domain = DomainOf(1, [1, 1, 1, 1], 0);
     private long _second = 1_000_000;
@@ -86,7 +87,7 @@ internal sealed class EvidenceRig
     private static DomainDescription DomainOf(uint epoch, uint[] since, int admins)
     {
         static DomainNode Node(int index, string id, NodeRole role) =>
-            new(new((ushort)index), id, role, [], null, default, NodePublicKeys.None);
+            new(new((ushort)index), id, role, [], null, default, Keys.Public);
         DomainNode[] nodes =
             [Node(0, "edge1", NodeRole.Edge), .. since.Select((at, i) => Node(i + 1, $"core{i + 1}", NodeRole.Core) with { Since = at })];
         return new("test", (since.Length - 1) / 3, 0, 0, epoch, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), 2)
