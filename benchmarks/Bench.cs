@@ -34,6 +34,7 @@ public static class Bench
         (IntelBenchmark.Name, IntelBenchmark.RunAsync),
         (DashboardBenchmark.Name, DashboardBenchmark.RunAsync),
         (ExposureBenchmark.Name, ExposureBenchmark.RunAsync),
+        (EvidenceBenchmark.Name, EvidenceBenchmark.RunAsync),
         (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),
         (LedgerBenchmark.Name, LedgerBenchmark.RunAsync),
         ("correlate", CorrelateBenchmark.RunAsync),

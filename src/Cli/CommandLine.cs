@@ -63,6 +63,7 @@ internal static class CommandLine
         root.Add(ExposureCommand.Create());
         root.Add(ProcessCommand.Create());
         root.Add(IntelCommand.Create());
+        root.Add(EvidenceCommand.Create());
         root.Add(ScanCommand.Create());
         root.Add(DiversityCommand.Create());
         root.Add(TopicCommand.Create());

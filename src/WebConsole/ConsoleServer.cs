@@ -177,6 +177,7 @@ public sealed class ConsoleServer : IAsyncDisposable
             provider, (options.Key?.Domain ?? options.Domain)?.FeatureLevel ?? Domain.FeatureLevels.Newest));
         services.AddScoped<VisitorClient>();
         services.AddScoped<VisitorIntel>();
+        services.AddScoped<VisitorEvidence>();
         services.AddSingleton<KnownPolicy>();
         services.AddScoped<VisitorPolicy>();
         services.AddScoped(provider => new VisitorLedger(

@@ -26,7 +26,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             ("/dashboards/authentication", Real), ("/entities/host?value=genuine", Real), ("/rules", "Connection to a known"),
             ("/attack", "Brute Force"), ($"/intel?value={Real}", "Listed in genuine"), ("/sources", "genuine"), ("/audit", "genuine"),
             ("/processes", "no unlocking with admin rights"),
-            ("/exposure", "genuine"),
+            ("/exposure", "genuine"), ("/evidence", "There are no records"),
         ];
         await using var browser = await TestBrowser.StartAsync();
         await using var open = await domain.Team.OpenAsync(browser, "ann", PersonRole.Analyst, "/account");

@@ -20,6 +20,7 @@ internal static class IncidentCommand
         command.Add(CreateList());
         command.Add(CreateShow());
         foreach (var work in new AlarmWorkCommands(new IncidentIds()).Create()) command.Add(work);
+        command.Add(KeepCommand.Create());
         return command.WithExamples(
             "massif incident ls",
             "massif incident show 1db601c0  # a prefix of the ID is enough",

@@ -10,7 +10,7 @@ internal static class CommandGroups
         ("Configure parsing, detection, and outputs", ["get", "rules", "intel", "output", "check-config"]),
         ("Assess and reduce risk", ["asset", "scan", "exposure", "process", "diversity"]),
         ("Publish and subscribe", ["topic", "pub", "sub"]),
-        ("Prove what happened", ["ledger", "verify"]),
+        ("Prove what happened", ["ledger", "verify", "evidence"]),
         ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore", "archive"]),
         ("Share a domain between organizations", ["join", "proposal"]),
         ("Run a node", ["edge", "core", "relay", "gateway", "member", "agent", "warden"]),

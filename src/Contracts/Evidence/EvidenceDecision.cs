@@ -68,13 +68,15 @@ public sealed record KeepRequest(
 /// <summary>Puts a read on record. The custodians then answer it, and the signer may fetch the pieces for an hour.</summary>
 /// <param name="Id">The full ID of a sealed record.</param>
 /// <param name="ReaderKey">A one-time X25519 public key, in base64.</param>
+/// <param name="Reason">Why it is read, for the history.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record ReadRequest(string Id, string ReaderKey)
+public sealed record ReadRequest(string Id, string ReaderKey, string? Reason = null)
 {
     /// <summary>Returns the ID of the request to the custodians.</summary>
     public string CustodyId() => EvidenceDecision.HashOf([Id, ReaderKey]);
 
     internal string? Check() => !EvidenceRecord.IsId(Id) ? "the ID of a record must have 32 hex digits"
+        : Reason?.Length > 200 || Reason?.Any(char.IsControl) == true ? "the reason must be one line of at most 200 characters"
         : ReaderKey.Length == 44 && Base64.IsValid(ReaderKey, out var length) && length == 32 ? null
         : "the reader's key must be 32 bytes in base64";
 }

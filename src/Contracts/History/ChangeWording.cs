@@ -37,7 +37,7 @@ public static class ChangeWording
         "renewal.finished" => $"renewal of {c["core"]} finished",
         "channels.reordered" => "channels reordered",
         "evidence.kept" => $"{c["label"]} kept for {c["period"]} as record {c["id"]}",
-        "evidence.read" => $"record {c["id"]} read",
+        "evidence.read" => $"record {c["id"]} read" + (c["reason"] is { Length: > 0 } reason ? $": {reason}" : ""),
         "evidence.released" => $"records released ({c["count"]}): {c["ids"]}",
         "evidence.quota" => $"evidence quota of {c["name"]}: {c["records"]} records, {c["bytes"]} bytes",
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",

@@ -44,7 +44,7 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
 
     protected override IReadOnlyList<Change> Describe(EvidenceDecision request) => request.Keep is { } keep
         ? [Change.Of("evidence.kept", ("id", FindSame(keep)?.Info.Id ?? evidence.NextId()), ("label", keep.Label), ("period", keep.Period))]
-        : [Change.Of("evidence.read", ("id", request.Read!.Id))];
+        : [Change.Of("evidence.read", ("id", request.Read!.Id), ("reason", request.Read.Reason))];
 
     protected override void Apply(EvidenceDecision request, DecisionContext context, PastDecision entry)
     {

@@ -26,6 +26,7 @@ internal static class CheckList
         new BlockingCheck(),
         new GeoIpCheck(),
         new EvidenceCheck(),
+        new SigningCheck(),
         new EventCheck(),
         new OrderCheck(), // After EventCheck, whose events it follows.
         new OutputCheck(),

@@ -1,0 +1,102 @@
+using System.Text;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Vault;
+
+namespace Massif.Admin;
+
+/// <summary>The files of an export, in memory.</summary>
+internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
+{
+    public const string ManifestFile = "manifest.json", SignatureFile = "manifest.sig", KeyFile = "key.pem", ReadmeFile = "README.txt";
+    public const string ManifestProof = "manifest.tlog-proof", KeyProof = "key.tlog-proof", PolicyFile = "ledger.policy";
+
+    private readonly List<RecordFile> _files = [.. record.Files];
+
+    public EvidenceManifest Manifest => record.Manifest;
+
+    public bool IsSigned => Has(SignatureFile);
+
+    /// <summary>Gets whether it has the signature and both ledger proofs.</summary>
+    public bool IsComplete => IsSigned && Has(ManifestProof) && Has(KeyProof);
+
+    /// <summary>Gets the files. The manifest is last, so whoever finds it finds the others.</summary>
+    public IReadOnlyList<RecordFile> Files =>
+    [
+        .. _files, new(ReadmeFile, Encoding.UTF8.GetBytes(ExportReadme.Of(Manifest, IsSigned, Has(ManifestProof), IsComplete))),
+        new(ManifestFile, header.ManifestBytes()),
+    ];
+
+    /// <summary>Puts a read on record and collects the export. A missing signature or proof is only a warning.</summary>
+    public static async Task<EvidenceExport> ReadAsync(
+        EvidenceSession evidence, EvidenceRecord record, SigningResponse? key, string? reason, CancellationToken cancel)
+    {
+        var session = evidence.Session;
+        using var cores = session.Connect();
+        var fetcher = new RecordFetcher(cores, (core, what) => session.Say($"WARNING: {core} sent a false {what}, which was left out."));
+        var (plain, signature) = await fetcher.ReadAsync(record, key?.Dealing, DecideAsync, cancel);
+        var export = new EvidenceExport(record.Header!, plain);
+        List<(string File, long Index)> entries = [(ManifestProof, record.LedgerIndex!.Value)];
+        if (signature is not null)
+        {
+            export._files.Add(new(SignatureFile, signature));
+            export.Add(KeyFile, key!.Dealing!.ToPem());
+            entries.Add((KeyProof, key.Entry));
+        }
+        else if (key is not null)
+        {
+            session.Say("WARNING: fewer than 2f + 1 custodians sent a valid signature share. If this persists while all cores and wardens "
+                + "are running, an administrator must run: massif evidence deal");
+        }
+
+        try
+        {
+            await evidence.CatchUpAsync(cancel);
+            await export.ProveAsync(evidence, entries, cancel);
+        }
+        catch (LedgerGapException gap)
+        {
+            session.Say($"WARNING: a ledger proof is missing: {gap.Message}");
+        }
+
+        if (export.IsComplete) ExportVerifier.Verify(name => export.Files.First(file => file.Name == name).Content.ToArray(), null);
+        return export;
+
+        Task DecideAsync(ReadRequest read) =>
+            evidence.DecideAsync(DecisionKind.Evidence, new EvidenceDecision(Read: read with { Reason = reason }).ToString(), cancel);
+    }
+
+    private async Task ProveAsync(EvidenceSession evidence, List<(string File, long Index)> entries, CancellationToken cancel)
+    {
+        var ledger = new LedgerClient(evidence.Cores, evidence.Session.Domain)
+        {
+            OnFalseData = (core, what) => evidence.Session.Say($"WARNING: {core} returned false data, which was ignored: {what}."),
+        };
+        var checkpoint = await CoveringAsync(ledger, entries.Max(entry => entry.Index), cancel);
+        var reader = await ledger.OpenAsync(checkpoint, cancel);
+        Add(PolicyFile, DomainPolicy.TextOf(evidence.Session.Domain, checkpoint.Head.Origin));
+        foreach (var (file, index) in entries)
+            Add(file, $"{await ledger.EndorseAsync(await LedgerBrowser.ProveAsync(checkpoint, reader, index, cancel), null, cancel)}");
+    }
+
+    /// <summary>Avoids waiting for the block that the read itself has opened.</summary>
+    private static async Task<Checkpoint> CoveringAsync(LedgerClient ledger, long index, CancellationToken cancel)
+    {
+        try
+        {
+            if (await ledger.PollCheckpointAsync(cancel) is var latest && latest.Head.Size > index) return latest;
+        }
+        catch (LedgerGapException)
+        {
+            // The first block is still open.
+        }
+
+        return await ledger.GetCheckpointAsync(cancel);
+    }
+
+    private bool Has(string name) => _files.Exists(file => file.Name == name);
+
+    private void Add(string name, string text) => _files.Add(new(name, Encoding.UTF8.GetBytes(text)));
+}

@@ -1,0 +1,85 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+
+namespace Massif.Cli;
+
+/// <summary>Resolves the IDs of records, incidents and alarms.</summary>
+internal static class RecordChoice
+{
+    public static Argument<string> Argument()
+    {
+        var id = AlarmChoice.One();
+        id.Description = "ID of the record, or of the incident or alarm that was kept; a prefix of at least 6 digits is enough.";
+        return id;
+    }
+
+    /// <summary>Returns the full ID of an alarm and all alarms of its incident; null if the cores have no such alarm.</summary>
+    public static async Task<(string Id, List<string> Alarms)?> FindIncidentAsync(VotingClient cores, string id, CancellationToken cancel)
+    {
+        var list = await cores.GetAlarmsAsync(cancel);
+        if (!list.Answered) throw new EvidenceException(cores.Options.WhyUnknown("the alarms"));
+        if (Complete(id, list.Alarms.Select(alarm => alarm.Id)) is not { } full) return null;
+        // As in triage, only a flood's own ID selects all its sources. A withdrawn prediction is in no incident.
+        var incident = IncidentInfo.Join(list.Alarms, RuleFacts.None, Assets.None).FirstOrDefault(one => one.Id == full)
+            ?? IncidentInfo.Join(list.Alarms, RuleFacts.None, Assets.None, mergesFloods: false)
+                .FirstOrDefault(one => one.Alarms.Any(alarm => alarm.Id == full));
+        return (full, [.. incident?.Alarms.Select(alarm => alarm.Id) ?? [full]]);
+    }
+
+    /// <summary>Returns the newest record for an ID.</summary>
+    public static async Task<EvidenceRecord> FindAsync(EvidenceSession evidence, string id, CancellationToken cancel)
+    {
+        var all = await evidence.Store.ListAsync(null, cancel);
+        var full = Complete(id, all.SelectMany(record => new[] { record.Id, record.Label }));
+        var found = all.Find(record => record.Id == full) is { } exact ? [exact] : all.FindAll(record => record.Label == full);
+        // A rule keeps one alarm, and a person its whole incident.
+        var best = found.MinBy(IsOfRule) ?? await FindInLedgerAsync(evidence, all.FindAll(record => !IsOfRule(record)), id, cancel)
+            ?? throw new EvidenceException($"{id}: no such record. See: massif evidence ls. To make one: massif incident keep ID");
+        found.Remove(best);
+        if (found.Count > 0) evidence.Session.Say($"{id} has further records: {string.Join(", ", found.Select(record => record.Id))}");
+        return best;
+    }
+
+    /// <summary>Returns the only ID with a prefix; null if there is none.</summary>
+    public static string? Complete(string prefix, IEnumerable<string> ids) =>
+        ids.Where(id => id.StartsWith(prefix, StringComparison.Ordinal)).Distinct().Take(5).ToList() switch
+        {
+            [] => null,
+            [var only] => only,
+            var several => throw new EvidenceException($"{prefix}: several IDs have this prefix: {string.Join(", ", several)}"),
+        };
+
+    private static bool IsOfRule(EvidenceRecord record) => record.Owner.StartsWith("rule/", StringComparison.Ordinal);
+
+    /// <summary>A record's label is one of its alarms. Its request in the ledger lists them all, and outlasts the alarm store.</summary>
+    private static async Task<EvidenceRecord?> FindInLedgerAsync(
+        EvidenceSession evidence, List<EvidenceRecord> records, string id, CancellationToken cancel)
+    {
+        if (records.Count == 0) return null;
+        var ledger = new LedgerClient(evidence.Cores, evidence.Session.Domain);
+        var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
+        foreach (var record in records)
+        {
+            var first = await reader.FindFirstAsync(leaf => leaf.When >= record.Requested, cancel);
+            await foreach (var (index, leaf) in reader.ReadLeavesAsync(first, cancel))
+            {
+                if (leaf.When > record.Requested.AddSeconds(1)) break;
+                if (leaf is { Kind: LeafKind.Decision, Fields: [DecisionKind.Evidence] }
+                    && (await reader.ReadAsync(index, cancel)).Body is { } body && SignedText.TryParse(body.Data.Span, out var decision)
+                    && EvidenceDecision.Parse(decision.Text, new())?.Keep is { } keep && keep.Subject() == record.Subject
+                    && Complete(id, keep.Alarms) is { } alarm)
+                {
+                    evidence.Session.Say($"Alarm {alarm} is in record {record.Id}.");
+                    return record;
+                }
+            }
+        }
+
+        return null;
+    }
+}

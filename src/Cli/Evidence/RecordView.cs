@@ -1,0 +1,63 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary>Prints records.</summary>
+internal static class RecordView
+{
+    public static object JsonOf(EvidenceRecord record) => new
+    {
+        record.Id,
+        record.Label,
+        record.State,
+        record.Owner,
+        record.Requested,
+        record.Until,
+        record.Bytes,
+        record.Holders,
+        record.LedgerIndex,
+        Manifest = record.Header?.ReadManifest(),
+    };
+
+    public static string Contents(EvidenceManifest manifest) => Invariant(
+        $"{manifest.Alarms:N0} alarm{(manifest.Alarms == 1 ? "" : "s")} and {manifest.Events:N0} event{(manifest.Events == 1 ? "" : "s")}");
+
+    public static void WarnOfGaps(ParseResult parse, EvidenceManifest manifest)
+    {
+        foreach (var gap in EvidenceClient.GapsOf(manifest)) EvidenceAction.Say(parse, $"WARNING: {gap}");
+    }
+
+    public static IEnumerable<string> Lines(EvidenceRecord record)
+    {
+        yield return $"record     {record.Id}";
+        yield return $"incident   {record.Label}";
+        yield return $"state      {YamlMap.Word(record.State)}";
+        yield return Invariant($"requested  {record.Requested:u} by {record.Owner}");
+        yield return Invariant($"until      {record.Until:u}");
+        if (record.Header?.ReadManifest() is not { } manifest) yield break;
+        yield return $"contents   {Contents(manifest)}, {MemberDrain.Size(record.Bytes)}";
+        if (manifest.First is not null) yield return $"events     {manifest.First} to {manifest.Last}";
+        yield return $"pieces on  {string.Join(", ", record.Holders)}";
+        yield return Invariant($"ledger     entry {record.LedgerIndex}");
+        foreach (var gap in EvidenceClient.GapsOf(manifest)) yield return gap;
+    }
+
+    public static void PrintTable(ParseResult parse, IEnumerable<EvidenceRecord> records)
+    {
+        var table = new TextTable("RECORD", "INCIDENT", "STATE", "EVENTS", "SIZE", "KEPT", "UNTIL", "BY");
+        foreach (var record in records)
+        {
+            table.Row(
+                record.Id, record.Label, YamlMap.Word(record.State), Invariant($"{record.Header?.ReadManifest()?.Events}"),
+                MemberDrain.Size(record.Bytes), Invariant($"{record.Requested:yyyy-MM-dd}"), Invariant($"{record.Until:yyyy-MM-dd}"),
+                record.Owner);
+        }
+
+        table.Print(parse);
+    }
+}

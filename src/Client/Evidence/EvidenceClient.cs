@@ -1,0 +1,68 @@
+using Massif.Contracts;
+using static System.FormattableString;
+
+namespace Massif.Client;
+
+/// <summary>Evidence cannot be kept or read. The message is for the user.</summary>
+public sealed class EvidenceException(string message) : IOException(message);
+
+/// <summary>Reads the agreed state of resilient storage. The methods throw <see cref="EvidenceException"/>.</summary>
+public sealed class EvidenceClient(VotingClient cores)
+{
+    /// <summary>The error when there is no agreed response.</summary>
+    public const string Unavailable = "Fewer than f + 1 cores agree on the evidence store. See: massif status";
+
+    // Longer than the minute after which the cores give up on the events, and keep only the alarms.
+    private static readonly TimeSpan SealTimeout = TimeSpan.FromMinutes(2), Pause = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Returns what a record lacks, one sentence each.</summary>
+    public static IEnumerable<string> GapsOf(EvidenceManifest manifest)
+    {
+        var cause = manifest.AlarmsOnly == "quota" ? "they exceed a quota" : "the cores did not agree on them";
+        if (manifest.AlarmsOnly is not null) yield return $"The record has no events, because {cause}.";
+        else if (manifest.Missing > 0) yield return Invariant($"Events that were not found or did not fit: {manifest.Missing:N0}.");
+        if (manifest.Unlisted > 0)
+            yield return Invariant($"Events that the alarms count but do not list, and that only --search keeps: {manifest.Unlisted:N0}.");
+    }
+
+    /// <summary>Returns the usage and the quotas.</summary>
+    public Task<EvidenceStatus> GetStatusAsync(CancellationToken cancel) => GetAsync(EvidenceApi.Status, Empty.Value, cancel);
+
+    /// <summary>Returns the signing key.</summary>
+    public Task<SigningResponse> GetKeyAsync(CancellationToken cancel) => GetAsync(SigningApi.Get, Empty.Value, cancel);
+
+    /// <summary>Returns the records, newest first. See <see cref="EvidenceQuery.Match"/>.</summary>
+    public async Task<List<EvidenceRecord>> ListAsync(string? match, CancellationToken cancel)
+    {
+        var records = new List<EvidenceRecord>();
+        for (EvidenceQuery? query = new(Match: match); query is not null;)
+        {
+            var page = await GetAsync(EvidenceApi.List, query, cancel);
+            records.AddRange(page.Records);
+            query = page.Next is null ? null : new(page.Next, match);
+        }
+
+        return records;
+    }
+
+    /// <summary>Waits until the newest record with an ID or a subject has reached a state.</summary>
+    public async Task<EvidenceRecord> WaitAsync(string match, RecordState state, CancellationToken cancel)
+    {
+        EvidenceRecord? record = null;
+        for (var start = TimeProvider.System.GetTimestamp(); TimeProvider.System.GetElapsedTime(start) < SealTimeout;)
+        {
+            var page = await cores.QueryAsync(EvidenceApi.List, new(Match: match), cancel);
+            record = page?.Records.FirstOrDefault(one => one.Id == match || one.Subject == match) ?? record;
+            if (record?.State >= state) return record;
+            await Task.Delay(Pause + (TimeProvider.System.GetElapsedTime(start) / 50), cancel);
+        }
+
+        throw new EvidenceException(record is null ? Unavailable : $"Not confirmed: record {record.Id} is "
+            + (record.Header is null ? "not sealed yet" : "on too few cores") + ". The cores keep trying. See: massif check");
+    }
+
+    private async Task<TResponse> GetAsync<TRequest, TResponse>(
+        ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)
+        where TRequest : class
+        where TResponse : class => await cores.QueryAsync(endpoint, request, cancel) ?? throw new EvidenceException(Unavailable);
+}

@@ -1,0 +1,27 @@
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.WebConsole.Access;
+
+/// <summary>A visitor's access to resilient storage. The console never decrypts a record.</summary>
+internal sealed class VisitorEvidence(VotingClient client, Decisions decisions, Visitor visitor)
+{
+    /// <summary>Gets why the visitor cannot use the store; null if they can.</summary>
+    public string? Obstacle => decisions.Domain?.FeatureLevel == FeatureLevels.Level1 ? EvidenceApi.NeedsUpgrade
+        : visitor.Channels is null ? null
+        : "Viewing evidence requires access to all channels.";
+
+    public bool MayKeep => visitor.MayDecide(DecisionKind.Evidence);
+
+    /// <summary>Returns the record once n - f cores hold it.</summary>
+    /// <exception cref="EvidenceException">It was rejected, or is not confirmed.</exception>
+    public async Task<EvidenceRecord> KeepAsync(KeepRequest request)
+    {
+        if (request.Check() is { } invalid) throw new EvidenceException($"Nothing was kept: {invalid}.");
+        if (await decisions.SubmitAsync(visitor, DecisionKind.Evidence, new EvidenceDecision(request).ToString()) is { } error)
+            throw new EvidenceException(error);
+        var store = new EvidenceClient(visitor.Name is { } user ? client.For(user) : client);
+        return await store.WaitAsync(request.Subject(), RecordState.Safe, default);
+    }
+}

@@ -1,0 +1,171 @@
+using System.Text.Json;
+using Massif.Integration.Tests.BadDays;
+using Massif.Integration.Tests.Cli;
+using Massif.Vault;
+
+namespace Massif.Integration.Tests.Evidence;
+
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+public sealed class ExportTests : IAsyncLifetime
+{
+    private const string Attacker = "203.0.113.77";
+
+    private string _incident = "", _login = "";
+
+    private LiveDomain It { get; } = new(options => options with { Relays = 0 });
+
+    public async Task InitializeAsync()
+    {
+        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
+        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
+        await Senders.SendAsync(It.Listener("syslog-tcp"),
+        [
+            "<13>1 - db-1 app - - - bystander", .. Senders.BruteForce(Attacker).Take(5),
+            $"<38>Nov 21 11:15:59 web-1 sshd[9]: Accepted password for root from {Attacker} port 40009 ssh2",
+        ]);
+        await Wait.UntilAsync(async () => (await It.Client.GetAlarmsAsync(default)).Alarms.Count >= 2, () => "two alarms");
+        _incident = IdIn(await RunAsync(0, "incident", "ls", "--json", "--about", Attacker));
+        _login = (await It.Client.GetAlarmsAsync(default)).Alarms.First(alarm => alarm.Id != _incident).Id;
+    }
+
+    public async Task DisposeAsync() => await It.DisposeAsync();
+
+    [ToolFact("openssl", also: "age")]
+    public async Task A_kept_incident_is_exported_backed_up_and_rebuilt_with_one_core_stopped()
+    {
+        await Wait.UntilAsync(async () => (await It.CommandAsync("search", "bystander", "--count")).Output == "1\n", () => "the archive");
+        await It.StopHereAsync("core4");
+        Assert.Matches("no such record", await RunAsync(1, "evidence", "export", _incident, "--out", It.At("a")));
+        var record = IdIn(await RunAsync(0, "incident", "keep", _incident[..8], "--search", "bystander", "--json"));
+        Directory.CreateDirectory(It.At("b"));
+        foreach (var (id, folder) in new[] { (_incident, "a"), (record[..6], "b"), (_login, "c/d/") })
+            await ExportAsync(id, folder);
+        var events = await File.ReadAllTextAsync(It.At("a/events.jsonl"));
+        Assert.Matches("bystander", events);
+        Assert.Matches("not an empty directory", await RunAsync(1, "evidence", "export", record, "--out", It.At("a")));
+        Assert.Equal(3, (await RunAsync(0, "history")).Split('\n').Count(line => line.Contains("for counsel", StringComparison.Ordinal)));
+        await AnyChangeIsDetectedAsync(It.At("b"));
+
+        var recipient = await ShellAsync(It.At(""), "age-keygen -o identity && age-keygen -y identity");
+        string[] backup = ["evidence", "backup", "--to", It.At("backup"), "--recipient", recipient.Trim()];
+        Assert.Matches("added: 1, already there: 0", await RunAsync(0, backup));
+        Assert.Matches("added: 0, already there: 1", await RunAsync(0, backup));
+        await ShellAsync(It.At(""), $"age -d -i identity backup/{record}.tar.age | tar x");
+        await FollowReadmeAsync(It.At(record));
+
+        foreach (var core in It.Cores.Take(3)) await It.StopHereAsync(core);
+        var file = Directory.GetFiles(Path.Combine(It.DataOf("core1"), Piece.DirectoryName), "*" + Piece.Extension).Single();
+        var piece = Piece.ReadAll(await File.ReadAllBytesAsync(file))[0];
+        await File.WriteAllBytesAsync(file, (piece with { Data = new byte[piece.Data.Length] }).ToBytes());
+        Assert.Equal(1, (await RebuildAsync("one", "core2")).Code);
+        Assert.Equal(0, (await RebuildAsync("two", "core2", "core3")).Code);
+        Assert.Matches("core1 has a false piece", (await RebuildAsync("three", "core1", "core2", "core3")).Error);
+        Assert.Equal(events, await File.ReadAllTextAsync(It.At($"three/{record}/events.jsonl")));
+    }
+
+    [ToolFact("openssl")]
+    public async Task An_analyst_gets_no_signature_without_a_key_and_one_administrator_cannot_release()
+    {
+        await RunAsync(0, "domain", "add", "operator", "ann", "--role", "analyst", "--yes");
+        Assert.Matches("must run: massif evidence deal", await RunAsAsync("ann", 0, "incident", "keep", _incident));
+        Assert.Matches("WITHOUT A SIGNATURE", await RunAsAsync("ann", 1, "evidence", "export", _incident, "--out", It.At("unsigned")));
+        Assert.Matches("VALID: evidence", await FollowReadmeAsync(It.At("unsigned")));
+        Assert.Matches("no key can sign exports", (await It.CommandAsync("check")).Output);
+        var record = IdIn(await RunAsync(0, "evidence", "ls", "--json"));
+        Assert.Matches("two administrators", await RunAsync(1, "evidence", "release", record, "--yes"));
+        await RunAsync(0, "evidence", "limits", "rule", "--records", "7");
+        Assert.Matches("rule +7 records", await RunAsync(0, "evidence", "limits"));
+
+        await RunAsync(0, "domain", "add", "operator", "bob", "--role", "admin", "--yes");
+        await File.WriteAllTextAsync(It.At("new.yaml"), Domain.DomainText.Of(Reread()) + "approvals:\n  domain: {admins: 2}\n");
+        await RunAsync(0, "domain", "apply", It.At("new.yaml"), "--yes");
+        Assert.Matches("massif proposal sign", await RunAsync(0, "incident", "keep", _incident));
+        await RunAsync(6, "evidence", "deal");
+        await ApproveAsync("signing");
+        await RunAsync(6, "evidence", "release", record, "--yes");
+        await RunAsAsync("ann", 0, "evidence", "export", record, "--out", It.At("signed"));
+        await ApproveAsync("retention");
+        await RunAsync(1, "evidence", "show", record);
+    }
+
+    [ToolFact("openssl")]
+    [Trait(Tier.Name, Tier.Deep)]
+    public async Task A_record_survives_the_replacement_of_every_core()
+    {
+        await RunAsync(0, "incident", "keep", _incident);
+        await ExportAsync(_incident, "before");
+        foreach (var core in It.Cores.ToList())
+        {
+            await It.StopHereAsync(core);
+            await RunAsync(0, "domain", "replace", core, "--yes");
+            var domain = Reread();
+            await It.StartHereAsync(core);
+            await It.InEpochAsync();
+            await Wait.UntilAsync(
+                async () => await It.Client.QueryAsync(Contracts.EvidenceApi.Status, Contracts.Empty.Value, default) is { Lacking: [] }
+                    && (await new Client.CustodyClient(It.Client).GetStateAsync(default))?.Key?.HoldersIn(domain).Count == 4,
+                () => $"the piece and the share of {core}");
+        }
+
+        await ExportAsync(_incident, "after");
+        await ShellAsync(It.At(""), "cmp before/manifest.json after/manifest.json && ! cmp before/key.pem after/key.pem");
+    }
+
+    private static string IdIn(string output) => JsonElement.Parse(output.Split('\n')[0]).GetProperty("id").GetString()!;
+
+    private static async Task<string> ShellAsync(string directory, string command)
+    {
+        var result = await Shell.RunAsync("sh", ["-ec", command], directory);
+        Assert.True(result.Code == 0, $"{command}: {result}");
+        return result.Output;
+    }
+
+    private static Task<string> FollowReadmeAsync(string folder) => ShellAsync(
+        folder, $"massif() {{ dotnet '{AppContext.BaseDirectory}massif.dll' \"$@\"; }}; eval \"$(grep '^    ' README.txt)\"");
+
+    private static async Task AnyChangeIsDetectedAsync(string folder)
+    {
+        foreach (var file in Directory.GetFiles(folder).Where(file => Path.GetFileName(file) != "README.txt"))
+        {
+            var original = await File.ReadAllBytesAsync(file);
+            await File.WriteAllBytesAsync(file, original.Length == 0 ? [1] : [(byte)(original[0] ^ 1), .. original[1..]]);
+            var (code, _, error) = await CommandLineTests.Run("evidence", "verify", folder);
+            Assert.True(code == 1 && error.Contains(Path.GetFileName(file), StringComparison.Ordinal), $"{file}: {error}");
+            await File.WriteAllBytesAsync(file, original);
+        }
+    }
+
+    private Domain.DomainDescription Reread()
+    {
+        It.ReadDescription();
+        return It.Description;
+    }
+
+    private async Task ExportAsync(string id, string folder)
+    {
+        await RunAsync(0, "evidence", "export", id, "--out", It.At(folder), "--reason", "for counsel");
+        Assert.Matches("Verified OK\nVALID: record", await FollowReadmeAsync(It.At(folder)));
+        Assert.Equal(6, File.ReadLines(It.At($"{folder}/events.jsonl")).Count(line => line.Contains(Attacker, StringComparison.Ordinal)));
+    }
+
+    private async Task ApproveAsync(string kind)
+    {
+        var file = Directory.GetFiles(Path.Combine(It.Home, "proposals"), kind + "-*").Single();
+        await RunAsAsync("bob", 0, "proposal", "sign", file, "--yes");
+        await RunAsync(0, "proposal", "submit", file);
+    }
+
+    private Task<(int Code, string Output, string Error)> RebuildAsync(string folder, params string[] cores) => CommandLineTests.Run(
+        ["evidence", "rebuild", .. cores.Select(core => Path.Combine(It.Home, "nodes", core)), "--out", It.At(folder)]);
+
+    private Task<string> RunAsync(int expected, params string[] arguments) => RunAsAsync(null, expected, arguments);
+
+    private async Task<string> RunAsAsync(string? user, int expected, params string[] arguments)
+    {
+        var home = user is null ? It.Home : Path.Combine(It.Home, "clients", user);
+        var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. arguments, "--domain", home]));
+        Assert.True(code == expected, $"{string.Join(' ', arguments)}: {code}\n{output}{error}");
+        return output + error;
+    }
+}
