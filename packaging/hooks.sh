@@ -34,7 +34,7 @@ reject_unmanaged_nodes() {
     [ "$process/exe" -ef "$program" ] || continue
     if grep -qE '/massif-([a-z]+@[^/]+|agent)\.service' "$process/cgroup" 2>/dev/null; then continue; fi
     command=$(tr '\0' '\n' <"$process/cmdline" 2>/dev/null | sed -n 2p)
-    case $command in core | edge | relay | gateway | member | agent | console | up | ledger)
+    case $command in core | edge | relay | gateway | member | agent | console | up | ledger | warden)
       found="$found ${process#/proc/} ($command)" ;;
     esac
   done
@@ -48,7 +48,7 @@ reject_unmanaged_nodes() {
 stop_units() {
   has_systemd || return 0
   units=$(systemctl list-units --plain --no-legend --state=active,activating 'massif-*@*.service' 'massif-*@*.timer' massif-agent.service |
-    cut -d ' ' -f 1)
+    cut -d ' ' -f 1 | sed '/^massif-supervised@/d') # Wardens stop and start these.
   [ -n "$units" ] || return 0
   echo "$units" >>"$stopped_units"
   echo "$units" | xargs echo "massif: stopping"

@@ -34,7 +34,7 @@ stage() { # source, destination
 }
 
 umask 022
-mkdir -p /etc/massif/nodes /etc/massif/members /etc/massif/clients
+mkdir -p /etc/massif/nodes /etc/massif/members /etc/massif/clients /etc/massif/wardens
 for file in "$here"/systemd/massif-*; do stage "$file" "/etc/systemd/system/${file##*/}"; done
 for file in "$here"/*.md "$here/LICENSE" "$here/THIRD-PARTY-NOTICES" "$here/docs"; do stage "$file" "/usr/share/doc/massif/${file##*/}"; done
 for name in monitoring configs samples; do stage "$here/$name" "/usr/share/massif/$name"; done

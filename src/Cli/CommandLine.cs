@@ -135,6 +135,7 @@ internal static class CommandLine
             ["up", ..] => UpCommand.Create(ConsoleRun.EmbeddedAsync),
             ["edge", "-c" or "--config", ..] => NodeCommands.CreateEdge(),
             ["core", ..] => NodeCommands.CreateCore(),
+            ["warden", "-c" or "--config", ..] => WardenCommand.Create(),
             ["relay", ..] => NodeCommands.CreateRelay(),
             ["gateway", ..] => NodeCommands.CreateGateway(),
             _ => null,

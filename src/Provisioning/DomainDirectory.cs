@@ -148,6 +148,7 @@ public sealed class DomainDirectory(string path)
             }
 
             (member as NewWarden)?.WriteTemplate(home, rules);
+            if (member is NewWarden) NewWarden.AddReleases(home, path);
             if (member is NewNode { Node.Role: NodeRole.Edge }) ComponentKeys.Make(Path.Combine(home, ComponentKeys.FileName));
             if (member is NewNode { Node.Role: NodeRole.Core }) File.WriteAllText(Path.Combine(home, "rules.yaml"), rules);
         }
@@ -291,6 +292,7 @@ public sealed class DomainDirectory(string path)
             if (Directory.Exists(home)) Directory.Move(home, $"{name}-member-{member.Id}");
         }
 
-        Directory.Move(old, name + folder switch { "partners" => "-partner", Joined => "-joined", NewWarden.FolderName => "-warden", _ => "" });
+        var suffix = folder switch { "partners" => "-partner", Joined => "-joined", NewWarden.FolderName => "-warden", _ => "" };
+        Directory.Move(old, name + suffix);
     }
 }

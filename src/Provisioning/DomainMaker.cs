@@ -47,9 +47,18 @@ public static class DomainMaker
         {
             // The text is checked with the reader that every node uses, so nodes can start with the created files.
             var domainFile = Path.Combine(directory, "domain.yaml");
-            var text = DomainText.Of(plan.Describe(keys, [new(OperatorId, OperatorRole.Admin, operatorKeys.Signature.PublicKey)], wardens));
+            DomainOperator[] operators = [new(OperatorId, OperatorRole.Admin, operatorKeys.Signature.PublicKey)];
+            var text = DomainText.Of(plan.Describe(keys, operators, wardens));
             var (_, errors) = DomainDescription.Parse(text, domainFile);
             if (errors.Count > 0) return errors;
+
+            if (wardens.Count > 0)
+            {
+                DomainFiles.MakeDirectory(directory);
+                var homes = wardens.Select(warden => Path.Combine(directory, warden.Folder, warden.Id));
+                var (releases, _) = ReleaseSigner.AllowRunningProgram(Path.Combine(directory, ReleaseKey.FileName), homes);
+                text = DomainText.Of(plan.Describe(keys, operators, wardens, releases));
+            }
 
             Write(directory, options, plan, keys, operatorKeys, wardens, text);
             return [];

@@ -100,7 +100,8 @@ internal sealed class DomainPlan
     /// <summary>Returns the description of the new domain.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The numbers of nodes do not allow f.</exception>
     public DomainDescription Describe(
-        IReadOnlyDictionary<string, NodeKeys> keys, IReadOnlyList<DomainOperator> operators, IReadOnlyList<NewWarden> wardens)
+        IReadOnlyDictionary<string, NodeKeys> keys, IReadOnlyList<DomainOperator> operators, IReadOnlyList<NewWarden> wardens,
+        ReleasePolicy? releases = null)
     {
         var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys[node.Id]) with
         {
@@ -120,6 +121,7 @@ internal sealed class DomainPlan
         {
             Operators = operators,
             Recovery = wardens.Count > 0 ? _options.Recovery : null,
+            Releases = releases,
         };
     }
 

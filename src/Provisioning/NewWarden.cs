@@ -52,6 +52,25 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
     /// <inheritdoc />
     public void Dispose() => _keys.Dispose();
 
+    /// <summary>Gives a new warden the signed lists of the others, and one for this program if the domain's release key is here.</summary>
+    internal static void AddReleases(string home, string domainDirectory)
+    {
+        var wardens = Path.Combine(domainDirectory, FolderName);
+        foreach (var other in Directory.Exists(wardens) ? Directory.GetDirectories(wardens) : [])
+        {
+            var lists = Path.Combine(other, ReleaseSigner.Folder);
+            foreach (var file in Directory.Exists(lists) ? Directory.GetFiles(lists, "*", SearchOption.AllDirectories) : [])
+            {
+                var copy = Path.Combine(home, Path.GetRelativePath(other, file));
+                Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+                File.Copy(file, copy, overwrite: true);
+            }
+        }
+
+        var key = Path.Combine(domainDirectory, ReleaseKey.FileName);
+        if (File.Exists(key)) ReleaseSigner.AllowRunningProgram(key, [home]);
+    }
+
     internal void WriteTemplate(string home, string rules)
     {
         if (coreText is null) return;

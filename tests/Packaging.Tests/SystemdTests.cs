@@ -41,7 +41,10 @@ public sealed class SystemdTests(Packages packages)
         await StartAgentAsync(machine);
         var units = await machine.RunAsync(Active);
         foreach (var file in Directory.GetFiles(Path.Combine(Checkout.Root, "packaging", "systemd")))
-            Assert.Contains(Path.GetFileNameWithoutExtension(file), units, StringComparison.Ordinal);
+        {
+            if (Path.GetFileNameWithoutExtension(file) is not "massif-warden@" and var unit) // See WardenUnitTests.
+                Assert.Contains(unit, units, StringComparison.Ordinal);
+        }
 
         // What the sandbox could break without ending a node: the clock's state, the archive, and the edge's runtime settings.
         await machine.UntilAsync("massif search 'port 40005' --count", output => output.Trim() == "1");

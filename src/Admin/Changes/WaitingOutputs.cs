@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Client;
 
 namespace Massif.Admin;
 
@@ -11,9 +12,22 @@ internal static class WaitingOutputs
     public static async Task<bool> AreKeptWithoutAsync(DomainSession session, string core, CancellationToken cancel)
     {
         using var client = session.Connect();
-        var status = await client.GetStatusAsync(cancel);
+        var outputs = AtRisk(await client.GetStatusAsync(cancel), core).ToList();
+        foreach (var (name, all) in outputs)
+        {
+            session.Say(string.Create(
+                CultureInfo.InvariantCulture,
+                $"Nothing was changed: the output {name} has about {all:N0} events to write, and without {core} too few cores " +
+                $"have them. Wait until it has written them (massif output ls), or lose them with --force."));
+        }
+
+        return outputs.Count == 0 && await Backfills.EndAsync(session, core, cancel);
+    }
+
+    /// <summary>Returns the outputs that would lose events without a core.</summary>
+    public static IEnumerable<(string Name, long Events)> AtRisk(DomainStatus status, string core)
+    {
         var reports = status.Replicas.Where(replica => replica.Report is not null).ToList();
-        var lost = false;
         foreach (var name in reports.SelectMany(replica => replica.Report!.Outputs).Select(output => output.Name).Distinct())
         {
             var waiting = reports
@@ -23,13 +37,7 @@ internal static class WaitingOutputs
             // While events arrive, the answers are from different moments.
             var keeping = waiting.Count(one => one.Id != core && one.Events >= all - (all / 10));
             if (all == 0 || keeping > status.Faults || waiting.Count(one => one.Events > 0) <= status.Faults) continue;
-            session.Say(string.Create(
-                CultureInfo.InvariantCulture,
-                $"Nothing was changed: the output {name} has about {all:N0} events to write, and without {core} too few cores have them. Wait " +
-                $"until it has written them (massif output ls), or lose them with --force."));
-            lost = true;
+            yield return (name, all);
         }
-
-        return !lost && await Backfills.EndAsync(session, core, cancel);
     }
 }

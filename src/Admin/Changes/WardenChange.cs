@@ -27,6 +27,12 @@ internal static class WardenChange
         using var warden = new NewWarden(id, text);
         node = node with { Warden = warden.Keys };
         var next = DomainEdit.Next(session.Domain, DomainEdit.Add(session.Domain.Nodes, node));
+        if (next.Releases is null)
+        {
+            var (releases, _) = ReleaseSigner.AllowRunningProgram(Path.Combine(session.Home, ReleaseKey.FileName), []);
+            next = DomainEdit.Next(session.Domain, DomainEdit.Allow(next, releases));
+        }
+
         var note = $"Now stop {id} and start its warden instead: {LocalNodes.StartCommand(session.Home, node)}";
         return await new DomainChange(session, yes).RunAsync(next, [warden], note, cancel);
     }

@@ -10,7 +10,9 @@ using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.GeoIp;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
+using Massif.Provisioning;
 using Massif.Replicated.Rules;
+using Massif.Warden;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.Cli;
@@ -25,7 +27,7 @@ internal static partial class CheckConfigCommand
         {
             Description =
                 "Files to check: node.yaml (including the files it references), domain.yaml, console.yaml, agent.yaml, assets.yaml, " +
-                "pair.yaml, member.yaml, members.yaml, policy, rule, probe, and parser files, or OSSIM plugins (*.cfg).",
+                "pair.yaml, member.yaml, members.yaml, warden.yaml, policy, rule, probe, and parser files, or OSSIM plugins (*.cfg).",
             Arity = ArgumentArity.OneOrMore,
         };
         var command = new Command(
@@ -111,6 +113,8 @@ internal static partial class CheckConfigCommand
         _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),
         _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
         _ when Path.GetFileName(path) == MemberList.FileName => CheckMembers(path),
+        _ when Path.GetFileName(path) == NewWarden.FileName =>
+            Check(path, static (file, errors) => WardenConfig.Load(file, DriverKind.Process, errors)?.Dispose()),
         _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
         "nodes" => DomainDescription.Load(path).Errors,
         "rules" => Check(path, CheckRuleSource),

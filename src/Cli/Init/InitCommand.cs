@@ -177,9 +177,11 @@ internal static class InitCommand
         }
 
         output.WriteLine($"Next, run all nodes that belong to this machine: massif up {path}");
-        output.WriteLine($"Or copy the directory of each node{(options.Recovering > 0 ? " and warden" : "")} to its machine and run there:");
+        output.WriteLine(
+            $"Or copy the directory of each node{(options.Recovering > 0 ? " and warden" : "")} to its machine and run there:");
         foreach (var node in domain.Nodes) output.WriteLine($"  {LocalNodes.StartCommand(path, node)}");
-        output.WriteLine($"Keep {Path.Combine(path, "ca.key")} off the nodes. Show the state of the domain with:");
+        var releaseKey = domain.Releases is null ? "" : $" and {ReleaseKey.FileName}";
+        output.WriteLine($"Keep {Path.Combine(path, "ca.key")}{releaseKey} off the nodes. Show the state of the domain with:");
         output.WriteLine($"  massif status --domain {path}");
         var hosts = domain.Nodes.Select(node => (node.Id, options.Addresses.GetValueOrDefault(node.Id, options.Address)));
         if (AddressWarning.Of(hosts) is { } warning) console.Error.WriteLine(warning);

@@ -175,8 +175,11 @@ internal static partial class NodeCommands
     };
 
     /// <summary>Stops a node when standard input ends.</summary>
+    internal static void StopWithInput(NodeHost host) => OnEndOfInput(host.RequestStop);
+
+    /// <summary>Calls an action when standard input ends.</summary>
     /// <remarks>Reading blocks until the other end closes the pipe. The system closes it even if that process was killed.</remarks>
-    internal static void StopWithInput(NodeHost host)
+    internal static void OnEndOfInput(Action action)
     {
         void ReadToEnd()
         {
@@ -186,7 +189,7 @@ internal static partial class NodeCommands
                 // Only the end of the input matters, not its contents.
             }
 
-            host.RequestStop();
+            action();
         }
 
         new Thread(ReadToEnd) { IsBackground = true, Name = "stop with input" }.Start();

@@ -65,6 +65,11 @@ public static class DomainEdit
             present.Protocol, present.Operators, level: level);
     }
 
+    /// <summary>Returns the next description, which allows other releases.</summary>
+    public static DomainDescription Allow(DomainDescription present, ReleasePolicy releases) => Next(
+        present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
+        present.Protocol, present.Operators, releases: releases);
+
     /// <summary>Returns the next description with other operators.</summary>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainOperator> operators)
     {
@@ -127,6 +132,7 @@ public static class DomainEdit
         string? restartedBy = null,
         IReadOnlyList<string>? notes = null,
         int? level = null,
+        ReleasePolicy? releases = null,
         DomainDescription? policies = null) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
@@ -139,6 +145,6 @@ public static class DomainEdit
             Operators = operators,
             Approvals = (policies ?? present).Approvals,
             Recovery = (policies ?? present).Recovery,
-            Releases = (policies ?? present).Releases,
+            Releases = releases ?? (policies ?? present).Releases,
         };
 }

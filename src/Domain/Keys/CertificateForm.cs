@@ -31,6 +31,14 @@ internal static class CertificateForm
         return request;
     }
 
+    /// <summary>Returns a certificate for a key that the description pins. It does not include the private key.</summary>
+    public static X509Certificate2 SelfSigned(ECDsa key, string domain, string role, string id, DateTimeOffset now)
+    {
+        var request = Request(key.ExportSubjectPublicKeyInfo(), domain, role, id);
+        var signer = X509SignatureGenerator.CreateForECDsa(key);
+        return request.Create(request.SubjectName, signer, now - ClockSlack, now.AddDays(DefaultDays), NewSerial());
+    }
+
     public static byte[] NewSerial()
     {
         var serial = RandomNumberGenerator.GetBytes(16);

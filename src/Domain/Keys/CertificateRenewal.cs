@@ -47,14 +47,10 @@ public sealed class CertificateRenewal
         var now = _time.GetUtcNow();
         if (!IsDue(_identity.Certificate, now)) return null;
         using var key = _identity.Certificate.GetECDsaPrivateKey()!;
-        var request = CertificateForm.Request(key.ExportSubjectPublicKeyInfo(), _domain.Name, YamlMap.Word(_self.Role), _self.Id);
-        var end = now.AddDays(CertificateForm.DefaultDays);
-        var signer = X509SignatureGenerator.CreateForECDsa(key);
-        using var certificate = request.Create(
-            request.SubjectName, signer, now - CertificateForm.ClockSlack, end, CertificateForm.NewSerial());
+        using var certificate = CertificateForm.SelfSigned(key, _domain.Name, YamlMap.Word(_self.Role), _self.Id, now);
         _identity.Replace(certificate.CopyWithPrivateKey(key));
         Store(certificate);
-        return end;
+        return now.AddDays(CertificateForm.DefaultDays);
     }
 
     /// <summary>Looks every hour whether it is time, until cancelled.</summary>

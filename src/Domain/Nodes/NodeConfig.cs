@@ -126,11 +126,16 @@ public sealed class NodeConfig : IDisposable
     public static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) LoadDomain(NodeOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        var (file, stored) = (options.DomainFile, options.Descriptions);
+        return LoadDomain(options.DomainFile, options.Descriptions);
+    }
+
+    internal static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) LoadDomain(string installed, DescriptionFiles stored)
+    {
+        var file = installed;
         var (domain, errors) = DomainDescription.Load(file);
         if (domain is not null && stored.Newest() is { } newest && DescriptionFiles.EpochOf(newest) > domain.Epoch)
             (domain, errors) = DomainDescription.Load(file = newest);
-        return domain is not null && stored.CheckApproval(file, domain, options.DomainFile) is { } reason
+        return domain is not null && stored.CheckApproval(file, domain, installed) is { } reason
             ? (null, [new(file, 0, "", reason)])
             : (domain, errors);
     }
@@ -226,7 +231,7 @@ public sealed class NodeConfig : IDisposable
         return null;
     }
 
-    private static void CheckMode(string keyFile, ConfigErrors errors)
+    internal static void CheckMode(string keyFile, ConfigErrors errors)
     {
         if (OperatingSystem.IsWindows() || !File.Exists(keyFile)) return;
         var mode = File.GetUnixFileMode(keyFile);

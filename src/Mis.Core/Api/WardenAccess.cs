@@ -14,6 +14,10 @@ internal static class WardenAccess
         LedgerApi.Status,
         DecisionApi.Submit,
         DecisionApi.NextDescription,
+        DecisionApi.Chain,
+        CustodyApi.State,
+        SigningApi.Get,
+        EvidenceApi.Status,
     ];
 
     public static bool Allows(ApiEndpoint endpoint) => Endpoints.Contains(endpoint);

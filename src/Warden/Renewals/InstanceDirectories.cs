@@ -1,0 +1,104 @@
+using Massif.Domain;
+using Massif.Storage;
+
+namespace Massif.Warden;
+
+/// <summary>Creates, switches and removes the directories of a core's instances. Each operation can be repeated after a crash.</summary>
+/// <remarks>An old directory is only renamed or deleted, and only after its core has ended. Neither follows a link.</remarks>
+internal sealed class InstanceDirectories(WardenOptions options)
+{
+    private readonly string _parent = Path.GetDirectoryName(options.NodeDirectory)!;
+
+    /// <summary>Gets the private directory beside the node's. It is on the same file system, so renames are atomic.</summary>
+    public string Workspace => Path.Combine(_parent, $".{options.Id}");
+
+    public string Next => Path.Combine(Workspace, "next");
+
+    private string Old => Path.Combine(Workspace, "old");
+
+    /// <summary>Makes a file or a tree durable.</summary>
+    public static void Sync(FileSystemInfo entry)
+    {
+        if (entry is DirectoryInfo directory)
+        {
+            foreach (var child in directory.EnumerateFileSystemInfos()) Sync(child);
+            DirectoryEntries.Sync(directory.FullName);
+            return;
+        }
+
+        using var file = File.OpenHandle(entry.FullName, access: FileAccess.Write);
+        RandomAccess.FlushToDisk(file);
+    }
+
+    /// <summary>Writes <see cref="Next"/> from the warden's own files.</summary>
+    public void Stage(string keyPem, NodeKeys keys, DomainDescription domain, SignedText description)
+    {
+        if (new FileInfo(Workspace).LinkTarget is not null) File.Delete(Workspace);
+        DomainFiles.MakeDirectory(Workspace);
+        Delete(Next);
+        Copy(options.Template, Next);
+        using var certificate = CertificateForm.SelfSigned(keys.Tls, domain.Name, "core", options.Id, TimeProvider.System.GetUtcNow());
+        DomainFiles.WriteIdentity(Next, certificate, keyPem);
+        DomainFiles.WriteShared(Next, description.ToString(), File.ReadAllText(Path.Combine(options.Home, "ca.pem")));
+        var data = Path.Combine(Next, "data");
+        DomainFiles.MakeDirectory(data);
+        new DescriptionFiles(data).Store(description); // An operator's command may overwrite domain.yaml with an earlier epoch.
+        new DescriptionFiles(data).KeepInstalled(domain);
+    }
+
+    /// <summary>Makes the staged directory durable.</summary>
+    public void Commit()
+    {
+        Sync(new DirectoryInfo(Next));
+        SyncNames();
+    }
+
+    /// <summary>Puts the staged directory in the place of the node's.</summary>
+    public void Switch()
+    {
+        if (!Directory.Exists(Next)) return;
+        if (!IsRealDirectory(options.NodeDirectory)) File.Delete(options.NodeDirectory);
+        else
+        {
+            Delete(Old);
+            Directory.Move(options.NodeDirectory, Old);
+        }
+
+        Directory.Move(Next, options.NodeDirectory);
+        SyncNames();
+    }
+
+    /// <summary>Deletes the old directory, or keeps it among the newest few. Returns where it is kept, or null.</summary>
+    public string? Retire(Instance old, bool keep)
+    {
+        var kept = Path.Combine(Workspace, FormattableString.Invariant($"kept-{old.Since:D10}"));
+        if (keep && IsRealDirectory(Old) && !Path.Exists(kept)) Directory.Move(Old, kept);
+        Delete(Old);
+        var newestFirst = Directory.GetDirectories(Workspace, "kept-*").OrderDescending(StringComparer.Ordinal);
+        foreach (var surplus in newestFirst.Skip(options.KeepInstances)) Delete(surplus);
+        return Directory.Exists(kept) ? kept : null;
+    }
+
+    private static bool IsRealDirectory(string path) => new DirectoryInfo(path) is { Exists: true, LinkTarget: null };
+
+    // Unlike Directory.Delete, rm copes with any depth and with names that are not UTF-8. A core could block renewals with either.
+    private static void Delete(string path)
+    {
+        if (IsRealDirectory(path)) Subprocess.CallAsync(new("rm", ["-rf", "--", path])).GetAwaiter().GetResult();
+        else File.Delete(path);
+    }
+
+    private static void Copy(string from, string to)
+    {
+        DomainFiles.MakeDirectory(to);
+        foreach (var file in Directory.GetFiles(from))
+            File.WriteAllBytes(Path.Combine(to, Path.GetFileName(file)), File.ReadAllBytes(file));
+        foreach (var directory in Directory.GetDirectories(from)) Copy(directory, Path.Combine(to, Path.GetFileName(directory)));
+    }
+
+    private void SyncNames()
+    {
+        DirectoryEntries.Sync(Workspace);
+        DirectoryEntries.Sync(_parent);
+    }
+}

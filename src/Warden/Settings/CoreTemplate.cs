@@ -1,0 +1,55 @@
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Mis.Edge;
+using Massif.Provisioning;
+
+namespace Massif.Warden;
+
+/// <summary>Checks a warden's trusted copy of its core's configuration.</summary>
+internal static class CoreTemplate
+{
+    /// <summary>Reports what would make a renewal fail, or carry files over from the old instance.</summary>
+    public static void Check(WardenOptions warden, ConfigErrors errors)
+    {
+        CheckSettings(warden, errors);
+        var (home, mounts) = (warden.NodeDirectory, Directory.GetLogicalDrives());
+        foreach (var path in new[] { home, Path.Combine(home, "data") }.Where(path => new FileInfo(path).LinkTarget is not null)
+            .Concat(mounts.Where(mount => WardenOptions.Contains(home, mount))))
+            errors.Add(path, 0, "", "is a link or a mount point, which a renewal cannot replace; put the parent directory on that disk");
+        foreach (var file in new[] { home, warden.Template }.Select(one => Path.Combine(one, MemberList.FileName)).Where(File.Exists))
+            if (MemberList.Load(file, errors)?.Members.Count > 0) errors.Add(file, 0, "", WardenChange.NoMembers);
+        if (Path.Combine(home, "key.pem" + KeyCredential.Suffix) is var credential && File.Exists(credential))
+            errors.Add(credential, 0, "", "a core with a warden cannot have an encrypted key, because a renewal writes a new key.pem");
+    }
+
+    /// <summary>Checks only the template, which the core cannot influence.</summary>
+    public static NodeOptions? CheckSettings(WardenOptions warden, ConfigErrors errors)
+    {
+        var (node, found) = NodeOptions.Load(Path.Combine(warden.Template, "node.yaml"), EdgeOptions.Read);
+        errors.AddRange(found);
+        if (node is null) return null;
+        if (node.Id != warden.Id || node.Core is null) errors.Add(node.File, 0, "id", $"is not the core \"{warden.Id}\"");
+        (string Key, string Path, string Name)[] generated =
+        [
+            ("data", node.DataDirectory, "data"), ("key", node.KeyFile, "key.pem"), ("certificate", node.CertificateFile, "cert.pem"),
+            ("ca", node.CaFile, "ca.pem"), ("domain", node.DomainFile, "domain.yaml"),
+        ];
+        foreach (var (key, path, name) in generated)
+        {
+            if (Path.GetRelativePath(warden.Template, path) != name)
+                errors.Add(node.File, 0, key, $"must be \"{name}\", because a renewal creates it in a new directory");
+            else if (Path.Exists(Path.Combine(warden.Template, name)))
+                errors.Add(warden.Template, 0, "", $"must not contain {name}, which a renewal creates");
+        }
+
+        if (node.Core?.Archive is { } archive && !WardenOptions.Contains(node.DataDirectory, archive.Directory))
+            errors.Add(node.File, 0, "core.archive.directory", "must be below data, because a renewal keeps nothing of the old instance");
+        return errors.None ? node : null;
+    }
+
+    /// <summary>Returns the files of the template that differ in the core's directory.</summary>
+    public static IEnumerable<string> Differences(WardenOptions warden) => Directory.EnumerateFiles(warden.Template)
+        .Where(file => Path.Combine(warden.NodeDirectory, Path.GetFileName(file)) is var copy
+            && (!File.Exists(copy) || new FileInfo(copy).LinkTarget is not null || FileDigests.Of(copy) != FileDigests.Of(file)));
+}

@@ -1,0 +1,68 @@
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Provisioning;
+
+namespace Massif.Warden;
+
+/// <summary>How a warden runs its node.</summary>
+internal enum DriverKind
+{
+    /// <summary>As its own child.</summary>
+    Process,
+
+    /// <summary>As a systemd unit.</summary>
+    Systemd,
+
+    /// <summary>Through a program of the operator.</summary>
+    Program,
+}
+
+/// <summary>The contents of <c>warden.yaml</c>, with full paths.</summary>
+internal sealed record WardenOptions(
+    string Home, string Id, string NodeDirectory, DriverKind Driver, string? Program, string Release, IReadOnlyList<string> PassEnvironment,
+    int KeepInstances)
+{
+    public string Data => Path.Combine(Home, "data");
+
+    public string Template => Path.Combine(Home, NewWarden.Template);
+
+    public string NodeFile => Path.Combine(NodeDirectory, "node.yaml");
+
+    /// <summary>Reads the file; null if it has errors.</summary>
+    public static WardenOptions? Load(string file, DriverKind defaultDriver, ConfigErrors errors)
+    {
+        if (YamlDocument.Load(file, errors) is not { } map) return null;
+        var home = Path.GetDirectoryName(Path.GetFullPath(file))!;
+        var driver = map.Enum<DriverKind>("driver", defaultDriver);
+        if (driver != DriverKind.Program) map.Refuse("program", "is only valid with driver: program");
+        var options = new WardenOptions(
+            home,
+            map.Name("id"),
+            FullPath("node"),
+            driver,
+            driver == DriverKind.Program ? FullPath("program") : null,
+            FullPath("release", ReleaseSigner.RunningDirectory),
+            map.Has("pass_environment") ? [.. map.List("pass_environment", 0, 64).Select(Variable)] : [],
+            (int)map.Integer("keep_instances", 0, 100, 2));
+        map.End();
+        if (!errors.None) return null;
+        if (Contains(options.NodeDirectory, home)) map.Error("node", "contains the warden's directory, which the node must not reach");
+        if (options.Program is { } program && !File.Exists(program)) map.Error("program", $"{program} does not exist");
+        return errors.None ? options : null;
+
+        string FullPath(string key, string? fallback = null) =>
+            Path.TrimEndingDirectorySeparator(Path.GetFullPath(map.Text(key, fallback), home));
+
+        string Variable(YamlNode item)
+        {
+            var name = (item as YamlScalar)?.Text ?? "";
+            if (name is "" or [>= '0' and <= '9', ..] || !name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '_'))
+                map.Error(item, "is not the name of a variable");
+            return name;
+        }
+    }
+
+    /// <summary>Returns whether a full path is a directory or lies below it.</summary>
+    public static bool Contains(string directory, string path) =>
+        (path + '/').StartsWith(directory.TrimEnd('/') + '/', StringComparison.Ordinal);
+}

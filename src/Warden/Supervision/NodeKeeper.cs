@@ -1,0 +1,115 @@
+using System.Diagnostics;
+using System.Threading.Channels;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Provisioning;
+
+namespace Massif.Warden;
+
+/// <summary>Keeps a node running, and verifies its release before every start.</summary>
+/// <param name="config">The warden.</param>
+/// <param name="follower">Has the current release policy.</param>
+/// <param name="driver">Runs the node.</param>
+/// <param name="log">The log.</param>
+/// <param name="prepare">Called before each start, while nothing runs. Returns the instance to start.</param>
+internal sealed class NodeKeeper(
+    WardenConfig config, DomainFollower follower, INodeDriver driver, WardenLog log, Func<Task<Instance>> prepare)
+{
+    private readonly Channel<Attestation> _attestations =
+        Channel.CreateBounded<Attestation>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+
+    private volatile TaskCompletionSource _restart = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile bool _isRunning;
+    private int _starts;
+
+    /// <summary>Gets the latest start or rejection that has not been posted.</summary>
+    public ChannelReader<Attestation> Attestations => _attestations.Reader;
+
+    public bool IsRunning => _isRunning;
+
+    /// <summary>Stops the node and starts it again at once, even if it was given up.</summary>
+    public void Restart() => _restart.TrySetResult();
+
+    /// <summary>Runs until it is cancelled, or returns the warden's exit code if there is no point in going on.</summary>
+    public async Task<int> RunAsync(CancellationToken cancel)
+    {
+        for (var failures = 1; ; failures++)
+        {
+            cancel.ThrowIfCancellationRequested();
+            var (restart, began) = ((_restart = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task, Stopwatch.GetTimestamp());
+            using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+            var run = RunOnceAsync(stop.Token, cancel);
+            if (await Task.WhenAny(run, restart) == restart) await stop.CancelAsync();
+            var code = await run;
+            if (restart.IsCompleted || Stopwatch.GetElapsedTime(began) >= RestartRule.LongEnough) failures = 1;
+            if (restart.IsCompleted || cancel.IsCancellationRequested) continue;
+            if (_starts == 0 || (_starts == 1 && code == ExitCodes.Busy)) return code ?? ExitCodes.Usage;
+
+            var delay = RestartRule.DelayAfter(failures);
+            if (code is { } final && RestartRule.WhyNot(config.Role, final) is { } reason)
+            {
+                log.Error("node_given_up", $"{config.Id} exited with code {final} and is not restarted: {reason}");
+                if (config.Role != NodeRole.Core) return final;
+                delay = Timeout.InfiniteTimeSpan; // The warden stays, or a compromised core could evade its renewal by exiting.
+            }
+            else if (code is not (null or ExitCodes.Ok or ExitCodes.Removed))
+            {
+                log.Warn("node_exited", $"{config.Id} exited with code {code} and will be restarted in {delay.TotalSeconds} s");
+            }
+
+            await restart.WaitAsync(delay, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Returns the node's exit code; null if it could not be started.</summary>
+    private async Task<int?> RunOnceAsync(CancellationToken stop, CancellationToken cancel)
+    {
+        try
+        {
+            var instance = await prepare();
+            var (launch, errors) = Verify();
+            if (launch is null && await follower.CatchUpAsync(cancel)) (launch, errors) = Verify();
+            if (launch is null)
+            {
+                log.Error("start_rejected", $"{config.Id} is not started: {string.Join("; ", errors)}");
+                _attestations.Writer.TryWrite(LaunchReport.Rejected(errors, instance.Since, instance.Image));
+                return null;
+            }
+
+            if (_starts == 0) Warn(launch);
+            return stop.IsCancellationRequested ? null : await driver.RunAsync(launch, instance, () => OnStarted(launch, instance), stop);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            log.Error("driver_failed", $"cannot run {config.Id}: {error.Message}");
+            return null;
+        }
+        finally
+        {
+            _isRunning = false;
+        }
+    }
+
+    private (NodeLaunch? Launch, IReadOnlyList<string> Errors) Verify() => NodeLaunch.Prepare(
+        new(config.Options.Release, follower.Current.Releases, config.Options.Home, config.Role, config.Options.NodeFile)
+        {
+            PassEnvironment = config.Options.PassEnvironment,
+            SharesUser = config.Options.Driver == DriverKind.Process,
+        });
+
+    private void Warn(NodeLaunch launch)
+    {
+        foreach (var warning in launch.Warnings) log.Warn("unverified", warning);
+        foreach (var file in config.Role == NodeRole.Core ? CoreTemplate.Differences(config.Options) : [])
+            log.Warn("template_differs", $"{file} differs from the file of {config.Id}, and will replace it at the next renewal");
+    }
+
+    private void OnStarted(NodeLaunch launch, Instance instance)
+    {
+        (_isRunning, _starts) = (true, _starts + 1);
+        log.Info("node_started", $"start {_starts} of {config.Id}: release {launch.Release.List.Version}, keys of epoch {instance.Since}");
+        _attestations.Writer.TryWrite(LaunchReport.Started(launch, instance.Since, instance.Image));
+    }
+}

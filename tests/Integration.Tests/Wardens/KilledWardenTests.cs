@@ -1,0 +1,86 @@
+using System.Runtime.Versioning;
+using System.Security.Cryptography.X509Certificates;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Integration.Tests.BadDays;
+using Massif.Warden;
+
+namespace Massif.Integration.Tests.Wardens;
+
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+[SupportedOSPlatform("linux")]
+public sealed class KilledWardenTests
+{
+    // Kills its warden once in each step in which it is called. The core that it starts outlives the warden.
+    private const string Driver = """
+        #!/bin/sh
+        echo "$1 $MASSIF_INSTANCE" >>calls
+        step=$(grep -Eos 'switching|catching_up|retiring' renewal.json)
+        if [ -n "$step" ] && mkdir "killed-$step" 2>/dev/null; then kill -KILL $PPID; exit; fi
+        case $1 in
+          run) shift; echo $$ >>cores; echo $$ >running; exec "$@" ;;
+          stop) if [ -f running ]; then kill "$(cat running)"; rm running; fi ;;
+        esac
+        """;
+
+    [Fact]
+    public async Task A_warden_that_is_killed_in_every_step_finishes_the_renewal_and_leaves_nothing_behind()
+    {
+        await using var domain = new LiveDomain(options => options with { Relays = 0 });
+        await using var wardens = new WardedDomain(domain);
+        await domain.StartHereAsync([.. domain.Cores, "edge1"]);
+        await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("earlier", 100));
+        await domain.DeliveredAsync("earlier", 100, domain.Cores);
+        await wardens.RunAsync("domain", "add", "warden", "core1", "--yes");
+        domain.ReadDescription();
+        await domain.InEpochAsync();
+        await domain.StopHereAsync("core1");
+
+        await File.WriteAllTextAsync(Own("driver"), Driver);
+        File.SetUnixFileMode(Own("driver"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        await File.AppendAllTextAsync(Own("warden.yaml"), "driver: program\nprogram: driver\n");
+        wardens.Start("core1");
+        await domain.ReadyAsync("core1");
+        var planted = Directory.CreateSymbolicLink(Path.Combine(domain.DataOf("core1"), "planted"), Own("template")).FullName;
+
+        var request = wardens.RunAsync("warden", "renew", "core1");
+        await Wait.UntilAsync(() => Step("ordering") || wardens["core1"].HasEnded);
+        wardens["core1"].Kill();
+        await request;
+        await Wait.UntilAsync(
+            () =>
+            {
+                if (wardens["core1"].HasEnded) wardens.Start("core1");
+                return Task.FromResult(Step("idle"));
+            },
+            () => wardens["core1"].LastWords());
+
+        await domain.ReadyAsync("core1");
+        Assert.Equal(3u, (await wardens.UntilAsync("core1", core => core.Renewals == 1)).KeysSince);
+        Assert.Equal(3, Directory.GetDirectories(Own("data"), "killed-*").Length);
+        Assert.Contains("discard 1", await File.ReadAllLinesAsync(Own("data/calls")));
+        Assert.Single(await File.ReadAllLinesAsync(Own("data/cores")), id => ProcessFacts.Of(int.Parse(id, null)) is not null);
+        Assert.Empty(Directory.GetFileSystemEntries(Path.Combine(domain.Home, "nodes", ".core1")));
+        Assert.Equal((false, true), (Path.Exists(planted), File.Exists(Own("template/node.yaml"))));
+        await Wait.UntilAsync(
+            async () => await AttestClient.ReadAsync(wardens.Client, default) is [{ Attestation.KeyEpoch: 3 }], () => "not attested");
+
+        using var certificate = X509Certificate2.CreateFromPemFile(Own("cert.pem"), Own("key.pem"));
+        using var warden = new VotingClient(domain.ClientOf(certificate));
+        Assert.NotNull(await warden.QueryAsync(RenewalApi.State, Empty.Value, default));
+        Assert.Null((await warden.SearchAsync(new() { Limit = 1 }, default)).Json);
+
+        await wardens.RunAsync("domain", "replace", "core1", "--yes", "--force");
+        var before = domain.Description.Find("core1")!.Warden;
+        domain.ReadDescription();
+        Assert.NotEqual(before, domain.Description.Find("core1")!.Warden ?? before);
+        await wardens.RunAsync("domain", "remove", "core1", "--warden", "--yes");
+        Assert.False(Directory.Exists(Own("")));
+
+        string Own(string name) => wardens.PathOf("core1", name);
+
+        bool Step(string name) =>
+            File.Exists(Own("data/renewal.json")) && File.ReadAllText(Own("data/renewal.json")).Contains(name, StringComparison.Ordinal);
+    }
+}

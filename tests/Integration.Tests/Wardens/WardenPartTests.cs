@@ -1,0 +1,64 @@
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Integration.Tests.BadDays;
+using Massif.Warden;
+
+namespace Massif.Integration.Tests.Wardens;
+
+public sealed class WardenPartTests
+{
+    [Fact]
+    public void A_liar_and_a_dead_output_postpone_a_renewal_for_a_limited_time_and_a_detection_not_at_all()
+    {
+        var schedule = RecoverySchedule.Default;
+        Assert.Equal([schedule.Every, schedule.Slot], Limits(RenewalReason.Scheduled, 500, 500, 0, 0, 0, 0));
+        Assert.Equal([schedule.Slot], Limits(RenewalReason.Scheduled, 500, 500, 500, 0, 0, 0));
+        Assert.Equal([schedule.Slot], Limits(RenewalReason.Scheduled, 500, 0, 0, 0, 0, 0));
+        Assert.Empty(Limits(RenewalReason.Detected, 500, 500, 0, 0, 0, 0));
+
+        IEnumerable<TimeSpan> Limits(RenewalReason reason, params int[] lags)
+        {
+            var cores = lags.Select((lag, i) => new ReplicaStatus(
+                $"core{i + 1}", default, null, new() { Outputs = [new("siem", LagEvents: lag)], Archive = new() { Backfilling = i < 2 } }));
+            return RenewalGate.Holds(new("massif", 1, true, [.. cores], []), "core1", reason, schedule).Select(hold => hold.Limit);
+        }
+    }
+
+    [Fact]
+    public void Only_the_newest_instances_are_kept_and_their_links_are_not_followed()
+    {
+        using var root = new TemporaryDirectory();
+        var directories = new InstanceDirectories(new(root["warden"], "core1", root["core1"], default, null, "", [], KeepInstances: 2));
+        Directory.CreateDirectory(root["warden/secret"]);
+        Directory.CreateSymbolicLink(root["core1"], root["warden"]);
+        for (var since = 7u; since <= 10; since++)
+        {
+            Directory.CreateDirectory(directories.Next);
+            directories.Switch();
+            directories.Switch();
+            directories.Retire(new(since, null), keep: true);
+            Directory.CreateSymbolicLink(root["core1/data"], root["warden"]);
+        }
+
+        var kept = Directory.GetDirectories(directories.Workspace).Select(Path.GetFileName).Order(StringComparer.Ordinal);
+        Assert.Equal(["kept-0000000009", "kept-0000000010"], kept);
+        Assert.True(Directory.Exists(root["warden/secret"]));
+    }
+
+    [Theory]
+    [InlineData("data: data", "data: ../elsewhere", "data")]
+    [InlineData("\ncore:\n", "\ncore:\n  archive: {directory: ../elsewhere}\n", "core.archive.directory")]
+    [InlineData("id: core1", "id: core2", "id")]
+    public async Task A_template_that_would_not_give_a_fresh_instance_is_rejected(string setting, string edited, string key)
+    {
+        await using var domain = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
+        var warden = new WardenOptions(domain.At("warden"), "core1", "", default, null, "", [], 0);
+        domain.Edit("core1", setting, edited);
+        File.Copy(domain.NodeFile("core1"), Path.Combine(Directory.CreateDirectory(warden.Template).FullName, "node.yaml"));
+        var errors = new ConfigErrors();
+        CoreTemplate.CheckSettings(warden, errors);
+        Assert.Equal(key, Assert.Single(errors.Items).Key);
+    }
+}
