@@ -49,6 +49,7 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         if ((_avoided >> to.Value & 1) != 0 && _prng.Chance(80)) return true;
         if (_node.Domain[to].Role == NodeRole.Gateway) return _toGateways.TrySend(to, frame);
         SpeakOutOfTurn(to);
+        if (type == FrameType.Votes && _world.Plan.Recovery == RecoveryCase.Liar) _inner.TrySend(to, frame); // It equivocates.
         if (type == FrameType.Envelope && _toEdges is not null && SendLie(_toEdges, Opened(frame))) return true;
         return type switch
         {

@@ -65,6 +65,8 @@ internal sealed class RecoveryDriver
         if (_attack == RecoveryCase.NoRenewal) return null;
         if (_state is null) return "the cores have no state of renewals";
         if (ExpectedCause is { } cause && !_isAccused) return $"{_victim.Name} is not suspected of {cause}";
+        var leavesEvidence = _attack == RecoveryCase.Liar && !_world.Plan.Uses(Tactics.Silent | Tactics.Withhold);
+        if (leavesEvidence && _grants.Values.All(one => one.Grant.Reason != RenewalReason.Detected)) return "the liar is not detected";
         if (_state.Cores.FirstOrDefault(IsBehind) is { } behind) return $"a renewal is missing: {behind}";
         if (_world.Cores.FirstOrDefault(core => !core.Alive || !core.IsMember) is { } down) return $"{down.Name} is down";
         var overdue = _world.CorrectCores.First().Host!.Correlation.Store.After(0, 1_000).Alarms

@@ -23,7 +23,7 @@ internal static class WardenCommand
             "release was rejected.\n3: The disk of an edge, relay, or gateway failed.\n4: The warden's directory or a port of its " +
             "node is in use.\n5: The warden was removed from the domain or replaced.")
         {
-            file, systemd, withInput,
+            file, systemd, withInput, WardenStatusCommand.Create(), WardenRenewCommand.Create(),
         };
         command.SetAction((parse, cancel) => parse.GetValue(file) is { Length: > 0 } path
             ? RunAsync(parse, path, parse.GetValue(systemd) ? DriverKind.Systemd : DriverKind.Process, parse.GetValue(withInput), cancel)

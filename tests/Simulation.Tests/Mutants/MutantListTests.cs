@@ -25,7 +25,7 @@ public sealed class MutantListTests
             .. PolicyMutants.Mutants, .. EvidenceMutants.Mutants,
             .. IntelMutants.Mutants, .. ScanMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
-            .. RestrictionMutants.Mutants,
+            .. RestrictionMutants.Mutants, .. RenewalMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
             .. AuditMutants.Mutants, .. BrokerMutants.Mutants, .. RegisterMutants.Mutants, .. ProcessMutants.Mutants,
         ];

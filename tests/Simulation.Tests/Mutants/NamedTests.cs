@@ -28,9 +28,9 @@ internal sealed class NamedTests(string testClass, string folder, string project
     /// <summary>Returns the project and its tests as one assembly.</summary>
     private static CSharpCompilation Sources(string project, string folder) => project switch
     {
+        _ when IsSeparate(project, folder) => MutantCompiler.Of($"src/{project}"),
         "Replicated" or "Mis.Core" =>
             MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
-        "Broker" => MutantCompiler.Of($"src/{project}"), // Its tests need projects that reference it, so they are compiled separately.
         "Domain" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs"),
         "Reb" => MutantCompiler.Of(
             $"src/{project}", folder, "tests/Support", "tests/Reb.Tests/Kernel/FakeLinks.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",
@@ -44,7 +44,10 @@ internal sealed class NamedTests(string testClass, string folder, string project
         _ => MutantCompiler.Of($"src/{project}", folder, "tests/Support"),
     };
 
-    private static Assembly Load(string project, string folder, CSharpCompilation sources, string name) => project == "Broker"
+    /// <summary>Tests that need projects which reference the mutated one are compiled separately.</summary>
+    private static bool IsSeparate(string project, string folder) => project == "Broker" || Path.GetFileName(folder) == "Renewals";
+
+    private static Assembly Load(string project, string folder, CSharpCompilation sources, string name) => IsSeparate(project, folder)
         ? MutantCompiler.LoadTests(sources, name, folder)
         : new AssemblyLoadContext(name).LoadFromStream(new MemoryStream(MutantCompiler.Emit(sources, name)));
 

@@ -1,0 +1,48 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Domain;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif warden renew</c>: requests the renewal of a core.</summary>
+internal static class WardenRenewCommand
+{
+    /// <summary>The error on a domain at feature level 1.</summary>
+    public const string NeedsUpgrade = "Wardens require feature level 2. Run: massif domain upgrade";
+
+    /// <summary>Creates the command.</summary>
+    public static Command Create()
+    {
+        var id = new Argument<string>("id") { Description = "ID of the core." };
+        var command = new Command(
+            "renew", "Request that a core's warden renews it as soon as possible. With k = 0, the core counts against f meanwhile.") { id };
+        return SessionCommand.Bind(command, async (parse, session, cancel) =>
+        {
+            var (core, quorums) = (parse.GetValue(id)!, session.Domain.Quorums);
+            if (Validate(session.Domain, core) is { } error)
+            {
+                session.Say(Output.Printable(error));
+                return ExitCodes.Failed;
+            }
+
+            if (quorums is { Recovering: 0, Faults: > 0 })
+            {
+                var tolerated = quorums.Faults == 1 ? "no fault" : Invariant($"only {quorums.Faults - 1} of f = {quorums.Faults} faults");
+                session.Say($"WARNING: with k = 0, the domain tolerates {tolerated} while {core} is being renewed.");
+            }
+
+            var code = await Decision.MakeAsync(session, DecisionKind.Renewal, core, cancel);
+            if (code == ExitCodes.Ok) await session.Output.WriteLineAsync($"Renewal of {core} requested. See: massif warden status");
+            return code;
+        }).WithExamples("massif warden renew core3");
+    }
+
+    private static string? Validate(DomainDescription domain, string id) => domain.Find(id) switch
+    {
+        _ when domain.FeatureLevel < FeatureLevels.Level2 => NeedsUpgrade,
+        not { Role: NodeRole.Core } => $"\"{id}\" is not a core. The cores are: {string.Join(", ", domain.Replicas)}",
+        { Warden: null } => $"{id} has no warden. To give it new keys yourself, run: massif domain replace {id}",
+        _ => null,
+    };
+}

@@ -1,0 +1,179 @@
+using Massif.Domain;
+using Massif.Reb.Protocol;
+using static Massif.Contracts.RenewalReason;
+
+namespace Massif.Mis.Core.Tests.Renewals;
+
+public sealed class RenewalTests : IDisposable
+{
+    private readonly RenewalRig _rig = new();
+
+    private long Alarms => _rig.State.Correlation.Store.Alarms;
+
+    public void Dispose() => _rig.Dispose();
+
+    [Fact]
+    public void A_slot_is_used_once_or_made_up()
+    {
+        Assert.Null(_rig.At(99).Ask(1));
+        Assert.Null(_rig.At(100).Ask(1, "core"));
+        Assert.Equal(Scheduled, _rig.Renew(1));
+        Assert.Equal(
+            ["renewal of core1 granted (scheduled)", "core core1 replaced: new keys", "renewal of core1 finished"],
+            _rig.State.History.Decisions.SelectMany(entry => entry.Lines()));
+        Assert.All(_rig.State.History.Decisions, entry => Assert.Equal("warden/core1", entry.Signers()));
+        Assert.Null(_rig.At(699).Ask(1));
+        Assert.Equal(Scheduled, _rig.Renew(2));
+        Assert.Equal(Scheduled, _rig.At(700).Renew(1));
+    }
+
+    [Fact]
+    public void Detections_renew_twice_per_period()
+    {
+        _rig.Detect(5, isProved: false);
+        Assert.Null(_rig.Ask(5));
+        for (var i = 0; i < 3; i++)
+        {
+            Assert.Null(_rig.Ask(5));
+            _rig.Detect(5);
+            Assert.Equal(i < 2 ? Detected : null, _rig.Renew(5));
+        }
+
+        Assert.Equal(Detected, _rig.At(500).Renew(5));
+    }
+
+    [Fact]
+    public void Suspicions_expire()
+    {
+        var statement = _rig.Suspect(5);
+        _rig.At(21).Confirm(statement);
+        Assert.Null(_rig.Ask(5));
+        _rig.Suspect(5);
+        Assert.Equal(Suspected, _rig.Renew(5));
+        _rig.Confirm(statement);
+        Assert.Null(_rig[5].Suspected);
+    }
+
+    [Fact]
+    public void Suspicions_use_only_the_reserve()
+    {
+        _rig.Suspect(4);
+        _rig.Suspect(5);
+        Assert.Null(_rig.At(4).Ask(5));
+        Assert.Equal(Suspected, _rig.At(5).Renew(5));
+        Assert.Null(_rig.Ask(4)); // This reserve is used up.
+        _rig.At(105).Suspect(4);
+        _rig.Suspect(5);
+        Assert.Null(_rig.Ask(4)); // core1 is due.
+        _rig.Renew(1);
+        Assert.Null(_rig.Ask(5)); // Once per period.
+        Assert.Equal(Suspected, _rig.Ask(4));
+    }
+
+    [Fact]
+    public void With_k_0_only_an_administrator_renews()
+    {
+        using var rig = new RenewalRig(recovering: 0);
+        rig.At(700).Detect(1);
+        rig.Request(1, "eve");
+        Assert.Null(rig.Ask(1));
+        rig.Request(1);
+        rig.Request(2);
+        Assert.Equal(Requested, rig.Renew(1));
+        Assert.Null(rig.Ask(1));
+        rig.Request(3);
+        Assert.Equal(Requested, rig.Ask(2));
+        Assert.Null(rig.Ask(3));
+        Assert.Null(rig.At(800).Ask(3));
+    }
+
+    [Fact]
+    public void A_core_is_away_until_its_warden_reports()
+    {
+        Assert.Null(_rig.State.Renewals!.PermitFor("core1"));
+        _rig.At(200).Ask(1);
+        _rig.Done(1);
+        _rig.Change(DomainText.Of(DomainEdit.Next(_rig.Domain, _rig.Domain.Nodes)));
+        Assert.NotNull(_rig.State.Renewals!.PermitFor("core1"));
+        _rig.Order(_rig.Sign(1));
+        Assert.Null(_rig.State.Renewals!.PermitFor("core1"));
+        _rig.Done(1, grant: 1);
+        Assert.Null(_rig.At(210).Ask(2));
+        _rig.Done(1);
+        Assert.Equal(Scheduled, _rig.Ask(2));
+    }
+
+    [Fact]
+    public void An_expired_grant_counts_against_f()
+    {
+        _rig.At(300).Ask(1);
+        var late = _rig.Sign(1);
+        _rig.At(311).Order(late);
+        Assert.Equal(1u, _rig[1].KeysSince);
+        Assert.Null(_rig.Ask(1));
+        Assert.Equal(Scheduled, _rig.Ask(2));
+        Assert.Null(_rig.At(322).Ask(3));
+        Assert.Equal(Scheduled, _rig.Renew(1));
+        _rig.Confirm(default(NodePhase).EndedBy(5));
+        Assert.Null(_rig.Ask(3));
+        _rig.Change(DomainText.Of(_rig.Next(2)));
+        Assert.Equal(Scheduled, _rig.Ask(3));
+    }
+
+    [Fact]
+    public void An_overdue_renewal_raises_one_alarm()
+    {
+        Assert.Equal(_rig.At(130).Time + 100, _rig.State.Renewals!.Deadline);
+        Assert.Equal(0, Alarms);
+        _rig.At(131).At(132).Renew(1);
+        Assert.Equal(1, Alarms);
+        _rig.Request(1);
+        _rig.Ask(1);
+        _rig.At(143);
+        Assert.Equal(2, Alarms);
+    }
+
+    [Fact]
+    public void A_new_schedule_must_fit_and_has_no_missed_slots()
+    {
+        var text = DomainText.Of(DomainEdit.Next(_rig.Domain, _rig.Domain.Nodes));
+        var error = Assert.Single(DomainDescription.Parse(text.Replace("every: 10m", "every: 59s", StringComparison.Ordinal)).Errors);
+        Assert.Contains("at least 1m", error.Message, StringComparison.Ordinal);
+        _rig.At(90).Change(text.Replace("every: 10m", "every: 1m", StringComparison.Ordinal));
+        Assert.Null(_rig.At(91).Ask(1));
+        Assert.Equal(0, Alarms);
+    }
+
+    [Fact]
+    public void Permits_are_bound_to_their_grant()
+    {
+        var (oldKey, oldEpoch) = (_rig.At(100).CoreKey(1), _rig.Permit(3, 2, _rig.Now));
+        _rig.Renew(1);
+        var (signed, now) = (_rig.Sign(2), _rig.Now);
+        Assert.Null(signed.Verify(_rig.Domain));
+        Approval[] invalid =
+        [
+            signed.Approvals[0], oldEpoch, _rig.Permit(1, 2, now, oldKey), _rig.Permit(1, 3, now), _rig.Permit(1, 2, now.AddSeconds(-1)),
+            _rig.Permit(6, 2, now),
+        ];
+        Assert.All(invalid, permit => Assert.NotNull((signed with { Approvals = [signed.Approvals[0], permit] }).Verify(_rig.Domain)));
+    }
+
+    [Fact]
+    public void A_warden_changes_only_the_keys_of_its_core()
+    {
+        var (domain, renewed) = (_rig.Domain, _rig.Next(2).Nodes[2]);
+        Assert.True(SignedText.TryParse(_rig.Sign(2).ToFile(), out var parsed));
+        Assert.Empty(NextDomain.Read(domain, parsed).Errors);
+        SignedText[] invalid =
+        [
+            _rig.Sign(2, key: _rig.Warden(3)), _rig.Sign(2, key: _rig.CoreKey(2)), _rig.Sign(2, _rig.Next(3)),
+            With(renewed with { Warden = null }), With(renewed with { ApiAddress = new("127.0.0.1", 99) }),
+            With(renewed with { PublicKey = domain.Nodes[2].PublicKey }),
+            _rig.Sign(2, DomainEdit.Restart(domain, _rig.Next(2).Nodes, default, "ann")),
+        ];
+        Assert.All(invalid, signed => Assert.NotNull(signed.Verify(domain)));
+
+        SignedText With(DomainNode node) => _rig.Sign(2, DomainEdit.Next(domain, DomainEdit.Add(domain, node)));
+    }
+}

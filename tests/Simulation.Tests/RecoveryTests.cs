@@ -1,0 +1,13 @@
+namespace Massif.Simulation.Tests;
+
+[Trait(Tier.Name, Tier.Deep)]
+public sealed class RecoveryTests
+{
+    /// <summary>The intruder wins when a gateway writes an item that was never ordered.</summary>
+    [Theory]
+    [InlineData(RecoveryCase.MobileIntruder, null)]
+    [InlineData(RecoveryCase.NoRenewal, "OnlyAgreed")]
+    [InlineData(RecoveryCase.FastIntruder, "OnlyAgreed")]
+    public void An_intruder_wins_only_by_outrunning_the_renewals(RecoveryCase attack, string? broken) =>
+        Assert.Equal(broken, DomainWorld.Run(new(1, 6, Scenario.Recovery) { Recovery = attack }).Property);
+}
