@@ -23,6 +23,7 @@ internal sealed class FeedLog
     private readonly SegmentLog _log;
     private readonly long _limitBytes;
     private readonly Func<ReadOnlyMemory<byte>> _memory;
+    private FeedCursor? _replay = new(); // Null once this start has written a record.
     private bool _mustRoll;
     private long _recentBytes;
 
@@ -68,6 +69,9 @@ internal sealed class FeedLog
     /// <summary>Appends entries. They replace what was written at their positions before the replica went back.</summary>
     public void Append(FeedRecord record)
     {
+        // Writing a replayed record again would discard the later ones. If the epoch then ends, no journal replays them any more.
+        if (_replay is not null && Find(record.First, _replay) is { } stored && IsSame(stored.ToBytes(), record.ToBytes())) return;
+        _replay = null;
         if (record.First != Next)
         {
             if (record.First < Next) ForgetRecent(Index.Recent.Count);
@@ -118,6 +122,8 @@ internal sealed class FeedLog
         foreach (var record in Index.Recent.Take(count)) _recentBytes -= BytesOf(record);
         Index = Index with { Recent = Index.Recent.RemoveRange(0, count) };
     }
+
+    private static bool IsSame(ReadOnlyMemory<byte> one, ReadOnlyMemory<byte> other) => one.Span.SequenceEqual(other.Span);
 
     private static long BytesOf(FeedRecord record) => record.Entries.Sum(entry => (long)entry.Data.Length);
 

@@ -44,6 +44,16 @@ public sealed class FeedLogTests
     }
 
     [Fact]
+    public void An_interrupted_replay_keeps_the_later_entries()
+    {
+        Append(Open(), 1, 100);
+        _disk.Sync(1);
+        Append(Open(), 1, 2);
+        _disk.Sync(2);
+        Assert.Equal(100UL, SeqAt(Open(), 100, new()));
+    }
+
+    [Fact]
     public void A_replica_that_took_its_state_from_others_has_a_hole()
     {
         var log = Open();
