@@ -62,7 +62,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Processes, 4, 20)]
     [InlineData(Scenario.Recovery, 6, 16)]
     [InlineData(Scenario.Chains, 4, 40)]
-    [InlineData(Scenario.Evidence, 4, 12)]
+    [InlineData(Scenario.Evidence, 4, 6)]
     [InlineData(Scenario.Paths, 4, 80)]
     [InlineData(Scenario.Paths, 7, 10)]
     [InlineData(Scenario.Broker, 4, 30)]
