@@ -30,14 +30,14 @@ public sealed class OssimClockTests
         var sent = 0;
         foreach (var line in Senders.BruteForce("203.0.113.7"))
         {
-            SetClock(domain, sent % 2 == 0 ? "+0" : "+2h");
+            SetClock(domain, sent % 2 == 0 ? "+0" : "+3h");
             await Senders.SendAsync(domain.Listener("syslog-tcp"), [line]);
             await domain.DeliveredAsync("Failed password", ++sent, domain.Cores);
         }
 
         await PrintsAsync(domain, "203.0.113.7", "alarm", "ls");
         await domain.AgreeAsync(alarms: 1);
-        await PrintsAsync(domain, "the clock of core1 is 2.0 hours ahead", "check");
+        await PrintsAsync(domain, "the clock of core1 is 3.0 hours ahead", "check");
     }
 
     [ToolFact("faketime")]
