@@ -64,7 +64,8 @@ internal sealed class ByzantineReplica : CoreProcess
         if (to != Index && World.Adversary.Invent(Replica, Signer) is { } frame) Links!.TrySend(new NodeIndex((ushort)to), frame);
     }
 
-    protected override ILinks NewLinks(NodeLinks links) => IsDormant ? base.NewLinks(links) : _links = new(World, this, links, _prng.Fork());
+    protected override ILinks NewLinks(NodeLinks links) =>
+        IsDormant ? base.NewLinks(links) : _links = new(World, this, links, _prng.Fork());
 
     protected override void Observe()
     {
