@@ -34,8 +34,8 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
         EvidenceSession evidence, EvidenceRecord record, SigningResponse? key, string? reason, CancellationToken cancel)
     {
         var session = evidence.Session;
-        using var cores = session.Connect();
-        var fetcher = new RecordFetcher(cores, (core, what) => session.Say($"WARNING: {core} sent a false {what}, which was left out."));
+        var fetcher = new RecordFetcher(
+            evidence.Cores, (core, what) => session.Say($"WARNING: {core} sent a false {what}, which was left out."));
         var (plain, signature) = await fetcher.ReadAsync(record, key?.Dealing, DecideAsync, cancel);
         var export = new EvidenceExport(record.Header!, plain);
         List<(string File, long Index)> entries = [(ManifestProof, record.LedgerIndex!.Value)];
@@ -51,14 +51,19 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
                 + "are running, an administrator must run: massif evidence deal");
         }
 
-        try
+        await session.CatchUpAsync(cancel);
+        for (var isStale = true; isStale;)
         {
-            await evidence.CatchUpAsync(cancel);
-            await export.ProveAsync(evidence, entries, cancel);
-        }
-        catch (LedgerGapException gap)
-        {
-            session.Say($"WARNING: a ledger proof is missing: {gap.Message}");
+            try
+            {
+                await export.ProveAsync(evidence, entries, cancel);
+                break;
+            }
+            catch (LedgerGapException gap)
+            {
+                isStale = await session.CatchUpAsync(cancel);
+                if (!isStale) session.Say($"WARNING: a ledger proof is missing: {gap.Message}");
+            }
         }
 
         if (export.IsComplete) ExportVerifier.Verify(name => export.Files.First(file => file.Name == name).Content.ToArray(), null);
@@ -76,6 +81,7 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
         };
         var checkpoint = await CoveringAsync(ledger, entries.Max(entry => entry.Index), cancel);
         var reader = await ledger.OpenAsync(checkpoint, cancel);
+        _files.RemoveAll(file => file.Name is PolicyFile or ManifestProof); // From an attempt in an earlier epoch.
         Add(PolicyFile, DomainPolicy.TextOf(evidence.Session.Domain, checkpoint.Head.Origin));
         foreach (var (file, index) in entries)
             Add(file, $"{await ledger.EndorseAsync(await LedgerBrowser.ProveAsync(checkpoint, reader, index, cancel), null, cancel)}");

@@ -11,7 +11,7 @@ internal sealed class EvidenceSession(DomainSession session) : IDisposable
 {
     public DomainSession Session => session;
 
-    public VotingClient Cores { get; private set; } = session.Connect();
+    public VotingClient Cores { get; } = session.Connect();
 
     public EvidenceClient Store => new(Cores);
 
@@ -25,22 +25,13 @@ internal sealed class EvidenceSession(DomainSession session) : IDisposable
         }
     }
 
-    /// <summary>Follows the domain to its current epoch. Returns whether there was a newer one.</summary>
-    public async Task<bool> CatchUpAsync(CancellationToken cancel)
-    {
-        if (!await session.CatchUpAsync(cancel)) return false;
-        Cores.Dispose();
-        Cores = session.Connect();
-        return true;
-    }
-
-    /// <summary>Makes a decision that is harmless to repeat, again if a renewal has ended the epoch.</summary>
+    /// <summary>Makes a decision, and waits until it is applied.</summary>
     public async Task DecideAsync(string kind, string text, CancellationToken cancel)
     {
         var (id, key) = session.ReadKey() ?? throw new EvidenceException("Keeping and reading evidence require a signed decision.");
         using var owned = key;
-        while (await DecisionMaker.MakeAsync(Cores, session.Domain, kind, id, key, text, cancel) is [_, ..] errors)
-            if (!await CatchUpAsync(cancel)) throw new EvidenceException(string.Join('\n', errors));
+        if (await DecisionMaker.MakeAsync(Cores, session.Domain, kind, id, key, text, cancel) is [_, ..] errors)
+            throw new EvidenceException(string.Join('\n', errors));
     }
 
     /// <summary>Generates a signing key for the current custodians.</summary>

@@ -17,7 +17,7 @@ internal sealed record VerifiedExport(
 internal static class ExportVerifier
 {
     /// <summary>Checks a folder. Without a trusted policy, it uses the one in the folder.</summary>
-    public static VerifiedExport Verify(string directory, Policy? trusted) => Verify(
+    public static VerifiedExport Verify(string directory, Func<Checkpoint, Policy>? trusted) => Verify(
         name => new FileInfo(Path.Combine(directory, name)) switch
         {
             { Exists: false } => throw new FormatException($"{directory} has no {name}"),
@@ -29,10 +29,10 @@ internal static class ExportVerifier
         trusted);
 
     /// <summary>Checks the files that a function returns by name.</summary>
-    public static VerifiedExport Verify(Func<string, byte[]> read, Policy? trusted)
+    public static VerifiedExport Verify(Func<string, byte[]> read, Func<Checkpoint, Policy>? trusted)
     {
         var bytes = read(EvidenceExport.ManifestFile);
-        var policy = trusted ?? Parse(PolicyFile, Policy.Parse);
+        var policy = trusted?.Invoke(Parse(ManifestProof, Proof.Parse).Checkpoint) ?? Parse(PolicyFile, Policy.Parse);
         var (proof, entry) = Parse(ManifestProof, Prove);
         if (entry.Kind != LeafKind.Evidence || !entry.Content.Span.SequenceEqual(bytes))
             throw new FormatException("manifest.json is not the manifest in the ledger");

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Client;
-using Massif.Ledger;
 
 namespace Massif.Cli;
 
@@ -13,18 +12,20 @@ internal static class OfflineCommands
         var folder = new Argument<string>("DIR") { Description = "The folder that massif evidence export wrote." };
         var policy = new Option<string?>("--policy")
         {
-            Description = "The output of massif ledger policy at the time of the export, from a source that you trust. " +
-                "Default: the copy in the folder.",
+            Description = "The file that massif ledger policy wrote, from a source that you trust. Default: the copy in the folder.",
             HelpName = "FILE",
         };
+        var chain = VerifyCommand.ChainOption();
         var command = new Command(
             "verify",
             "Check an export offline: its files, signature, and ledger proofs.\n\nExit status:\n0: All are valid.\n1: One is not.")
         {
-            folder, policy, EvidenceAction.JsonOption(),
+            folder, policy, chain, EvidenceAction.JsonOption(),
         };
         command.SetAction((parse, _) => EvidenceAction.GuardAsync(
-            parse, () => Task.FromResult(Verify(parse, parse.GetValue(folder)!, parse.GetValue(policy))), "NOT VERIFIED: "));
+            parse,
+            () => Task.FromResult(Verify(parse, parse.GetValue(folder)!, parse.GetValue(policy), parse.GetValue(chain))),
+            "NOT VERIFIED: "));
         return command.WithExamples("massif evidence verify case-17 --policy ledger.policy");
     }
 
@@ -70,9 +71,10 @@ internal static class OfflineCommands
         return ExitCodes.Ok;
     }
 
-    private static int Verify(ParseResult parse, string folder, string? policy)
+    private static int Verify(ParseResult parse, string folder, string? policy, string? chain)
     {
-        var export = ExportVerifier.Verify(folder, policy is null ? null : VerifyCommand.Read("policy", policy, Policy.Parse));
+        if (policy is null && chain is not null) throw new FormatException("--chain requires --policy");
+        var export = ExportVerifier.Verify(folder, policy is null ? null : VerifyCommand.ReadPolicy(policy, chain));
         EvidenceAction.Print(
             parse,
             export,

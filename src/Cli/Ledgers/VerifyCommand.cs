@@ -24,11 +24,7 @@ internal static class VerifyCommand
             HelpName = "FILE",
             Required = true,
         };
-        var chain = new Option<string?>("--chain")
-        {
-            Description = "The file that massif ledger chain wrote, if cores were renewed or replaced after the policy was written.",
-            HelpName = "FILE",
-        };
+        var chain = ChainOption();
         var json = new Option<bool>("--json") { Description = "Print what a valid proof establishes as one JSON object." };
         var edgeKey = EdgeSignature.KeyOption();
         var command = new Command(
@@ -42,12 +38,9 @@ internal static class VerifyCommand
         {
             try
             {
-                var (trusted, saved) = Read("policy", parse.GetValue(policy)!, text => (Policy.Parse(text), text));
+                var policyFor = ReadPolicy(parse.GetValue(policy)!, parse.GetValue(chain));
                 var read = Read("proof", parse.GetValue(proof)!, Proof.Parse);
-                if (parse.GetValue(chain) is { } file)
-                    trusted = PolicyChain.Follow(saved, Read("chain", file, LinesOf, ChainBytesMax), read.Checkpoint);
-                else if (trusted.Check(read.Checkpoint) is { } error && HasNewKeys(trusted, read.Checkpoint))
-                    throw new FormatException($"{error}. If cores were renewed or replaced after the policy was written, add --chain");
+                var trusted = policyFor(read.Checkpoint);
                 var entry = ProofVerifier.Verify(read, trusted);
                 var edge = EdgeSignature.Check(entry, parse.GetValue(edgeKey));
                 Print(parse, read, entry, [.. trusted.WitnessesOf(read.Checkpoint)], edge, parse.GetValue(json));
@@ -60,6 +53,23 @@ internal static class VerifyCommand
             }
         });
         return command.WithExamples("massif verify alarm.tlog-proof --policy ledger.policy");
+    }
+
+    /// <summary>Creates <c>--chain</c>.</summary>
+    public static Option<string?> ChainOption() => new("--chain")
+    {
+        Description = "The file that massif ledger chain wrote, if cores were renewed or replaced after the policy was written.",
+        HelpName = "FILE",
+    };
+
+    /// <summary>Reads a policy, and returns a function that carries it along a chain to the epoch of a checkpoint.</summary>
+    public static Func<Checkpoint, Policy> ReadPolicy(string path, string? chain)
+    {
+        var (trusted, saved) = Read("policy", path, text => (Policy.Parse(text), text));
+        if (chain is not null) return checkpoint => PolicyChain.Follow(saved, Read("chain", chain, LinesOf, ChainBytesMax), checkpoint);
+        return checkpoint => trusted.Check(checkpoint) is { } error && HasNewKeys(trusted, checkpoint)
+            ? throw new FormatException($"{error}. If cores were renewed or replaced after the policy was written, add --chain")
+            : trusted;
     }
 
     /// <summary>Reads a proof or a policy.</summary>

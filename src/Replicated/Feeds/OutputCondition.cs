@@ -19,7 +19,7 @@ public sealed class OutputCondition
             .. DecisionKind.Released, Leaf.LedgerDecision, TopicTable.DecisionKind, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind,
             DecisionKind.Renewal, DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
             DecisionKind.Diversity,
-            DecisionKind.Evidence, DecisionKind.Retention,
+            DecisionKind.Evidence, DecisionKind.Retention, DecisionKind.Signing,
         ]);
 
     private static readonly IReadOnlyList<RecordField<NodeFault>> FaultFields =

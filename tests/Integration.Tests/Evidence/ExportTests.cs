@@ -110,6 +110,10 @@ public sealed class ExportTests : IAsyncLifetime
 
         await ExportAsync(_incident, "after");
         await ShellAsync(It.At(""), "cmp before/manifest.json after/manifest.json && ! cmp before/key.pem after/key.pem");
+        string[] verify = ["evidence", "verify", It.At("after"), "--policy", It.At("before/ledger.policy")];
+        Assert.Matches("add --chain", (await CommandLineTests.Run(verify)).Error);
+        await RunAsync(0, "ledger", "chain", "--out", It.At("chain"));
+        Assert.Equal(0, (await CommandLineTests.Run([.. verify, "--chain", It.At("chain")])).Code);
     }
 
     private static string IdIn(string output) => JsonElement.Parse(output.Split('\n')[0]).GetProperty("id").GetString()!;
