@@ -48,7 +48,7 @@ internal interface IDomainCheck
     bool WorksWithoutReplicas => false;
 
     /// <summary>Tests the domain. It must end within the time limit of the domain, and throw only if cancelled.</summary>
-    /// <returns>At least one finding.</returns>
+    /// <returns>The findings; none if the domain does not use the feature.</returns>
     Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel);
 }
 

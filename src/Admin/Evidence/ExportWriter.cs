@@ -91,7 +91,14 @@ internal static class ExportWriter
         if (exists ? Directory.EnumerateFileSystemEntries(path).Any() : File.Exists(path))
             throw new EvidenceException($"{path} exists and is not an empty directory. Nothing was written.");
         var staging = Path.Combine(exists ? path : Path.GetDirectoryName(path)!, $"massif-{Guid.NewGuid():N}.partial");
-        OwnerOnly.CreateDirectory(staging);
-        return staging;
+        try
+        {
+            OwnerOnly.CreateDirectory(staging);
+            return staging;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new EvidenceException($"Cannot write to {path}: {error.Message.Replace(staging, path, StringComparison.Ordinal)}");
+        }
     }
 }

@@ -64,5 +64,13 @@ public sealed class EvidenceClient(VotingClient cores)
     private async Task<TResponse> GetAsync<TRequest, TResponse>(
         ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)
         where TRequest : class
-        where TResponse : class => await cores.QueryAsync(endpoint, request, cancel) ?? throw new EvidenceException(Unavailable);
+        where TResponse : class
+    {
+        // Correct cores can differ for a moment while records are being sealed, or an epoch begins.
+        for (var start = TimeProvider.System.GetTimestamp(); ; await Task.Delay(4 * Pause, cancel))
+        {
+            if (await cores.QueryAsync(endpoint, request, cancel) is { } response) return response;
+            if (TimeProvider.System.GetElapsedTime(start) > 2 * cores.Options.Timeout) throw new EvidenceException(Unavailable);
+        }
+    }
 }
