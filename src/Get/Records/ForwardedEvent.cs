@@ -8,7 +8,7 @@ namespace Massif.Get.Records;
 /// <summary>An event that another domain has already parsed. It keeps its fields, but not those that only this edge may set.</summary>
 public static class ForwardedEvent
 {
-    private const int BytesMax = 1 << 20;
+    private const int BytesMax = 4 << 20; // The longest line and its fields fit, even if every byte is escaped.
     private const int HopsMax = 8;
     private const string LabelPrefix = "labels.";
     private const string Id = "origin_id", Domain = "origin_domain", Created = "origin_created", Tags = "origin_tags";
@@ -25,7 +25,7 @@ public static class ForwardedEvent
     public static SentRecord Read(ReadOnlyMemory<byte> json, string domain, EventDraft scratch)
     {
         ArgumentNullException.ThrowIfNull(scratch);
-        if (json.Length > BytesMax) throw new FormatException("it is larger than 1 MiB");
+        if (json.Length > BytesMax) throw new FormatException("it is larger than 4 MiB");
         try
         {
             using var document = JsonDocument.Parse(json);
@@ -74,9 +74,12 @@ public static class ForwardedEvent
         foreach (var member in root.EnumerateObject())
         {
             var name = member.Name;
+            if (member.Value.ValueKind == JsonValueKind.Null) throw new FormatException("a value is null");
             if (FieldNames.TryParse(name, out var field))
             {
-                if (!IsOwn(field) && seen.Add(field)) EventJsonReader.Set(field, member.Value, draft);
+                // The author of a line chooses its time, and must not be able to get the event rejected.
+                if (field == EventField.Time && !Rfc3339.TryParse(member.Value.GetString()!, out _)) draft.Flags |= EventFlags.BadTimestamp;
+                else if (!IsOwn(field) && seen.Add(field)) EventJsonReader.Set(field, member.Value, draft);
             }
             else if (name.StartsWith(LabelPrefix, StringComparison.Ordinal))
             {
