@@ -25,7 +25,8 @@ public static class DiversityClient
         {
             var state = await ReadAsync(cores, cancel);
             if (state?.Pool.Candidates.Count == 0) return null;
-            if (state?.LastGrant >= grant && state.DrawOf(core) is not { Result: null }) return state.DrawOf(core)?.Result?.Image;
+            if (state?.LastGrant >= grant && state.DrawOf(core) is not { Result: null })
+                return state.DrawOf(core)?.Result?.Image ?? state.Pool.Candidates.FirstOrDefault(image => image == state.ImageOf(core));
             await Task.Delay(PollInterval, cancel);
         }
     }

@@ -53,6 +53,7 @@ internal sealed class RecoveryDriver
         if (voted is null || voted.Version < _state?.Version) return;
         Check(_state = voted);
         Attack(voted);
+        if (_attack == RecoveryCase.CrashingWardens && !PoolDecisions.TryApply(_world)) return;
         // Observations end with the epoch, and these epochs are very short. So the wardens begin once the suspicion is agreed.
         if (_attack == RecoveryCase.NoRenewal || (ExpectedCause is not null && !_isAccused)) return;
         var isBusy = !_world.HasHealed || _world.Edges.Any(edge => !edge.IsDrained);
@@ -69,6 +70,7 @@ internal sealed class RecoveryDriver
         if (leavesEvidence && _grants.Values.All(one => one.Grant.Reason != RenewalReason.Detected)) return "the liar is not detected";
         if (_state.Cores.FirstOrDefault(IsBehind) is { } behind) return $"a renewal is missing: {behind}";
         if (_world.Cores.FirstOrDefault(core => !core.Alive || !core.IsMember) is { } down) return $"{down.Name} is down";
+        if (_attack == RecoveryCase.CrashingWardens && PoolDecisions.Missing(_world) is { } undrawn) return undrawn;
         var overdue = _world.CorrectCores.First().Host!.Correlation.Store.After(0, 1_000).Alarms
             .Count(stored => stored.Read().RuleId == BuiltInRule.RenewalOverdue.Id);
         return (_attack, overdue) is (RecoveryCase.FaultyWarden, not 1) or (RecoveryCase.Accusers or RecoveryCase.MobileIntruder, not 0)

@@ -20,7 +20,10 @@ public class DrawBook(Func<IReadOnlyList<CoreRenewal>> renewals, Action<string> 
     public void BeginCut(long time)
     {
         foreach (var draw in Current.Draws)
-            if (draw.Result is null && time >= draw.Deadline) Settle(draw, new(draw.Core, draw.Odds[0].Image, WithoutCoin: true));
+        {
+            if (draw.Result is null && time >= draw.Deadline)
+                Settle(draw, new(draw.Core, draw.Odds[0].Image, Drawn: true, WithoutCoin: true));
+        }
     }
 
     /// <summary>Follows the grants and coins of the cut.</summary>
@@ -71,7 +74,8 @@ public class DrawBook(Func<IReadOnlyList<CoreRenewal>> renewals, Action<string> 
     {
         if (core is null) Change(Current with { Draws = [.. Current.Draws.Where(other => other != draw)] });
         else if (draw.Result is not null && core.Last?.Number >= draw.Grant) Change(ImageDraw.After(Current, draw.Result)); // V6
-        else if (draw.Result is null && coinOf(LabelOf(draw)) is { } coin) Settle(draw, new(draw.Core, ImageDraw.Pick(draw.Odds, coin)));
+        else if (draw.Result is null && coinOf(LabelOf(draw)) is { } coin)
+            Settle(draw, new(draw.Core, ImageDraw.Pick(draw.Odds, coin), Drawn: true));
     }
 
     private void Settle(CoreDraw draw, CoreImage result) =>

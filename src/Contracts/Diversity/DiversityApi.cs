@@ -36,8 +36,9 @@ public sealed record DiversityState(
 /// <summary>The image that a core runs.</summary>
 /// <param name="Core">The core's ID.</param>
 /// <param name="Image">The image's name.</param>
+/// <param name="Drawn">Whether it results from a draw, rather than from an administrator's statement.</param>
 /// <param name="WithoutCoin">Whether it was chosen predictably, because the coin timed out.</param>
-public sealed record CoreImage(string Core, string Image, bool WithoutCoin = false);
+public sealed record CoreImage(string Core, string Image, bool Drawn = false, bool WithoutCoin = false);
 
 /// <summary>The draw of a core's next image.</summary>
 /// <param name="Core">The core's ID.</param>

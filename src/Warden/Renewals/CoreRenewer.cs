@@ -69,12 +69,13 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
 
         log.Info("renewal_granted", $"renewing {Id} (grant {grant.Number}, {YamlMap.Word(grant.Reason)})");
         var image = await DiversityClient.DrawAsync(epoch.Client, Id, grant.Number, cancel);
-        if (image is not null && config.Options.Driver != DriverKind.Program)
+        if (image is not null && config.Options is { Driver: not DriverKind.Program, Images: null })
         {
-            log.Warn("image_ignored", $"the image {image} was drawn for {Id}, but only driver: program can start an image");
+            log.Warn("image_ignored", $"the image {image} was drawn for {Id}, but warden.yaml has neither images nor driver: program");
             image = null;
         }
 
+        if (image is not null && config.Options.Images is not null) CheckRelease(epoch.Domain, image); // While the old keys are valid.
         if (Progress.Step == RenewalStep.Idle) journal.CreateKeys();
         journal.Save(Progress with { Step = RenewalStep.Ordering, Other = new(0, image), KeepOld = own.Detected is not null });
         using var keys = journal.ReadKeys();
@@ -107,7 +108,12 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
         var errors = new ConfigErrors();
         if (CoreTemplate.CheckSettings(config.Options, errors) is { Core.RulesFile: var rules }) RuleSource.Load(rules, errors);
         if (!errors.None) throw new IOException(string.Join("; ", errors.Items));
-        var (_, differences) = ReleaseVerifier.Verify(config.Options.Release, domain.Releases, config.Options.Home);
+        CheckRelease(domain, image: null);
+    }
+
+    private void CheckRelease(DomainDescription domain, string? image)
+    {
+        var (_, differences) = ReleaseVerifier.Verify(config.Options.ReleaseOf(image), domain.Releases, config.Options.Home);
         if (differences.Count > 0) throw new IOException(string.Join("; ", differences));
     }
 

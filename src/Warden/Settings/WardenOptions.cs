@@ -28,6 +28,12 @@ internal sealed record WardenOptions(
 
     public string NodeFile => Path.Combine(NodeDirectory, "node.yaml");
 
+    /// <summary>Gets the directory that has a release for each image of the pool; null if there is none.</summary>
+    public string? Images { get; private init; }
+
+    /// <summary>Returns the release to start for an image, or for none.</summary>
+    public string ReleaseOf(string? image) => Images is null || image is null ? Release : Path.Combine(Images, image);
+
     /// <summary>Reads the file; null if it has errors.</summary>
     public static WardenOptions? Load(string file, DriverKind defaultDriver, ConfigErrors errors)
     {
@@ -44,6 +50,7 @@ internal sealed record WardenOptions(
             FullPath("release", ReleaseSigner.RunningDirectory),
             map.Has("pass_environment") ? [.. map.List("pass_environment", 0, 64).Select(Variable)] : [],
             (int)map.Integer("keep_instances", 0, 100, 2));
+        if (map.Text("images", "") != "") options = options with { Images = FullPath("images") };
         map.End();
         if (!errors.None) return null;
         if (Contains(options.NodeDirectory, home)) map.Error("node", "contains the warden's directory, which the node must not reach");

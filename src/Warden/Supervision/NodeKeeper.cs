@@ -69,8 +69,8 @@ internal sealed class NodeKeeper(
         try
         {
             var instance = await prepare();
-            var (launch, errors) = Verify();
-            if (launch is null && await follower.CatchUpAsync(cancel)) (launch, errors) = Verify();
+            var (launch, errors) = Verify(instance);
+            if (launch is null && await follower.CatchUpAsync(cancel)) (launch, errors) = Verify(instance);
             if (launch is null)
             {
                 log.Error("start_rejected", $"{config.Id} is not started: {string.Join("; ", errors)}");
@@ -92,8 +92,8 @@ internal sealed class NodeKeeper(
         }
     }
 
-    private (NodeLaunch? Launch, IReadOnlyList<string> Errors) Verify() => NodeLaunch.Prepare(
-        new(config.Options.Release, follower.Current.Releases, config.Options.Home, config.Role, config.Options.NodeFile)
+    private (NodeLaunch? Launch, IReadOnlyList<string> Errors) Verify(Instance instance) => NodeLaunch.Prepare(
+        new(config.Options.ReleaseOf(instance.Image), follower.Current.Releases, config.Options.Home, config.Role, config.Options.NodeFile)
         {
             PassEnvironment = config.Options.PassEnvironment,
             SharesUser = config.Options.Driver == DriverKind.Process,

@@ -88,7 +88,7 @@ public sealed class DrawTests
         _book.BeginCut(Minute);
         _coin = Coin(1);
         _book.EndCut();
-        Assert.Equal(new("core0", "os8", WithoutCoin: true), Result);
+        Assert.Equal(new("core0", "os8", Drawn: true, WithoutCoin: true), Result);
         Assert.Null(_book.Deadline);
     }
 

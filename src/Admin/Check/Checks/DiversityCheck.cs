@@ -19,8 +19,18 @@ internal sealed class DiversityCheck : IDomainCheck
             : await DiversityClient.ReadAsync(domain.Client, cancel);
         if (state is null) return [Finding.NotDone("fewer than f + 1 cores return the same image pool")];
         if (state.Pool.Images.Count == 0) return [Finding.Ok("not in use")];
-        return [.. Look(state, domain.Description).DefaultIfEmpty(Finding.Ok("no flaw in the applied reports affects more than f cores"))];
+        var starts = state.Running.Any(one => one.Drawn) ? await AttestClient.ReadAsync(domain.Client, cancel) : null;
+        var findings = Look(state, domain.Description).Concat(Mismatches(state, starts ?? []));
+        return [.. findings.DefaultIfEmpty(Finding.Ok("no flaw in the applied reports affects more than f cores"))];
     }
+
+    private static IEnumerable<Finding> Mismatches(DiversityState state, IEnumerable<NodeAttestation> starts) =>
+        from core in state.Running
+        join start in starts on core.Core equals start.Node
+        where core.Drawn && state.DrawOf(core.Core) is null && start.Attestation.Image != core.Image
+        select Finding.Warning(
+            $"{core.Image} was drawn for {core.Core}, but its warden started {start.Attestation.Image ?? "no image"}",
+            "set images or driver: program in its warden.yaml");
 
     private static IEnumerable<Finding> Look(DiversityState state, DomainDescription domain)
     {
