@@ -124,7 +124,7 @@ internal sealed class WardenService
         {
             for (var failures = 1; await PostAsync(cancel) is { } rejection; failures++)
             {
-                if (failures > 5) log.Warn("not_attested", $"the start of {_config.Id} is not in the ledger yet: {rejection.Message}");
+                if (failures > 10) log.Warn("not_attested", $"the start of {_config.Id} is not in the ledger yet: {rejection.Message}");
                 await Task.Delay(failures <= 5 ? RetryPause : RestartRule.DelayAfter(failures - 5), cancel);
             }
         }

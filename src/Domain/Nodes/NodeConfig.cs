@@ -110,6 +110,8 @@ public sealed class NodeConfig : IDisposable
         if (config is not null) return config;
         var (domain, _) = DomainDescription.Parse(next.Text);
         var isGone = domain?.Find(Options.Id) is not { } self || !NextDomain.IsSame(Self, self);
+        if (isGone && Renewal.CoreOf(next) == Options.Id)
+            throw new NotInDomainException($"{Options.Id} was renewed; its warden starts the new instance");
         throw new NotInDomainException(isGone
             ? $"{Options.Id} is no longer part of the domain: it was removed or replaced. Shut it down permanently"
             : $"{Options.Id} cannot continue in the next epoch: {string.Join("; ", errors)}");

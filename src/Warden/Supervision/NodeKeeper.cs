@@ -47,7 +47,8 @@ internal sealed class NodeKeeper(
             if (restart.IsCompleted || cancel.IsCancellationRequested) continue;
             if (_starts == 0 || (_starts == 1 && code == ExitCodes.Busy)) return code ?? ExitCodes.Usage;
 
-            var delay = RestartRule.DelayAfter(failures);
+            // A core exits as soon as its new keys are ordered, and the switch follows shortly.
+            var delay = code == ExitCodes.Removed ? RestartRule.LongEnough : RestartRule.DelayAfter(failures);
             if (code is { } final && RestartRule.WhyNot(config.Role, final) is { } reason)
             {
                 log.Error("node_given_up", $"{config.Id} exited with code {final} and is not restarted: {reason}");
