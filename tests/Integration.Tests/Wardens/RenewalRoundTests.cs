@@ -42,14 +42,18 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
             await AttackAsync();
             await load.CatchUpAsync();
             var before = await wardens.UntilAsync(core, state => state.Grant is null);
+            var renewal = wardens.UntilAsync(core, state => state.Renewals > before.Renewals && state.Requested is null);
+            var pause = LongestPauseAsync(file.Path, renewal);
             await wardens.RunAsync("warden", "renew", core);
-            var grant = (await wardens.UntilAsync(core, state => state.Renewals > before.Renewals && state.Requested is null)).Last!;
-            results.Add((await load.CatchUpAsync(), grant.Finished!.Value - grant.Granted));
-            output.WriteLine($"{core}: renewal {results[^1].Renewal.TotalSeconds:F1} s, pause {results[^1].Pause.TotalSeconds:F2} s");
+            var grant = (await renewal).Last!;
+            results.Add((await pause, grant.Finished!.Value - grant.Granted));
+            output.WriteLine(
+                $"{core}: renewal {results[^1].Renewal.TotalSeconds:F1} s, pause {results[^1].Pause.TotalSeconds:F2} s at the output " +
+                $"and {(await load.CatchUpAsync()).TotalSeconds:F2} s at a client");
         }
 
         output.WriteLine($"longest renewal: {results.Max(result => result.Renewal).TotalSeconds:F1} s (target 60 s)");
-        output.WriteLine($"longest pause in the voted feed: {results.Max(result => result.Pause).TotalSeconds:F2} s (target 2 s)");
+        output.WriteLine($"longest pause at the output: {results.Max(result => result.Pause).TotalSeconds:F2} s (target 2 s)");
         await load.StopSendingAsync();
         await load.CatchUpAsync();
         await Wait.UntilAsync(() => file.Last() == load.Sent);
@@ -84,6 +88,21 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
             async () => (await wardens.Client.GetStatusAsync(default)).Replicas[^1].State == ReplicaState.Differs
                 || (await wardens.UntilAsync(Liar, _ => true)).Grant is not null,
             wardens[Liar].LastWords);
+    }
+
+    private static async Task<TimeSpan> LongestPauseAsync(string file, Task until)
+    {
+        var (longest, length, idle) = (TimeSpan.Zero, 0L, Stopwatch.StartNew());
+        using var samples = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        while (!until.IsCompleted && await samples.WaitForNextTickAsync())
+        {
+            if (idle.Elapsed > longest) longest = idle.Elapsed;
+            var before = length;
+            length = new FileInfo(file).Length;
+            if (length > before) idle.Restart();
+        }
+
+        return longest;
     }
 
     private static async Task HasEventsAsync(ClientOptions core, int count)
