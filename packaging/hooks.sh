@@ -44,6 +44,23 @@ reject_unmanaged_nodes() {
   exit 1
 }
 
+# A warden would not start its node from a release that the domain does not allow. packaging/build adds write_release_list.
+reject_disallowed_release() {
+  [ -f "${program%/*}/SHA256SUMS" ] && [ -z "${MASSIF_SKIP_RELEASE_CHECK:-}" ] || return 0
+  for settings in /etc/massif/wardens/*/warden.yaml; do
+    [ -f "$settings" ] || continue
+    list=$(mktemp -d)
+    (cd "$list" && write_release_list)
+    allowed=yes
+    "$program" release verify "$list" --list-only --warden "${settings%/*}" || allowed=
+    rm -r "$list"
+    [ -z "$allowed" ] || continue
+    echo "massif: the warden in ${settings%/*} would not start this release. Nothing was changed." >&2
+    echo "Sign or allow it first; see /usr/share/doc/massif/docs/operate/upgrade.md." >&2
+    exit 1
+  done
+}
+
 # Stops the running units and records them for start_stopped_units.
 stop_units() {
   has_systemd || return 0
@@ -67,6 +84,7 @@ start_stopped_units() {
 before_unpacking() {
   reject_manual_installation
   reject_unmanaged_nodes
+  reject_disallowed_release
   stop_units
 }
 

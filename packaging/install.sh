@@ -17,6 +17,10 @@ hidden=
 case $here in /root/* | /home/* | /tmp/* | /var/tmp/*) hidden="the systemd units cannot read $here. Move it to /opt and run this script again." ;; esac
 if [ -n "$hidden" ] && ls /etc/systemd/system/*.wants/massif-*.service >/dev/null 2>&1; then fail "$hidden Nothing was changed."; fi
 version=$("$here/massif" --version) || fail "the program does not run on this machine; nothing was changed"
+for settings in /etc/massif/wardens/*/warden.yaml; do
+  [ ! -f "$settings" ] || [ -n "${MASSIF_SKIP_RELEASE_CHECK:-}" ] || "$here/massif" release verify "$here" --warden "${settings%/*}" ||
+    fail "the warden in ${settings%/*} would not start this release. Sign or allow it first; nothing was changed."
+done
 
 # Files that root unpacks keep the user id of the builder, which may belong to another user on this machine.
 chown -R root:root "$here"

@@ -28,6 +28,7 @@ cp -al %{_topdir}/tree/. %{buildroot}
 
 %pre
 %include %{_topdir}/hooks.sh
+%include %{_topdir}/list.sh
 before_unpacking
 
 %post

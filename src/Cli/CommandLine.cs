@@ -69,6 +69,7 @@ internal static class CommandLine
         root.Add(TopicCommand.Create());
         root.Add(PubCommand.Create());
         root.Add(SubCommand.Create());
+        root.Add(ReleaseCommand.Create());
         root.Add(BackupCommand.Create());
         root.Add(RestoreCommand.Create());
         root.Add(ArchiveCommand.Create());

@@ -1,4 +1,5 @@
 using Massif.Configuration;
+using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
@@ -59,6 +60,7 @@ internal sealed partial class EdgeParsers(
             var isStill = now.IsAs(before); // Somebody may be writing the files at the moment.
             before = now;
             if (!isStill || now.IsAs(_seen)) continue;
+            if (NodeOptions.IsPinned) errors.Add(directory, 0, "", "is pinned; run massif release accept, and restart the node");
             var read = errors.None ? ParserSet.Load(directory, errors, _state.Parsers) : null;
             if (errors.None && !now.IsAs(ParserDirectory.Look(directory, errors))) continue; // The files changed while they were read.
             if (read is null) await RefuseAsync("parser reload failed, keeping the previous parsers", errors.Items, cancel);

@@ -46,6 +46,8 @@ internal sealed class SimulatedWarden(DomainWorld world, ByzantineReplica core, 
                 core.IsDormant = !world.Plan.Byzantine.Contains(core.Replica);
                 world.Checker.Replaced(core);
                 core.Install(world.Newest);
+                var started = new Attestation(core.KeysSince, new("1.0.0", 1, new('a', 64), "signer", new('b', 64)), null, null);
+                Send(Claim.SignPost(world.Domain, Claim.NameOfWarden(core.Name), Key, now, Attestation.Topic, ApiJson.Write(started)));
                 break;
             default: Post(RenewalApi.Done(own.Grant!.Number), now); break;
         }

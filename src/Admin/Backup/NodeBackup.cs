@@ -4,6 +4,8 @@ using System.Reflection;
 using System.Security.Cryptography;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Vault;
+using NSec.Cryptography;
 
 namespace Massif.Admin;
 
@@ -16,6 +18,9 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
     /// <summary>Longest file in a backup, in bytes. The files of a spool have 16 MiB and one record.</summary>
     public const int FileBytesMax = 64 * 1024 * 1024;
 
+    /// <summary>Gets the age recipients; empty for a backup that is not encrypted.</summary>
+    public IReadOnlyList<PublicKey> Recipients { get; init; } = [];
+
     /// <summary>Writes the backup.</summary>
     /// <param name="withSpool">Whether to add a copy of the spool of an edge.</param>
     /// <param name="destination">The archive.</param>
@@ -24,7 +29,8 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
     {
         var files = new NodeFiles(nodeFile, options);
         var written = new List<BackupFile>();
-        using var packed = new GZipStream(destination, CompressionLevel.Fastest, leaveOpen: true);
+        using var encrypted = Recipients.Count > 0 ? Age.Encrypt(destination, Recipients) : null;
+        using var packed = new GZipStream(encrypted ?? destination, CompressionLevel.Fastest, leaveOpen: true);
         using var archive = new TarWriter(packed, TarEntryFormat.Ustar);
         // First how far the inputs have read, then the spool: what comes in between is read again. The other way round it would be lost.
         foreach (var path in files.Kept)
@@ -34,7 +40,14 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
             foreach (var (path, _) in spool?.Files ?? []) written.Add(Add(archive, files.NameOf(path), spool!.Read(path)));
         }
 
-        foreach (var path in files.Paths) written.Add(Add(archive, files.NameOf(path), File.ReadAllBytes(path)));
+        foreach (var path in files.Paths)
+        {
+            // A key that systemd has decrypted goes only into an encrypted backup.
+            var source = encrypted is null ? path : KeyCredential.ResolveMissing(path);
+            var suffix = !File.Exists(source) && File.Exists(path + KeyCredential.Suffix) ? KeyCredential.Suffix : "";
+            written.Add(Add(archive, files.NameOf(path) + suffix, File.ReadAllBytes(source + suffix)));
+        }
+
         var manifest = new BackupManifest
         {
             Format = BackupManifest.FormatVersion,

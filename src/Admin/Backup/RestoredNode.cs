@@ -1,3 +1,5 @@
+using Massif.Domain;
+
 namespace Massif.Admin;
 
 /// <summary>Says what a node may do and what is lost when it starts from a backup.</summary>
@@ -11,7 +13,15 @@ internal static class RestoredNode
         "Other files that its node.yaml names, such as parsers, tokens and certificates of inputs, are not in the backup.";
 
     /// <summary>Returns sentences for people, each a line.</summary>
-    public static IReadOnlyList<string> About(BackupManifest backup) => (backup.Role, backup.Spool) switch
+    public static IReadOnlyList<string> About(BackupManifest backup) =>
+    [
+        .. AboutRole(backup),
+        .. backup.Files.Where(file => file.Name.EndsWith(KeyCredential.Suffix, StringComparison.Ordinal)).Select(file =>
+            $"{file.Name} is a systemd credential, which only the original machine can decrypt. " +
+            $"On another machine, the node needs new keys: massif domain replace {backup.Node}"),
+    ];
+
+    private static string[] AboutRole(BackupManifest backup) => (backup.Role, backup.Spool) switch
     {
         ("core", _) =>
         [

@@ -51,9 +51,8 @@ internal sealed class DomainSession
     /// <summary>Gets whether the domain has moved on to a feature level that this program does not support.</summary>
     public bool IsUnsupported { get; private set; }
 
-    private string KeyFile => Path.Combine(_path, "clients", "operator", "key.pem") is var file && File.Exists(file)
-        ? file
-        : Path.Combine(_path, "key.pem");
+    private string KeyFile => KeyCredential.Resolve(
+        Path.Combine(_path, "clients", "operator", "key.pem") is var file && File.Exists(file) ? file : Path.Combine(_path, "key.pem"));
 
     /// <summary>Makes a client for the present cores.</summary>
     public VotingClient Connect() => new(_options);

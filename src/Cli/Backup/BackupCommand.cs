@@ -3,6 +3,8 @@ using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
+using Massif.Vault;
+using NSec.Cryptography;
 
 namespace Massif.Cli;
 
@@ -21,6 +23,22 @@ internal static class BackupCommand
             Required = true,
         };
         var spool = new Option<bool>("--spool") { Description = "Include the spool of an edge. The edge can keep running." };
+        var recipients = new Option<string[]>("--encrypt-to")
+        {
+            Description = "Encrypt the backup to this age public key (age1...). Repeat it for several keys.",
+            HelpName = "RECIPIENT",
+        };
+        recipients.Validators.Add(result =>
+        {
+            try
+            {
+                foreach (var token in result.Tokens) Age.ParseRecipient(token.Value);
+            }
+            catch (AgeException error)
+            {
+                result.AddError($"--encrypt-to: {error.Message}.");
+            }
+        });
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var file = new Argument<string>("FILE")
         {
@@ -29,21 +47,22 @@ internal static class BackupCommand
         var command = new Command(
             "backup",
             "Back up a node to a single file. The backup contains the configuration, keys, certificates, rules, and received domain " +
-            "descriptions. The node can keep running. The file contains private keys and is not encrypted. A core's journal is never " +
+            "descriptions. The node can keep running. The file contains private keys, so use --encrypt-to. A core's journal is never " +
             "included, because a core restored with an old journal would not know how it has voted.\n\n" +
             "Exit status:\n0: The backup was written.\n1: A file could not be read or written.\n2: Invalid arguments or configuration.")
         {
-            file, node, spool, json,
+            file, node, spool, recipients, json,
         };
         command.SetAction(parse => Run(
-            parse, parse.GetValue(node)!, parse.GetValue(file)!, parse.GetValue(spool), parse.GetValue(json)));
+            parse, parse.GetValue(node)!, parse.GetValue(file)!, parse.GetValue(spool), parse.GetValue(json),
+            [.. parse.GetValue(recipients)!.Select(Age.ParseRecipient)]));
         return command.WithExamples(
             "massif backup -c /etc/massif/nodes/core1/node.yaml core1.tgz",
             "massif backup -c /etc/massif/nodes/edge1/node.yaml --spool edge1.tgz  # include events that are not yet delivered",
             "massif backup -c /etc/massif/nodes/core1/node.yaml - | gpg --symmetric --output core1.tgz.gpg  # encrypt the backup");
     }
 
-    private static int Run(ParseResult parse, string nodeFile, string file, bool withSpool, bool json)
+    private static int Run(ParseResult parse, string nodeFile, string file, bool withSpool, bool json, PublicKey[] recipients)
     {
         var (options, errors) = NodeOptions.Load(nodeFile, EdgeOptions.Read);
         if (Report.Errors(errors, parse) is { } code) return code;
@@ -57,11 +76,11 @@ internal static class BackupCommand
             return ExitCodes.Usage;
         }
 
-        var backup = new NodeBackup(nodeFile, options!, domain!);
+        var backup = new NodeBackup(nodeFile, options!, domain!) { Recipients = recipients };
         if (file == StandardOutput)
         {
             using var output = Console.OpenStandardOutput();
-            Explain(backup.Write(withSpool, output), file: null, json, console.Error);
+            Explain(backup.Write(withSpool, output), file: null, json, recipients.Length > 0, console.Error);
             return ExitCodes.Ok;
         }
 
@@ -71,7 +90,7 @@ internal static class BackupCommand
             return ExitCodes.Usage;
         }
 
-        Explain(WriteFile(backup, withSpool, file), file, json, console.Output);
+        Explain(WriteFile(backup, withSpool, file), file, json, recipients.Length > 0, console.Output);
         return ExitCodes.Ok;
     }
 
@@ -91,7 +110,7 @@ internal static class BackupCommand
         }
     }
 
-    private static void Explain(BackupManifest backup, string? file, bool json, TextWriter output)
+    private static void Explain(BackupManifest backup, string? file, bool json, bool isEncrypted, TextWriter output)
     {
         if (json)
         {
@@ -100,9 +119,9 @@ internal static class BackupCommand
         }
 
         var size = backup.Files.Sum(one => one.Bytes) / 1024;
-        var place = file ?? "standard output";
+        var place = (file ?? "standard output") + (isEncrypted ? " (encrypted)" : "");
         output.WriteLine($"Backup of {backup.Node} in {place}: {backup.Files.Count} files, {size:N0} KiB, with its private keys.");
         foreach (var line in RestoredNode.About(backup)) output.WriteLine(line);
-        if (file is not null) output.WriteLine($"Restore it with: massif restore {file} DIR");
+        if (file is not null) output.WriteLine($"Restore it with: massif restore {file} DIR{(isEncrypted ? " --identity FILE" : "")}");
     }
 }

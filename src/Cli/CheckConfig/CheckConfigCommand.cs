@@ -44,7 +44,13 @@ internal static partial class CheckConfigCommand
             var warnings = new HashSet<string>(); // Nodes of one domain have the same warnings.
             foreach (var path in parse.GetValue(files)!)
             {
-                var found = Check(path);
+                var found = Check(path).ToList();
+                foreach (var locked in found.FindAll(error => KeyCredential.IsExplanation(error.Message)))
+                {
+                    found.Remove(locked);
+                    warnings.Add($"{locked}. The key and its certificate were not checked.");
+                }
+
                 mistakes.AddRange(found.Except(mistakes)); // Nodes that name the same file report the same mistakes.
                 if (found.Count > 0) continue;
                 parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
@@ -114,7 +120,7 @@ internal static partial class CheckConfigCommand
         _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
         _ when Path.GetFileName(path) == MemberList.FileName => CheckMembers(path),
         _ when Path.GetFileName(path) == NewWarden.FileName =>
-            Check(path, static (file, errors) => WardenConfig.Load(file, DriverKind.Process, errors)?.Dispose()),
+            Check(path, static (file, errors) => WardenConfig.Load(file, DriverKind.Systemd, errors)?.Dispose()),
         _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
         "nodes" => DomainDescription.Load(path).Errors,
         "rules" => Check(path, CheckRuleSource),

@@ -71,6 +71,7 @@ internal static class Samples
         for (var place = new DirectoryInfo(AppContext.BaseDirectory); place is not null; place = place.Parent)
         {
             var directory = Path.Combine(place.FullName, "samples");
+            if (!Directory.Exists(directory)) directory = Path.Combine(place.FullName, "share", "massif", "samples"); // In a package.
             if (!Directory.Exists(directory)) continue;
             var files = Directory.GetFiles(directory, "*.log").Order(StringComparer.Ordinal).ToList();
             if (files.Count > 0) return files;

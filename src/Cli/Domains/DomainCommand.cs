@@ -78,6 +78,7 @@ internal static class DomainCommand
                 return ExitCodes.Ok;
             }
 
+            if (await ReleaseChange.ReportStrandedAsync(session, next, cancel)) return ReleaseChange.Reject(session);
             return await new DomainChange(session, parse.GetValue(yes)).RunAsync(next, [], "", cancel);
         });
         return command.WithExamples("massif domain apply domain-new.yaml --yes");

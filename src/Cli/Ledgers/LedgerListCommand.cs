@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
 using Massif.Admin;
+using Massif.Contracts;
 using Massif.Events;
 using Massif.Ledger;
 using static System.FormattableString;
@@ -50,9 +51,14 @@ internal static class LedgerListCommand
     private static string? IdOf(LedgerEntry entry) =>
         entry is { Leaf.Kind: LeafKind.Alarm or LeafKind.Event, Body: { } body } ? Subject.Of(body.Data.Span) : null;
 
+    private static string? StartIn(LedgerEntry entry) =>
+        entry is { Leaf: { Kind: LeafKind.Attest, Fields: [var node, ..] }, Body: { } body }
+            ? $"{node}: {Attestation.Read(Encoding.UTF8.GetString(body.Data.Span))?.Describe()}"
+            : null;
+
     private static string ToLine(LedgerEntry entry, string? missing) => (
         Invariant($"{entry.Index,8}  {entry.Leaf.When:yyyy-MM-dd'T'HH:mm:ss'Z'}  {entry.Leaf.Kind,-8}  ")
-        + (AuditOptions.RecordOf(entry)?.Describe() ?? IdOf(entry) ?? string.Join(' ', entry.Leaf.Fields))
+        + (AuditOptions.RecordOf(entry)?.Describe() ?? StartIn(entry) ?? IdOf(entry) ?? string.Join(' ', entry.Leaf.Fields))
         + $"{(missing is null ? "" : $" (body {missing})")}").TrimEnd();
 
     private static JsonObject ToJson(LedgerEntry entry, string? missing) => new()

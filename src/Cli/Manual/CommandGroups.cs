@@ -11,7 +11,7 @@ internal static class CommandGroups
         ("Assess and reduce risk", ["asset", "scan", "exposure", "process", "diversity"]),
         ("Publish and subscribe", ["topic", "pub", "sub"]),
         ("Prove what happened", ["ledger", "verify", "evidence"]),
-        ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "backup", "restore", "archive"]),
+        ("Operate a domain", ["status", "path", "check", "domain", "user", "history", "renew", "release", "backup", "restore", "archive"]),
         ("Share a domain between organizations", ["join", "proposal"]),
         ("Run a node", ["edge", "core", "relay", "gateway", "member", "agent", "warden"]),
         ("Test and benchmark Massif", ["simulate", "bench", "conformance"]),

@@ -2,6 +2,8 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Domain;
 using Massif.Mis.Edge;
+using Massif.Vault;
+using NSec.Cryptography;
 
 namespace Massif.Cli;
 
@@ -18,6 +20,11 @@ internal static class RestoreCommand
         {
             Description = "The node directory to create. It must be new or empty.",
         };
+        var identity = new Option<string>("--identity")
+        {
+            Description = "Decrypt the backup with a private key from this file, as written by age-keygen.",
+            HelpName = "FILE",
+        };
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(
             "restore",
@@ -27,15 +34,17 @@ internal static class RestoreCommand
             "Exit status:\n0: The node was restored.\n1: The backup is invalid or DIR is not writable; nothing is left behind.\n2: " +
             "Invalid arguments.")
         {
-            file, directory, json,
+            file, directory, identity, json,
         };
-        command.SetAction(parse => Run(parse, parse.GetValue(file)!, parse.GetValue(directory)!, parse.GetValue(json)));
+        command.SetAction(parse => Run(
+            parse, parse.GetValue(file)!, parse.GetValue(directory)!, parse.GetValue(identity), parse.GetValue(json)));
         return command.WithExamples(
             "massif restore core1.tgz /etc/massif/nodes/core1",
+            "massif restore core1.tgz.age /etc/massif/nodes/core1 --identity backup.key",
             "massif restore - /etc/massif/nodes/core1  # restore from standard input, for example piped from gpg --decrypt");
     }
 
-    private static int Run(ParseResult parse, string file, string directory, bool json)
+    private static int Run(ParseResult parse, string file, string directory, string? identityFile, bool json)
     {
         var console = parse.InvocationConfiguration;
         if (File.Exists(directory) || (Directory.Exists(directory) && Directory.EnumerateFileSystemEntries(directory).Any()))
@@ -44,13 +53,16 @@ internal static class RestoreCommand
             return ExitCodes.Usage;
         }
 
+        var identities = identityFile is null ? null : Age.ParseIdentities(File.ReadAllText(identityFile));
         using var backup = Open(file);
         BackupManifest manifest;
         try
         {
-            manifest = NodeRestore.Check(backup, FreeBytes(directory));
+            using var decrypted = Rewind(backup, identities);
+            manifest = NodeRestore.Check(decrypted ?? backup, FreeBytes(directory));
+            decrypted?.CopyTo(Stream.Null); // Authenticates whatever follows the archive.
         }
-        catch (BadBackupException damage)
+        catch (Exception damage) when (damage is BadBackupException or AgeException)
         {
             console.Error.WriteLine($"{file} cannot be restored: {Output.Printable(damage.Message)}. Nothing was written.");
             return ExitCodes.Failed;
@@ -59,8 +71,8 @@ internal static class RestoreCommand
         var existed = Directory.Exists(directory);
         try
         {
-            backup.Position = 0;
-            NodeRestore.Write(backup, manifest, directory);
+            using var decrypted = Rewind(backup, identities);
+            NodeRestore.Write(decrypted ?? backup, manifest, directory);
             MakeDataDirectory(Path.Combine(directory, manifest.NodeFile));
         }
         catch
@@ -72,6 +84,21 @@ internal static class RestoreCommand
 
         Explain(manifest, directory, json, console.Output);
         return ExitCodes.Ok;
+    }
+
+    /// <summary>Goes to the start of the backup. Returns its plaintext if it is encrypted, and otherwise null.</summary>
+    private static Stream? Rewind(FileStream backup, IReadOnlyList<Key>? identities)
+    {
+        if (!backup.CanSeek) throw new BadBackupException("it is a pipe; pass it as standard input with -");
+        backup.Position = 0;
+        var start = new byte[32];
+        return (Age.IsEncrypted(start.AsSpan(0, RandomAccess.Read(backup.SafeFileHandle, start, 0))), identities) switch
+        {
+            (true, null) => throw new BadBackupException("it is encrypted; add --identity FILE"),
+            (true, _) => Age.Decrypt(backup, identities),
+            (false, null) => null,
+            _ => throw new BadBackupException("it is not encrypted with age; leave out --identity"),
+        };
     }
 
     /// <summary>Opens the backup. Standard input is copied first, because a backup is read twice: to check it, and to write it.</summary>

@@ -52,7 +52,13 @@ internal static class OperatorAccess
         if (!Directory.Exists(home)) home = directory;
         var (domain, found) = DomainDescription.Load(Path.Combine(directory, "domain.yaml"));
         var errors = new List<ConfigError>(found);
-        var key = Path.Combine(home, "key.pem");
+        var key = KeyCredential.Resolve(Path.Combine(home, "key.pem"));
+        if (KeyCredential.IsLocked(key))
+        {
+            Report.Errors([new(key, 0, "", KeyCredential.Explain(key))], parse);
+            return false;
+        }
+
         var certificate = Read(Path.Combine(home, "cert.pem"), file => X509Certificate2.CreateFromPemFile(file, key), errors);
         if (certificate is not null && certificate.NotAfter < DateTime.Now)
         {

@@ -31,7 +31,7 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
         var files = new TlsFiles(certificate, key, clientCa);
         try
         {
-            files.Load(files.ReadAll());
+            if (!KeyCredential.IsLocked(key)) files.Load(files.ReadAll());
         }
         catch (TlsFileException mistake)
         {
@@ -43,7 +43,8 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
 
     /// <summary>Reads the text of all files.</summary>
     public TlsTexts ReadAll() => new(
-        Read("certificate", Certificate), Read("key", Key), ClientCa is null ? null : Read("client_ca", ClientCa));
+        Read("certificate", Certificate), Read("key", KeyCredential.ResolveMissing(Key)),
+        ClientCa is null ? null : Read("client_ca", ClientCa));
 
     /// <summary>Makes certificates of the texts.</summary>
     /// <exception cref="TlsFileException">A file has the wrong contents.</exception>
@@ -74,7 +75,8 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new TlsFileException(key, $"{path} cannot be read: {failure.Message}");
+            var reason = KeyCredential.IsLocked(path) ? KeyCredential.Explain(path) : $"cannot be read: {failure.Message}";
+            throw new TlsFileException(key, $"{path} {reason}");
         }
     }
 

@@ -53,7 +53,8 @@ public sealed record MemberOptions(string Id, HostPort Listen, MemberAddress Nod
         var (certificate, key) = (Path.Combine(home, certificateName), Path.Combine(home, keyName));
         try
         {
-            return X509Certificate2.CreateFromPemFile(certificate, key);
+            if (!KeyCredential.IsLocked(key)) return X509Certificate2.CreateFromPemFile(certificate, KeyCredential.Resolve(key));
+            errors.Add(key, 0, "", KeyCredential.Explain(key));
         }
         catch (Exception wrong) when (wrong is IOException or UnauthorizedAccessException)
         {

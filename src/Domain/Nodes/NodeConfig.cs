@@ -33,6 +33,8 @@ public sealed class NodeConfig : IDisposable
     /// <summary>Gets the private keys. This object owns them, so it must not be disposed before the node has stopped.</summary>
     public NodeKeys Keys { get; }
 
+    private string? Text { get; init; }
+
     /// <summary>Finds every mistake in <c>node.yaml</c>, <c>domain.yaml</c>, the certificates and the files they name.</summary>
     /// <param name="nodeFile">Path of <c>node.yaml</c>.</param>
     /// <param name="edge">Reads the section of an edge.</param>
@@ -50,10 +52,12 @@ public sealed class NodeConfig : IDisposable
     public static (NodeConfig? Config, IReadOnlyList<ConfigError> Errors) Load(string nodeFile, EdgeSectionReader edge) =>
         LoadFor(nodeFile, edge, isRunning: false);
 
-    private static (NodeConfig? Config, IReadOnlyList<ConfigError> Errors) LoadFor(string nodeFile, EdgeSectionReader edge, bool isRunning)
+    private static (NodeConfig? Config, IReadOnlyList<ConfigError> Errors) LoadFor(
+        string nodeFile, EdgeSectionReader edge, bool isRunning, string? text = null)
     {
         var errors = new ConfigErrors();
-        var map = YamlDocument.Load(nodeFile, errors);
+        text ??= YamlDocument.ReadText(nodeFile, errors);
+        var map = text is null ? null : YamlDocument.Parse(nodeFile, text, errors);
         if (map is null) return (null, errors.Items);
 
         // Each part is checked as far as possible, so that a mistake in one part does not hide others.
@@ -70,12 +74,13 @@ public sealed class NodeConfig : IDisposable
         // A running edge goes on with the one that it has read.
         if (options.Edge is not null && !isRunning && File.Exists(PairOptions.Beside(nodeFile)))
             PairOptions.Check(PairOptions.Beside(nodeFile), errors);
-        var keyFile = Read(options.KeyFile, errors, pem => KeyFile.Parse(options.KeyFile, pem, errors));
+        var keyPath = KeyCredential.Resolve(options.KeyFile);
+        var keyFile = Read(keyPath, errors, pem => KeyFile.Parse(keyPath, pem, errors));
         CheckMode(options.KeyFile, errors);
         var identity = LoadIdentity(options, keyFile?.Keys.Tls, errors);
         if (identity is not null && self is not null && CheckIdentity(domain!, self, identity, options, errors))
             CheckKeys(self, keyFile!, options, errors);
-        if (errors.None) return (new(domain!, options, self!, identity!, keyFile!.Keys), []);
+        if (errors.None) return (new(domain!, options, self!, identity!, keyFile!.Keys) { Text = text }, []);
         identity?.Dispose();
         keyFile?.Keys.Dispose();
         return (null, errors.Items);
@@ -90,9 +95,10 @@ public sealed class NodeConfig : IDisposable
     public static bool WasReplaced(string nodeFile, EdgeSectionReader edge)
     {
         if (NodeOptions.Load(nodeFile, edge).Options is not { } options || options.Descriptions.Newest() is not { } newest) return false;
-        if (DomainDescription.Load(newest).Domain is not { } domain || !File.Exists(options.KeyFile)) return false;
+        var keyPath = KeyCredential.Resolve(options.KeyFile);
+        if (DomainDescription.Load(newest).Domain is not { } domain || !File.Exists(keyPath)) return false;
         if (domain.Find(options.Id) is not { Role: not NodeRole.Retired } self) return true;
-        if (KeyFile.Parse(options.KeyFile, File.ReadAllText(options.KeyFile), new()) is not { } file) return false;
+        if (KeyFile.Parse(keyPath, File.ReadAllText(keyPath), new()) is not { } file) return false;
         using var keys = file.Keys;
         return !keys.Public.Signature.Equals(self.EndToEndKeys.Signature);
     }
@@ -106,7 +112,7 @@ public sealed class NodeConfig : IDisposable
     {
         ArgumentNullException.ThrowIfNull(next);
         Options.Descriptions.Store(next);
-        var (config, errors) = LoadFor(Options.File, edge, isRunning: true);
+        var (config, errors) = LoadFor(Options.File, edge, isRunning: true, NodeOptions.IsPinned ? Text : null);
         if (config is not null) return config;
         var (domain, _) = DomainDescription.Parse(next.Text);
         var isGone = domain?.Find(Options.Id) is not { } self || !NextDomain.IsSame(Self, self);
@@ -218,7 +224,7 @@ public sealed class NodeConfig : IDisposable
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            errors.Add(file, 0, "", "does not exist");
+            errors.Add(file, 0, "", KeyCredential.IsLocked(file) ? KeyCredential.Explain(file) : "does not exist");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

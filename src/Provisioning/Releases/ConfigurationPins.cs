@@ -43,6 +43,11 @@ public sealed class ConfigurationPins
             : null;
     }
 
+    /// <summary>Returns why a warden rejects this configuration; empty if it does not.</summary>
+    public IReadOnlyList<string> Errors(string wardenDirectory) => Changes(wardenDirectory) is [_, ..] changes
+        ? [.. changes, $"to use this configuration, run: massif release accept --warden {wardenDirectory}"]
+        : [];
+
     /// <summary>Makes this the configuration that a warden starts.</summary>
     public void Accept(string wardenDirectory) => FileDigests.Replace(Path.Combine(wardenDirectory, FileName), Bytes);
 

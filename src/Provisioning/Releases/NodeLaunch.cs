@@ -49,11 +49,9 @@ public sealed record NodeLaunch(
         {
             var environment = request.Environment.Build(request.PassEnvironment, errors);
             var pins = new ConfigurationPins(request.NodeFile);
-            var changes = pins.Changes(request.WardenDirectory);
-            if (changes is [_, ..])
-                errors.AddRange([.. changes, $"to use this configuration, run: massif release accept --warden {request.WardenDirectory}"]);
+            errors.AddRange(pins.Errors(request.WardenDirectory));
             if (release is null || errors.Count > 0) return (null, errors);
-            if (changes is null) pins.Accept(request.WardenDirectory);
+            if (pins.Changes(request.WardenDirectory) is null) pins.Accept(request.WardenDirectory);
             string[] line = [.. ProgramOf(release), YamlMap.Word(request.Role), "-c", Path.GetFullPath(request.NodeFile)];
             string[] shared = request.SharesUser ? ["the node runs as its warden's user, so it can change whatever the warden can"] : [];
             return (new(release, line[0], line[1..], environment, pins.Digest, [.. release.Warnings, .. shared]), []);

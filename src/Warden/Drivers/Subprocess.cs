@@ -22,10 +22,11 @@ internal static class Subprocess
     }
 
     /// <summary>Runs a short command that must succeed, and returns its output.</summary>
-    public static async Task<string> CallAsync(ProcessStartInfo start)
+    public static async Task<string> CallAsync(ProcessStartInfo start, string input = "")
     {
         start.RedirectStandardOutput = true;
         using var process = Start(start);
+        await process.StandardInput.WriteAsync(input);
         process.StandardInput.Close();
         var (output, line) = (process.StandardOutput.ReadToEndAsync(), $"{start.FileName} {string.Join(' ', start.ArgumentList)}");
         try

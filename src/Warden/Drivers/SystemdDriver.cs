@@ -82,6 +82,7 @@ internal sealed class SystemdDriver(WardenOptions options, NodeRole role) : INod
             ExecStart=
             ExecStart=:/usr/bin/env -S "-i {variables}" {string.Join(' ', launch.Arguments.Prepend(launch.Program).Select(Argument))}
             EnvironmentFile={EnvironmentFile}
+            {SystemdCredentials.SettingFor(options.NodeDirectory)}
             UnsetEnvironment=LD_PRELOAD LD_AUDIT LD_LIBRARY_PATH
             InaccessiblePaths={Argument(options.Home)}
             SyslogIdentifier=massif

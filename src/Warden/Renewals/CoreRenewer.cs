@@ -76,9 +76,9 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
         }
 
         if (image is not null && config.Options.Images is not null) CheckRelease(epoch.Domain, image); // While the old keys are valid.
-        if (Progress.Step == RenewalStep.Idle) journal.CreateKeys();
+        if (Progress.Step == RenewalStep.Idle) await journal.CreateKeysAsync(config.Options.EncryptKeys);
         journal.Save(Progress with { Step = RenewalStep.Ordering, Other = new(0, image), KeepOld = own.Detected is not null });
-        using var keys = journal.ReadKeys();
+        using var keys = await journal.ReadKeysAsync();
         if (await epoch.Renewals.SignAsync(grant, keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public, cancel) is not { } change) return;
         await StageAsync(keys, DomainDescription.Parse(change.Text).Domain!, change); // The old keys stay valid if this fails.
         if (await epoch.Renewals.SubmitAsync(change, cancel) is { } rejection)
@@ -120,7 +120,7 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     /// <summary>Prepares the switch if the domain has the new keys.</summary>
     private async Task<bool> TryStageAsync(DomainDescription domain)
     {
-        using var keys = journal.ReadKeys();
+        using var keys = await journal.ReadKeysAsync();
         if (domain.Find(Id) is not { } core || core.EndToEndKeys != keys.Public) return false;
         await StageAsync(keys, domain, SignedTextOf(domain));
         _directories.Commit();

@@ -31,14 +31,16 @@ internal sealed class InstanceDirectories(WardenOptions options)
     }
 
     /// <summary>Writes <see cref="Next"/> from the warden's own files.</summary>
-    public void Stage(string keyPem, NodeKeys keys, DomainDescription domain, SignedText description)
+    public void Stage(string keyText, NodeKeys keys, DomainDescription domain, SignedText description)
     {
         if (new FileInfo(Workspace).LinkTarget is not null) File.Delete(Workspace);
         DomainFiles.MakeDirectory(Workspace);
         Delete(Next);
         Copy(options.Template, Next);
         using var certificate = CertificateForm.SelfSigned(keys.Tls, domain.Name, "core", options.Id, TimeProvider.System.GetUtcNow());
-        DomainFiles.WriteIdentity(Next, certificate, keyPem);
+        DomainFiles.WriteIdentity(Next, certificate, keyPem: null);
+        var keyName = SystemdCredentials.IsEncrypted(keyText) ? SystemdCredentials.FileName : "key.pem";
+        DomainFiles.WriteSecret(Path.Combine(Next, keyName), keyText);
         DomainFiles.WriteShared(Next, description.ToString(), File.ReadAllText(Path.Combine(options.Home, "ca.pem")));
         var data = Path.Combine(Next, "data");
         DomainFiles.MakeDirectory(data);

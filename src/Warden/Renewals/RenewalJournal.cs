@@ -64,14 +64,18 @@ internal sealed class RenewalJournal
         _progress = progress;
     }
 
-    public void CreateKeys()
+    public async Task CreateKeysAsync(bool encrypt)
     {
         using var keys = NodeKeys.Create();
         File.Delete(KeysFile);
-        DomainFiles.WriteSecret(KeysFile, keys.ExportPem());
+        DomainFiles.WriteSecret(KeysFile, encrypt ? await SystemdCredentials.EncryptAsync(keys.ExportPem()) : keys.ExportPem());
         InstanceDirectories.Sync(new FileInfo(KeysFile));
     }
 
-    public NodeKeys ReadKeys() =>
-        KeyFile.Parse(KeysFile, File.ReadAllText(KeysFile), new())?.Keys ?? throw new IOException($"{KeysFile} is damaged");
+    public async Task<NodeKeys> ReadKeysAsync()
+    {
+        var text = await File.ReadAllTextAsync(KeysFile);
+        var pem = SystemdCredentials.IsEncrypted(text) ? await SystemdCredentials.DecryptAsync(text) : text;
+        return KeyFile.Parse(KeysFile, pem, new())?.Keys ?? throw new IOException($"{KeysFile} is damaged");
+    }
 }

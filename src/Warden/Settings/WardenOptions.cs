@@ -22,6 +22,9 @@ internal sealed record WardenOptions(
     string Home, string Id, string NodeDirectory, DriverKind Driver, string? Program, string Release, IReadOnlyList<string> PassEnvironment,
     int KeepInstances)
 {
+    /// <summary>Gets whether renewed keys are stored as encrypted systemd credentials.</summary>
+    public bool EncryptKeys { get; private init; }
+
     public string Data => Path.Combine(Home, "data");
 
     public string Template => Path.Combine(Home, NewWarden.Template);
@@ -49,7 +52,11 @@ internal sealed record WardenOptions(
             driver == DriverKind.Program ? FullPath("program") : null,
             FullPath("release", ReleaseSigner.RunningDirectory),
             map.Has("pass_environment") ? [.. map.List("pass_environment", 0, 64).Select(Variable)] : [],
-            (int)map.Integer("keep_instances", 0, 100, 2));
+            (int)map.Integer("keep_instances", 0, 100, 2))
+        {
+            EncryptKeys = map.Flag("encrypt_keys", false),
+        };
+        if (options.EncryptKeys && driver != DriverKind.Systemd) map.Error("encrypt_keys", "is only valid with driver: systemd");
         if (map.Text("images", "") != "") options = options with { Images = FullPath("images") };
         map.End();
         if (!errors.None) return null;

@@ -56,13 +56,15 @@ public sealed record TeamSettings(
 
         var (certificate, key) = (map.Text("certificate"), map.Text("key"));
         if (certificate.Length == 0 || key.Length == 0) return null;
+        key = KeyCredential.ResolveMissing(Path.GetFullPath(key, home));
         try
         {
-            return ServerCertificate.FromFiles(Path.GetFullPath(certificate, home), Path.GetFullPath(key, home));
+            return ServerCertificate.FromFiles(Path.GetFullPath(certificate, home), key);
         }
         catch (Exception wrong) when (wrong is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            map.Error("certificate", $"cannot be used with this key: {wrong.Message.TrimEnd('.')}");
+            if (KeyCredential.IsLocked(key)) map.Error("key", KeyCredential.Explain(key));
+            else map.Error("certificate", $"cannot be used with this key: {wrong.Message.TrimEnd('.')}");
             return null;
         }
     }

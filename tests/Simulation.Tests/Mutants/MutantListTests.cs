@@ -27,6 +27,7 @@ public sealed class MutantListTests
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants, .. RenewalMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
+            .. AttestationMutants.Mutants,
             .. AuditMutants.Mutants, .. BrokerMutants.Mutants, .. RegisterMutants.Mutants, .. ProcessMutants.Mutants,
         ];
         Assert.All(all, mutant =>

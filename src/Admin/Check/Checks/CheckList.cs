@@ -8,6 +8,7 @@ internal static class CheckList
     [
         new ReplicaCheck(),
         new VersionCheck(),
+        new ReleaseCheck(),
         new RuleCheck(),
         new VoteCheck(),
         new ClockCheck(),

@@ -1,0 +1,147 @@
+using Massif.Cli;
+using Massif.Integration.Tests.BadDays;
+using Massif.Integration.Tests.Cli;
+
+namespace Massif.Integration.Tests.Ossim;
+
+/// <summary>The vulnerabilities of a node's machine that MASSIF D5.1.1, appendix A, found in OSSIM.</summary>
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+public sealed class OssimHostTests : IAsyncLifetime
+{
+    private readonly LiveDomain _domain = new(options => options with { Replicas = 1, Relays = 0 });
+
+    private string Warden => Path.Combine(_domain.Home, "wardens", "edge1");
+
+    private string[] WardenArguments => ["warden", "-c", Path.Combine(Warden, "warden.yaml")];
+
+    public Task InitializeAsync() => _domain.StartHereAsync("core1");
+
+    public async Task DisposeAsync() => await _domain.DisposeAsync();
+
+    [ToolFact("systemd-creds", asRoot: true, also: "age")]
+    public async Task SVu09_A_copy_of_a_nodes_directory_or_backup_holds_no_usable_key()
+    {
+        // The test has host secrets of its own, and decrypts the credential as systemd does at the start of a unit.
+        await ShellAsync("""
+            key=domain/nodes/edge1/key.pem
+            export SYSTEMD_CREDENTIAL_SECRET=$PWD/host.secret
+            systemd-creds encrypt --with-key=host --name=key.pem $key $key.cred
+            rm $key; mkdir credentials
+            systemd-creds decrypt --name=key.pem $key.cred credentials/key.pem
+            """);
+        _domain.StartWith(["env", $"CREDENTIALS_DIRECTORY={_domain.At("credentials")}", .. SelfCommand.Line], "edge1");
+        await _domain.ReadyAsync("core1", "edge1");
+        await SucceedsAsync("domain", "rotate", "--yes", "--domain", _domain.Home); // The next epoch reads the key again.
+        await DeliverAsync("sealed");
+        Assert.Equal(0, await _domain.Process("edge1").TerminateAsync());
+
+        await ShellAsync("""
+            cp -a domain/nodes/edge1 copy
+            export CREDENTIALS_DIRECTORY=$PWD/credentials SYSTEMD_CREDENTIAL_SECRET=$PWD/other.secret
+            age-keygen -o identity
+            "$@" backup -c copy/node.yaml - | gunzip >plain.tar
+            "$@" backup -c copy/node.yaml backup.age --encrypt-to $(age-keygen -y identity)
+            tar -tf plain.tar key.pem.cred
+            age -d -i identity backup.age | tar -xzO key.pem | cmp - credentials/key.pem
+            test -z "$(grep -rlF 'PRIVATE KEY' copy plain.tar backup.age)"
+            systemd-creds setup
+            ! systemd-creds decrypt --name=key.pem copy/key.pem.cred -
+            """);
+        var (code, _, error) = await CommandLineTests.Run("edge", "-c", _domain.At("copy/node.yaml"));
+        Assert.Equal(2, code);
+        Assert.Contains("key.pem: is encrypted", error, StringComparison.Ordinal);
+        await SucceedsAsync("check-config", _domain.NodeFile("edge1"));
+    }
+
+    [Fact]
+    public async Task SVu10_A_changed_program_parser_file_or_preloaded_library_does_not_start()
+    {
+        await AddWardenAsync();
+        string[] withHook = ["env", "DOTNET_STARTUP_HOOKS=/missing/hook.dll", .. SelfCommand.Line]; // It would end any process that obeyed.
+        using (var warden = new TestProcess(_domain.At("warden.log"), WardenArguments, program: withHook))
+        {
+            await RecordedAsync("edge1: started");
+            await DeliverAsync("verified");
+            await ShellAsync("echo '# edited' >>domain/nodes/edge1/parsers/own.yaml");
+            await Wait.UntilAsync(
+                async () => (await _domain.AskAsync("edge1", "/parsers")).Text.Contains("is pinned", StringComparison.Ordinal),
+                warden.LastWords);
+
+            // The running edge does not read its settings again in the next epoch.
+            _domain.Edit("edge1", "role: edge", "role: none");
+            await SucceedsAsync("release", "allow", "--min-serial", "7", "--yes", "--domain", _domain.Home);
+            await DeliverAsync("pinned");
+            _domain.Edit("edge1", "role: none", "role: edge");
+            var stricter = await _domain.CommandAsync("release", "allow", "--min-serial", "8", "--yes");
+            Assert.Equal(1, stricter.Code);
+            Assert.Contains("edge1 might not start again: its serial 7", stricter.Error, StringComparison.Ordinal);
+            Assert.Equal(0, await warden.TerminateAsync());
+        }
+
+        await RejectsAsync("parsers/own.yaml was changed");
+        await SucceedsAsync("release", "accept", "--warden", Warden);
+        await ShellAsync("printf x >>release/Massif.Get.dll");
+        await RejectsAsync("Massif.Get.dll was changed");
+        await ShellAsync("truncate -s -1 release/Massif.Get.dll");
+        await SucceedsAsync("release", "verify", "--warden", Warden);
+        await RejectsAsync("LD_PRELOAD preloads libm.so.6", "LD_PRELOAD=libm.so.6");
+        await SucceedsAsync("release", "allow", "--min-serial", "8", "--force", "--yes", "--domain", _domain.Home);
+        await RejectsAsync("its serial is 7, and min_serial is 8");
+        Assert.Matches("releases .*edge1: start rejected", (await _domain.CommandAsync("check")).Output);
+    }
+
+    private static async Task SucceedsAsync(params string[] arguments)
+    {
+        var result = await CommandLineTests.Run(arguments);
+        Assert.True(result.Code == 0, $"{result}");
+    }
+
+    private async Task AddWardenAsync()
+    {
+        await _domain.ReadyAsync("core1");
+        await SucceedsAsync("release", "key", _domain.At("key"));
+        await SucceedsAsync("release", "allow", _domain.At("key.pub"), "--yes", "--domain", _domain.Home);
+        await SucceedsAsync("domain", "add", "warden", "edge1", "--yes", "--domain", _domain.Home);
+        await ShellAsync($"""
+            cp -RL "$(dirname "$2")" release
+            rm -rf domain/wardens/edge1/releases
+            echo "release: $PWD/release" >>domain/wardens/edge1/warden.yaml
+            mkdir -p domain/nodes/edge1/parsers
+            cp '{Checkout.Root}/configs/parsers/sudo.yaml' domain/nodes/edge1/parsers/own.yaml
+            """);
+        _domain.Edit("edge1", "\nedge:\n", "\nedge:\n  parsers: parsers\n");
+        await SucceedsAsync("release", "sign", _domain.At("release"), "--key", _domain.At("key"), "--serial", "7", "--warden", Warden);
+    }
+
+    private async Task RejectsAsync(string reason, params string[] variables)
+    {
+        var result = await Shell.RunAsync("env", [.. variables, .. SelfCommand.Line, .. WardenArguments]);
+        Assert.Equal(2, result.Code);
+        Assert.Contains(reason, result.Output + result.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("runs as process", result.Output + result.Error, StringComparison.Ordinal);
+        await RecordedAsync(reason);
+    }
+
+    private Task RecordedAsync(string text)
+    {
+        (int, string Output, string) last = default;
+        return Wait.UntilAsync(
+            async () => (last = await _domain.CommandAsync("ledger", "ls", "--kind", "attest")).Output
+                .Contains(text, StringComparison.Ordinal),
+            () => $"{last}\n{File.ReadAllText(_domain.At("warden.log"))}");
+    }
+
+    private async Task DeliverAsync(string marker)
+    {
+        await _domain.ReadyAsync("edge1");
+        await Senders.SendAsync(_domain.Listener("syslog-tcp"), Senders.Numbered(marker, 1));
+        await _domain.DeliveredAsync(marker, 1, "core1");
+    }
+
+    private async Task ShellAsync(string script)
+    {
+        var result = await Shell.RunAsync("sh", ["-exc", script, "sh", .. SelfCommand.Line], _domain.At(""));
+        Assert.True(result.Code == 0, result.Error);
+    }
+}
