@@ -90,11 +90,21 @@ public sealed class Custodian(string directory, DomainDescription domain, string
 
     private async Task<bool> PostAsync(CustodyPost post, CancellationToken cancel)
     {
-        var rejection = await _poster.PostAsync(CustodyPost.Topic, ApiJson.Write(post), cancel);
+        // The state shows whether the post was applied, so a core that hangs must not delay the next one.
+        var sending = SendAsync(post, cancel);
+        if (await Task.WhenAny(sending, Task.Delay(LongPause, cancel)) != sending || sending.IsCanceled) return false;
+        var rejection = await sending;
         // The other rejections are routine: another custodian was faster, or the epoch is ending.
         if (rejection?.Code is RejectionCodes.Expired or RejectionCodes.Superseded or RejectionCodes.Unauthenticated)
             Report($"the cores reject this custodian's posts: {rejection.Message}");
         return rejection is null;
+    }
+
+    private async Task<Rejection?> SendAsync(CustodyPost post, CancellationToken cancel)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(client.Options.LongestTimeout);
+        return await _poster.PostAsync(CustodyPost.Topic, ApiJson.Write(post), timeout.Token);
     }
 
     private void Report(string warning)
