@@ -20,6 +20,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     private readonly PolicyDecisions? _policy = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private readonly ScanDecisions? _scans = world.Plan.HasWorkspace ? new(world, prng.Fork()) : null;
     private readonly EvidenceDriver? _evidence = world.Plan.HasEvidence ? new(world, prng.Fork()) : null;
+    private readonly CustodyDriver? _custody = world.Plan.HasCustody ? new(world, prng.Fork()) : null;
     private int _left = world.Plan.EpochChanges;
     private int _levelWithDecisions; // In an upgrade, the last feature level at which decisions were required.
     private (SignedText Restart, ReadOnlyMemory<byte> State)? _givenUp;
@@ -57,6 +58,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         Install();
         if (world.Plan.HasUpgrade) Upgrade();
         var isAllowed = world.Outages?.AllowsEpochChange != false && world.Overload?.AllowsEpochChange != false;
+        if (_custody is { IsSettled: false } && _left == 1) isAllowed = false; // The last change is saved for a resharing.
         var isDue = world.Brokers?.IsMidway ?? !world.HasHealed;
         if (_evidence is not null) isDue = _evidence.Missing() is null; // E11
         if (_pending.Count == 0 && _left > 0 && isDue && isAllowed && prng.Chance(40)) Sign();
@@ -68,6 +70,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (_workspace?.Next() is { } search) Submit(search);
         if (_intel?.Next() is { } indicators) Submit(indicators);
         if (_policy?.Next() is { } response) Submit(response);
+        if (_custody?.Next() is { } keep) Submit(keep);
         if (_scans?.Next() is { } scan) Submit(scan);
         foreach (var signed in _evidence?.Next(mayKeep: _pending.Count == 0) ?? []) Submit(signed);
         if (world.Brokers?.NextDecision() is { } topics) Submit(topics);
@@ -79,6 +82,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (_pending.Exists(signed => signed.Epoch == world.Domain.Epoch)) return $"epoch {world.Domain.Epoch} does not end";
         if (_evidence is not null && (_evidence.Missing() ?? (_left > 0 ? "the epoch has not changed" : null)) is { } open) return open;
         if (world.Plan.HasUpgrade && _levelWithDecisions < FeatureLevels.Newest) return "the domain is not upgraded";
+        if (_custody?.Missing() is { } share) return share;
         var isComplete = world.Domain.Replicas.All(node => world.Cores.Any(core => core.Index == node.Index.Value)) && !ToInstall().Any();
         return isComplete ? Outputs?.Missing() ?? Rules?.Missing() ?? People?.Missing() : "a machine has to be installed";
     }
@@ -138,6 +142,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     {
         var nodes = Changed(present);
         var next = DomainEdit.Next(present, nodes);
+        if (_custody?.Allows(next) == false) next = DomainEdit.Next(present, present.Nodes);
         var level = upgrade ? FeatureLevels.Newest : present.FeatureLevel; // With new cores, which must fetch the old level's state.
         var signed = world.Kit.Sign(present, Stale is null ? next : DomainKit.WithoutFormerOperator(next, level));
         var changes = string.Join(", ", DomainDifference.Between(present, world.Kit.EpochOf(signed).Domain));

@@ -87,6 +87,9 @@ internal sealed record RunPlan
     /// <summary>Whether the cores have <see cref="ProcessRules"/> instead.</summary>
     public bool HasProcesses { get; init; }
 
+    /// <summary>Gets whether custodians share a key.</summary>
+    public bool HasCustody { get; init; }
+
     /// <summary>Whether cores have archives, which <see cref="OverloadDriver"/> runs.</summary>
     public bool HasOverload => Scenario == Scenario.Overload;
 
@@ -132,6 +135,9 @@ internal sealed record RunPlan
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
+        if (settings.Scenario == Scenario.Custody)
+            return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains().WithEpochs(prng)
+                with { HasCustody = true, JournalLimit = 64 * 1024 * 1024 }; // A new core needs the first cuts of its epoch (T11).
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();

@@ -84,6 +84,9 @@ public enum Scenario
 
     /// <summary>Alarms are kept in resilient storage, while cores crash, forge pieces and are replaced.</summary>
     Evidence,
+
+    /// <summary>As <see cref="Lines"/>, while custodians generate and reshare a key, some of them cheat, and cores change.</summary>
+    Custody,
 }
 
 /// <summary>One run of the simulated domain.</summary>

@@ -61,6 +61,8 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Timely, 7, 6)]
     [InlineData(Scenario.Processes, 4, 20)]
     [InlineData(Scenario.Recovery, 6, 16)]
+    [InlineData(Scenario.Custody, 4, 8)]
+    [InlineData(Scenario.Custody, 7, 2)]
     [InlineData(Scenario.Chains, 4, 40)]
     [InlineData(Scenario.Evidence, 4, 6)]
     [InlineData(Scenario.Paths, 4, 80)]

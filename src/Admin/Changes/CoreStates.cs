@@ -25,7 +25,7 @@ internal sealed class CoreStates
     private CoreStates(DomainDescription domain, IReadOnlyList<CoreAnswer> answers, List<CoreState> states) =>
         (_domain, _answers, _states) = (domain, answers, states);
 
-    /// <summary>Gets the cores that started with an empty disk or an old copy.</summary>
+    /// <summary>Gets the cores that are lost or excluded, or started with an empty disk or an old copy.</summary>
     public IEnumerable<string> Wiped => _answers.Where(answer => !answer.HasVotes).Select(answer => answer.Core);
 
     /// <summary>Gets every incarnation that a state names.</summary>

@@ -34,6 +34,7 @@ internal static class MutantCompiler
     private static readonly CSharpCompilationOptions Options = new(
         OutputKind.DynamicallyLinkedLibrary,
         optimizationLevel: OptimizationLevel.Release,
+        allowUnsafe: true,
         nullableContextOptions: NullableContextOptions.Enable);
 
     private static readonly ConcurrentDictionary<string, Lazy<CSharpCompilation>> Unpatched = new();

@@ -23,6 +23,7 @@ public sealed class MutantListTests
             .. ApprovalMutants.Mutants, .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
             .. AssetMutants.Mutants,
             .. PolicyMutants.Mutants, .. EvidenceMutants.Mutants,
+            .. CustodyMutants.Mutants,
             .. IntelMutants.Mutants, .. ScanMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants, .. RenewalMutants.Mutants,
