@@ -62,7 +62,7 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
         // Whoever can change the domain can remove any rule, and a recovery can install any state.
         "domain" or "recovery" => Strongest(Kinds),
         // These decide whether evidence survives, who can sign it, and what the cores run.
-        "retention" or "signing" or "diversity" => Strongest(Kinds),
+        "retention" or "signing" or "diversity" => For("domain"),
         // The reaction of a detection rule issues commands, and its alarms start contexts.
         "rules" => Strongest(["rules", "contexts", "commands"]),
         // A list decides what a rule matches.
