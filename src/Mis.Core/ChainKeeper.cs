@@ -52,10 +52,9 @@ internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLin
             : (NodeIndex?)null;
         for (var epoch = 1u; epoch < _domain.Epoch; epoch++)
         {
-            if (_files.HasAfter(epoch)) continue;
-            var before = _files.After(epoch - 1) is { } bytes && SignedText.TryParse(bytes.Span, out var stored)
-                ? DomainDescription.Parse(stored.Text).Domain
-                : null;
+            // A warden may have stored the description that admitted this core before the cores signed it.
+            if (epoch + 1 == config.Self.Since ? StoredAfter(epoch) is { Ends.Count: > 0 } : _files.HasAfter(epoch)) continue;
+            var before = StoredAfter(epoch - 1) is { } stored ? DomainDescription.Parse(stored.Text).Domain : null;
             // The pages of different cores end at different epochs.
             if (pages.Count(page => page.After(epoch) is not null) <= 2 * _domain.Quorums.Faults)
                 pages = await ChainClient.ReadAsync(client, _domain, epoch, cancel);
@@ -68,4 +67,7 @@ internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLin
 
         return isComplete;
     }
+
+    private SignedText? StoredAfter(uint epoch) =>
+        _files.After(epoch) is { } bytes && SignedText.TryParse(bytes.Span, out var stored) ? stored : null;
 }

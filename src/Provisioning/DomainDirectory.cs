@@ -236,7 +236,10 @@ public sealed class DomainDirectory(string path)
     private void Update(IEnumerable<string> homes, SignedText decision)
     {
         foreach (var file in homes.Append(path).Select(home => Path.Combine(home, DescriptionFile)).Where(File.Exists))
-            Replace(file, decision);
+        {
+            // A warden or a client may have advanced its own copy.
+            if (!SignedText.TryParse(File.ReadAllText(file), out var own) || own.Epoch <= decision.Epoch) Replace(file, decision);
+        }
     }
 
     private FileStream Lock()

@@ -140,7 +140,7 @@ public sealed class DescriptionFiles(string dataDirectory)
             });
     }
 
-    private string? Find(uint epoch) => Array.Find([FileOf(epoch), FileOf(epoch, Copies)], File.Exists);
+    private string? Find(uint epoch) => Array.Find([FileOf(epoch, Copies), FileOf(epoch)], File.Exists);
 
     private string FileOf(uint epoch, string folder = "") =>
         Path.Combine(dataDirectory, folder, string.Create(CultureInfo.InvariantCulture, $"{Prefix}{epoch}{Extension}"));

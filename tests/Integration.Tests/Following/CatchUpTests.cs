@@ -34,10 +34,11 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         foreach (var file in Directory.GetFiles(It.Home, "domain.yaml", SearchOption.AllDirectories))
             await File.WriteAllTextAsync(file, text);
         keys.Current = DomainDescription.Parse(text).Domain!;
-        var chain = Enumerable.Range(0, count).Select(i => keys.Renew($"core{2 + (i % 5)}")).ToList();
+        var chain = Enumerable.Range(0, count).Select(i => keys.Renew($"core{2 + ((i + 3) % 5)}")).ToList();
         string[] current = ["core2", "core3", "core4"];
         foreach (var core in current) keys.Install(core, chain[^1]);
         foreach (var core in current[..2]) chain.ForEach(It[core].Descriptions.StoreCopy);
+        It["core4"].Descriptions.Store(chain[^1] with { Ends = [] }); // Its own renewal, as its warden signed it.
         await It.StartHereAsync(current);
         await Wait.UntilAsync(() => It["core4"].Descriptions.HasAfter(count));
 

@@ -78,6 +78,18 @@ public sealed class ChainTests : IAsyncLifetime
             SignedText.Propose(domain, kind, "operator", Keys.In("clients/operator"), DateTimeOffset.UtcNow, "x");
     }
 
+    [Fact]
+    public void A_directory_that_catches_up_never_sets_a_copy_back()
+    {
+        var text = DomainText.Of(Keys.Current = DomainEdit.Next(First, First.Nodes));
+        var rotation = SignedText.Sign(First, DecisionKind.Domain, "operator", Keys.In("clients/operator"), DateTimeOffset.UtcNow, text);
+        Keys.Install("core1", Keys.Renew("core1"));
+        new Provisioning.DomainDirectory(It.Home).Follow([DescriptionChain.Read(First, rotation)!]);
+        Assert.Equal((3u, 2u), (EpochOf("core1"), EpochOf("core2")));
+
+        uint EpochOf(string core) => DomainDescription.Load(It[core].DomainFile).Domain!.Epoch;
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(3)]
