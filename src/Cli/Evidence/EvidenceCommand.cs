@@ -25,6 +25,7 @@ internal static class EvidenceCommand
             if (evidence.Session.PrintsJson) records.ForEach(record => EvidenceAction.Print(parse, RecordView.JsonOf(record)));
             else if (records.Count == 0) evidence.Session.Say("There are no records. To make one: massif incident keep ID");
             else RecordView.PrintTable(parse, records);
+            foreach (var one in (await evidence.Store.GetStatusAsync(cancel)).Rejected) evidence.Session.Say(RetentionCommands.LineOf(one));
             return ExitCodes.Ok;
         }).WithExamples("massif evidence ls --json | jq -r .id");
 

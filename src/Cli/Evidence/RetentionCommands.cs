@@ -33,6 +33,9 @@ internal static class RetentionCommands
         }).WithExamples("massif evidence release 8c1f42aa");
     }
 
+    public static string LineOf(RejectedKeeps one) =>
+        Invariant($"Not kept for {one.Owner}: {one.Count:N0}, last {one.Last:u}: {RejectedKeeps.Explain(one.Reason)}");
+
     public static Command CreateLimits()
     {
         var scope = new Argument<string?>("QUOTA")
@@ -66,8 +69,7 @@ internal static class RetentionCommands
             [
                 Line("used", status.Used), Line("store", limits.Store), Line("rules", limits.Rules), Line("rule", limits.Rule),
                 Line("operator", limits.Operator),
-                .. status.Rejected.Select(one =>
-                    Invariant($"Not kept for {one.Owner}: {one.Count:N0}, last {one.Last:u}: {RejectedKeeps.Explain(one.Reason)}")),
+                .. status.Rejected.Select(LineOf),
             ]);
             return code;
 
