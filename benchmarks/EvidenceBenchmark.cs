@@ -31,14 +31,16 @@ internal static class EvidenceBenchmark
             await connections.Sockets[0].SendAsync(SyslogLines.FailedLogins(address, Events), cancel);
             var alarm = await UntilAsync("an alarm", async () => (await client.Voting.GetAlarmsAsync(cancel)).Alarms
                 .FirstOrDefault(one => one.Count == Events && one.Key.Any(field => field.Value == address))?.Id, cancel);
-            var (request, watch) = (new KeepRequest(alarm, [alarm]), Stopwatch.StartNew());
+            var events = await UntilAsync("the archive", async () =>
+                await UnlistedEvents.FindAsync(client.Voting, [alarm], cancel) is { Count: >= Events } ids ? ids : null, cancel);
+            var (request, watch) = (new KeepRequest(alarm, [alarm], Events: events), Stopwatch.StartNew());
             var errors = await DecisionMaker.MakeAsync(
                 client.Voting, domain.Domain, DecisionKind.Evidence, signer, key, new EvidenceDecision(request).ToString(), cancel);
             if (errors is [var error, ..]) throw new BenchException(error);
             var record = await store.WaitAsync(request.Subject(), RecordState.Safe, cancel);
             times.Add(watch.Elapsed.TotalMilliseconds);
             var manifest = record.Header!.ReadManifest()!;
-            if (manifest.Events != Events) throw new BenchException($"a record has {manifest.Events} of {Events} events");
+            if (manifest.Events < Events) throw new BenchException($"a record has {manifest.Events} of {Events} events");
             bytes += manifest.Files.Sum(file => file.Bytes);
         }
 

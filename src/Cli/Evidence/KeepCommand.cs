@@ -61,7 +61,8 @@ internal sealed class KeepCommand
         var (events, code) = (await SearchAsync(parse, evidence.Cores, cancel), ExitCodes.Ok);
         foreach (var (index, part) in alarms.Chunk(KeepRequest.MaxAlarms).Index())
         {
-            var request = new KeepRequest(label, part, parse.GetValue(_period)!, index == 0 ? events : null);
+            var further = ((index == 0 ? events : null) ?? []).Union(await UnlistedEvents.FindAsync(evidence.Cores, part, cancel));
+            var request = new KeepRequest(label, part, parse.GetValue(_period)!, [.. further.Take(KeepRequest.MaxEvents)]);
             await evidence.DecideAsync(DecisionKind.Evidence, new EvidenceDecision(request).ToString(), cancel);
             var record = await evidence.Store.WaitAsync(request.Subject(), RecordState.Safe, cancel);
             var manifest = record.Header!.ReadManifest()!;

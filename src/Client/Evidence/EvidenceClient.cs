@@ -22,7 +22,7 @@ public sealed class EvidenceClient(VotingClient cores)
         if (manifest.AlarmsOnly is not null) yield return $"The record has no events, because {cause}.";
         else if (manifest.Missing > 0) yield return Invariant($"Events that were not found or did not fit: {manifest.Missing:N0}.");
         if (manifest.Unlisted > 0)
-            yield return Invariant($"Events that the alarms count but do not list, and that only --search keeps: {manifest.Unlisted:N0}.");
+            yield return Invariant($"The alarms omit the IDs of {manifest.Unlisted:N0} events. Only those found by a search were kept.");
     }
 
     /// <summary>Returns the usage and the quotas.</summary>

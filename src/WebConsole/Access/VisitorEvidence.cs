@@ -19,9 +19,10 @@ internal sealed class VisitorEvidence(VotingClient client, Decisions decisions, 
     public async Task<EvidenceRecord> KeepAsync(KeepRequest request)
     {
         if (request.Check() is { } invalid) throw new EvidenceException($"Nothing was kept: {invalid}.");
+        var cores = visitor.Name is { } user ? client.For(user) : client;
+        request = request with { Events = await UnlistedEvents.FindAsync(cores, request.Alarms, default) };
         if (await decisions.SubmitAsync(visitor, DecisionKind.Evidence, new EvidenceDecision(request).ToString()) is { } error)
             throw new EvidenceException(error);
-        var store = new EvidenceClient(visitor.Name is { } user ? client.For(user) : client);
-        return await store.WaitAsync(request.Subject(), RecordState.Safe, default);
+        return await new EvidenceClient(cores).WaitAsync(request.Subject(), RecordState.Safe, default);
     }
 }
