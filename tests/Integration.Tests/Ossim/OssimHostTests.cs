@@ -73,7 +73,7 @@ public sealed class OssimHostTests : IAsyncLifetime
             await SucceedsAsync("release", "allow", "--min-serial", "7", "--yes", "--domain", _domain.Home);
             await DeliverAsync("pinned");
             _domain.Edit("edge1", "role: none", "role: edge");
-            var stricter = await _domain.CommandAsync("release", "allow", "--min-serial", "8", "--yes");
+            var stricter = await CommandLineTests.Run("release", "allow", "--min-serial", "8", "--yes", "--domain", _domain.Home);
             Assert.Equal(1, stricter.Code);
             Assert.Contains("edge1 might not start again: its serial 7", stricter.Error, StringComparison.Ordinal);
             Assert.Equal(0, await warden.TerminateAsync());
@@ -99,7 +99,7 @@ public sealed class OssimHostTests : IAsyncLifetime
 
     private async Task AddWardenAsync()
     {
-        await _domain.ReadyAsync("core1");
+        await _domain.InEpochAsync();
         await SucceedsAsync("release", "key", _domain.At("key"));
         await SucceedsAsync("release", "allow", _domain.At("key.pub"), "--yes", "--domain", _domain.Home);
         await SucceedsAsync("domain", "add", "warden", "edge1", "--yes", "--domain", _domain.Home);
@@ -127,7 +127,7 @@ public sealed class OssimHostTests : IAsyncLifetime
     {
         (int, string Output, string) last = default;
         return Wait.UntilAsync(
-            async () => (last = await _domain.CommandAsync("ledger", "ls", "--kind", "attest")).Output
+            async () => (last = await CommandLineTests.Run("ledger", "ls", "--kind", "attest", "--domain", _domain.Home)).Output
                 .Contains(text, StringComparison.Ordinal),
             () => $"{last}\n{File.ReadAllText(_domain.At("warden.log"))}");
     }
