@@ -22,7 +22,7 @@ public sealed class Poster(VotingClient client, DomainDescription domain, string
         var signed = Claim.SignPost(domain, claimant, key, TimeProvider.System.GetUtcNow(), topic, body).ToBytes();
         for (var attempt = 1; ; attempt++)
         {
-            var answers = await client.DecideAsync(signed, cancel);
+            var answers = await client.ClaimAsync(signed, cancel);
             var agreed = answers.Where(answer => answer.Refused).GroupBy(answer => answer.Code)
                 .Where(alike => alike.Count() > domain.Quorums.Faults).Select(alike => alike.First()).ToList();
             if (agreed.Exists(answer => answer.Code == RejectionCodes.Recorded)) return null;

@@ -176,6 +176,19 @@ public sealed class VotingClient : IDisposable
     public async Task<IReadOnlyList<PostAnswer>> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
         await Task.WhenAll(_replicas.Select(replica => replica.PostAsync(DecisionApi.Submit.Path, decision, cancel)));
 
+    /// <summary>Submits a claim to all cores, and returns once n - f have responded, so that a core that hangs delays nothing.</summary>
+    public async Task<IReadOnlyList<PostAnswer>> ClaimAsync(ReadOnlyMemory<byte> claim, CancellationToken cancel)
+    {
+        var answers = new List<PostAnswer>();
+        await foreach (var next in Task.WhenEach(_replicas.Select(replica => replica.PostAsync(DecisionApi.Submit.Path, claim, cancel))))
+        {
+            answers.Add(await next);
+            if (answers.Count(answer => answer.Refused || answer.Trouble is null) >= Options.AllCorrect) break;
+        }
+
+        return answers;
+    }
+
     /// <summary>Returns the receipt for a decision; null until f+1 replicas return the same one.</summary>
     public Task<Receipt?> GetReceiptAsync(SignedText decision, CancellationToken cancel) =>
         QueryAsync(DecisionApi.Receipt, new(decision.Digest.ToString()), cancel);

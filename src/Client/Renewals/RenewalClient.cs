@@ -69,7 +69,7 @@ public sealed class RenewalClient(VotingClient client, DomainDescription domain,
     /// </summary>
     public async Task<Rejection?> SubmitAsync(SignedText renewal, CancellationToken cancel)
     {
-        var rejected = (await client.DecideAsync(renewal.ToBytes(), cancel))
+        var rejected = (await client.ClaimAsync(renewal.ToBytes(), cancel))
             .Where(answer => answer.Refused && answer.Code != RejectionCodes.WrongEpoch).GroupBy(answer => answer.Code)
             .FirstOrDefault(alike => alike.Count() >= domain.Quorums.OneCorrect)?.First();
         if (rejected is not null) return new(rejected.Code ?? RejectionCodes.Invalid, rejected.Trouble ?? "");
