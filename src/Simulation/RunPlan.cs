@@ -136,8 +136,11 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Custody)
-            return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains().WithEpochs(prng)
-                with { HasCustody = true, JournalLimit = 64 * 1024 * 1024 }; // A new core needs the first cuts of its epoch (T11).
+        {
+            var epochs = DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains().WithEpochs(prng);
+            return epochs with { HasCustody = true, JournalLimit = 64 * 1024 * 1024 }; // A new core needs its epoch's first cuts (T11).
+        }
+
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
-using Massif.Domain;
 using Spectre.Console;
 
 namespace Massif.Cli;

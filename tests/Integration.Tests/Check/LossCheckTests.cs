@@ -34,7 +34,8 @@ public sealed class LossCheckTests
         var cores = places.Length - 4;
         var nodes = places.Remove(cores, 1).Select(place => place == '-' ? null : $"{place}").Select((place, i) => new DomainNode(
             new((ushort)i), $"n{i}", i < cores ? NodeRole.Core : i < cores + 2 ? NodeRole.Relay : NodeRole.Edge,
-            [new($"10.0.0.{(ofSites ? i : i / 2)}", 7400)], null, default, NodePublicKeys.None) { Host = place, Site = place });
+            [new($"10.0.0.{(ofSites ? i : i / 2)}", 7400)], null, default, NodePublicKeys.None)
+        { Host = place, Site = place });
         var domain = new DomainDescription("test", f, k, 1, 1, false, [.. nodes], [new("events", StreamClass.Bulk, default)], new(), 2);
         var findings = await new LossCheck(ofSites).RunAsync(new(domain, null!, null!, null!, [], null!, default), default);
         return string.Join('\n', findings.Select(finding => $"{finding.Outcome}: {finding.Detail}"));

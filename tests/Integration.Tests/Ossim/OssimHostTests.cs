@@ -9,15 +9,15 @@ namespace Massif.Integration.Tests.Ossim;
 [Trait(Tier.Name, Tier.System)]
 public sealed class OssimHostTests : IAsyncLifetime
 {
-    private readonly LiveDomain _domain = new(options => options with { Replicas = 1, Relays = 0 });
+    private LiveDomain Live { get; } = new(options => options with { Replicas = 1, Relays = 0 });
 
-    private string Warden => Path.Combine(_domain.Home, "wardens", "edge1");
+    private string Warden => Path.Combine(Live.Home, "wardens", "edge1");
 
     private string[] WardenArguments => ["warden", "-c", Path.Combine(Warden, "warden.yaml")];
 
-    public Task InitializeAsync() => _domain.StartHereAsync("core1");
+    public Task InitializeAsync() => Live.StartHereAsync("core1");
 
-    public async Task DisposeAsync() => await _domain.DisposeAsync();
+    public async Task DisposeAsync() => await Live.DisposeAsync();
 
     [ToolFact("systemd-creds", asRoot: true, also: "age")]
     public async Task SVu09_A_copy_of_a_nodes_directory_or_backup_holds_no_usable_key()
@@ -30,11 +30,11 @@ public sealed class OssimHostTests : IAsyncLifetime
             rm $key; mkdir credentials
             systemd-creds decrypt --name=key.pem $key.cred credentials/key.pem
             """);
-        _domain.StartWith(["env", $"CREDENTIALS_DIRECTORY={_domain.At("credentials")}", .. SelfCommand.Line], "edge1");
-        await _domain.ReadyAsync("core1", "edge1");
-        await SucceedsAsync("domain", "rotate", "--yes", "--domain", _domain.Home); // The next epoch reads the key again.
+        Live.StartWith(["env", $"CREDENTIALS_DIRECTORY={Live.At("credentials")}", .. SelfCommand.Line], "edge1");
+        await Live.ReadyAsync("core1", "edge1");
+        await SucceedsAsync("domain", "rotate", "--yes", "--domain", Live.Home); // The next epoch reads the key again.
         await DeliverAsync("sealed");
-        Assert.Equal(0, await _domain.Process("edge1").TerminateAsync());
+        Assert.Equal(0, await Live.Process("edge1").TerminateAsync());
 
         await ShellAsync("""
             cp -a domain/nodes/edge1 copy
@@ -48,10 +48,10 @@ public sealed class OssimHostTests : IAsyncLifetime
             systemd-creds setup
             ! systemd-creds decrypt --name=key.pem copy/key.pem.cred -
             """);
-        var (code, _, error) = await CommandLineTests.Run("edge", "-c", _domain.At("copy/node.yaml"));
+        var (code, _, error) = await CommandLineTests.Run("edge", "-c", Live.At("copy/node.yaml"));
         Assert.Equal(2, code);
         Assert.Contains("key.pem: is encrypted", error, StringComparison.Ordinal);
-        await SucceedsAsync("check-config", _domain.NodeFile("edge1"));
+        await SucceedsAsync("check-config", Live.NodeFile("edge1"));
     }
 
     [Fact]
@@ -59,21 +59,21 @@ public sealed class OssimHostTests : IAsyncLifetime
     {
         await AddWardenAsync();
         string[] withHook = ["env", "DOTNET_STARTUP_HOOKS=/missing/hook.dll", .. SelfCommand.Line]; // It would end any process that obeyed.
-        using (var warden = new TestProcess(_domain.At("warden.log"), WardenArguments, program: withHook))
+        using (var warden = new TestProcess(Live.At("warden.log"), WardenArguments, program: withHook))
         {
             await RecordedAsync("edge1: started");
             await DeliverAsync("verified");
             await ShellAsync("echo '# edited' >>domain/nodes/edge1/parsers/own.yaml");
             await Wait.UntilAsync(
-                async () => (await _domain.AskAsync("edge1", "/parsers")).Text.Contains("is pinned", StringComparison.Ordinal),
+                async () => (await Live.AskAsync("edge1", "/parsers")).Text.Contains("is pinned", StringComparison.Ordinal),
                 warden.LastWords);
 
             // The running edge does not read its settings again in the next epoch.
-            _domain.Edit("edge1", "role: edge", "role: none");
-            await SucceedsAsync("release", "allow", "--min-serial", "7", "--yes", "--domain", _domain.Home);
+            Live.Edit("edge1", "role: edge", "role: none");
+            await SucceedsAsync("release", "allow", "--min-serial", "7", "--yes", "--domain", Live.Home);
             await DeliverAsync("pinned");
-            _domain.Edit("edge1", "role: none", "role: edge");
-            var stricter = await CommandLineTests.Run("release", "allow", "--min-serial", "8", "--yes", "--domain", _domain.Home);
+            Live.Edit("edge1", "role: none", "role: edge");
+            var stricter = await CommandLineTests.Run("release", "allow", "--min-serial", "8", "--yes", "--domain", Live.Home);
             Assert.Equal(1, stricter.Code);
             Assert.Contains("edge1 might not start again: its serial 7", stricter.Error, StringComparison.Ordinal);
             Assert.Equal(0, await warden.TerminateAsync());
@@ -86,9 +86,9 @@ public sealed class OssimHostTests : IAsyncLifetime
         await ShellAsync("truncate -s -1 release/Massif.Get.dll");
         await SucceedsAsync("release", "verify", "--warden", Warden);
         await RejectsAsync("LD_PRELOAD preloads libm.so.6", "LD_PRELOAD=libm.so.6");
-        await SucceedsAsync("release", "allow", "--min-serial", "8", "--force", "--yes", "--domain", _domain.Home);
+        await SucceedsAsync("release", "allow", "--min-serial", "8", "--force", "--yes", "--domain", Live.Home);
         await RejectsAsync("its serial is 7, and min_serial is 8");
-        Assert.Matches("releases .*edge1: start rejected", (await _domain.CommandAsync("check")).Output);
+        Assert.Matches("releases .*edge1: start rejected", (await Live.CommandAsync("check")).Output);
     }
 
     private static async Task SucceedsAsync(params string[] arguments)
@@ -99,10 +99,10 @@ public sealed class OssimHostTests : IAsyncLifetime
 
     private async Task AddWardenAsync()
     {
-        await _domain.InEpochAsync();
-        await SucceedsAsync("release", "key", _domain.At("key"));
-        await SucceedsAsync("release", "allow", _domain.At("key.pub"), "--yes", "--domain", _domain.Home);
-        await SucceedsAsync("domain", "add", "warden", "edge1", "--yes", "--domain", _domain.Home);
+        await Live.InEpochAsync();
+        await SucceedsAsync("release", "key", Live.At("key"));
+        await SucceedsAsync("release", "allow", Live.At("key.pub"), "--yes", "--domain", Live.Home);
+        await SucceedsAsync("domain", "add", "warden", "edge1", "--yes", "--domain", Live.Home);
         await ShellAsync($"""
             cp -RL "$(dirname "$2")" release
             rm -rf domain/wardens/edge1/releases
@@ -110,8 +110,8 @@ public sealed class OssimHostTests : IAsyncLifetime
             mkdir -p domain/nodes/edge1/parsers
             cp '{Checkout.Root}/configs/parsers/sudo.yaml' domain/nodes/edge1/parsers/own.yaml
             """);
-        _domain.Edit("edge1", "\nedge:\n", "\nedge:\n  parsers: parsers\n");
-        await SucceedsAsync("release", "sign", _domain.At("release"), "--key", _domain.At("key"), "--serial", "7", "--warden", Warden);
+        Live.Edit("edge1", "\nedge:\n", "\nedge:\n  parsers: parsers\n");
+        await SucceedsAsync("release", "sign", Live.At("release"), "--key", Live.At("key"), "--serial", "7", "--warden", Warden);
     }
 
     private async Task RejectsAsync(string reason, params string[] variables)
@@ -127,21 +127,21 @@ public sealed class OssimHostTests : IAsyncLifetime
     {
         (int, string Output, string) last = default;
         return Wait.UntilAsync(
-            async () => (last = await CommandLineTests.Run("ledger", "ls", "--kind", "attest", "--domain", _domain.Home)).Output
+            async () => (last = await CommandLineTests.Run("ledger", "ls", "--kind", "attest", "--domain", Live.Home)).Output
                 .Contains(text, StringComparison.Ordinal),
-            () => $"{last}\n{File.ReadAllText(_domain.At("warden.log"))}");
+            () => $"{last}\n{File.ReadAllText(Live.At("warden.log"))}");
     }
 
     private async Task DeliverAsync(string marker)
     {
-        await _domain.ReadyAsync("edge1");
-        await Senders.SendAsync(_domain.Listener("syslog-tcp"), Senders.Numbered(marker, 1));
-        await _domain.DeliveredAsync(marker, 1, "core1");
+        await Live.ReadyAsync("edge1");
+        await Senders.SendAsync(Live.Listener("syslog-tcp"), Senders.Numbered(marker, 1));
+        await Live.DeliveredAsync(marker, 1, "core1");
     }
 
     private async Task ShellAsync(string script)
     {
-        var result = await Shell.RunAsync("sh", ["-exc", script, "sh", .. SelfCommand.Line], _domain.At(""));
+        var result = await Shell.RunAsync("sh", ["-exc", script, "sh", .. SelfCommand.Line], Live.At(""));
         Assert.True(result.Code == 0, result.Error);
     }
 }

@@ -3,7 +3,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Evidence;
-using Massif.Tests.Support;
 
 namespace Massif.Mis.Core.Tests.Evidence.Agreed;
 
