@@ -65,7 +65,7 @@ public sealed class OssimHostTests : IAsyncLifetime
             await DeliverAsync("verified");
             await ShellAsync("echo '# edited' >>domain/nodes/edge1/parsers/own.yaml");
             await Wait.UntilAsync(
-                async () => (await Live.AskAsync("edge1", "/parsers")).Text.Contains("is pinned", StringComparison.Ordinal),
+                async () => (await Live.AskAsync("edge1", "parsers")).Text.Contains("is pinned", StringComparison.Ordinal),
                 warden.LastWords);
 
             // The running edge does not read its settings again in the next epoch.
