@@ -41,8 +41,30 @@ internal sealed class WardenService
             DriverKind.Program => new ProgramDriver(options),
             _ => new ProcessDriver(options),
         };
-        if (driver is SystemdDriver systemd) await systemd.CheckAsync();
+        try
+        {
+            if (driver is SystemdDriver systemd) await systemd.CheckAsync();
+        }
+        catch (IOException error) when (error.InnerException is TimeoutException)
+        {
+            new WardenLog(logger).Error("driver_failed", error.Message);
+            return ExitCodes.Failed; // Unlike an invalid configuration, this makes systemd try again.
+        }
+
+        if (options.EncryptKeys) await CheckEncryptionAsync(new(logger));
         return await new WardenService(config, driver, logger).RunAsync(stop);
+    }
+
+    private static async Task CheckEncryptionAsync(WardenLog log)
+    {
+        try
+        {
+            await SystemdCredentials.CheckAsync();
+        }
+        catch (IOException error)
+        {
+            log.Error("encryption_failed", $"encrypt_keys does not work on this machine, so renewals will fail: {error.Message}");
+        }
     }
 
     /// <summary>Runs activities until the first one ends, and then cancels and awaits the others.</summary>
@@ -132,13 +154,14 @@ internal sealed class WardenService
 
     private async Task<Rejection?> PostAsync(CancellationToken cancel)
     {
-        if (_keeper.Attestations.TryRead(out var latest)) _unposted = latest;
-        if (_unposted is null) return null;
-        if (_config.Role != NodeRole.Core || _unposted.Started is null) await _follower.CatchUpAsync(cancel);
-        using var client = _follower.Connect();
-        var poster = new Poster(client, _follower.Current, Claim.NameOfWarden(_config.Id), _config.Keys.Signature);
-        var rejection = await AttestClient.PostAsync(poster, _unposted, cancel);
-        if (rejection is null) _unposted = null;
-        return rejection;
+        for (; _unposted is not null || _keeper.Attestations.TryRead(out _unposted); _unposted = null)
+        {
+            if (_config.Role != NodeRole.Core || _unposted.Started is null) await _follower.CatchUpAsync(cancel);
+            using var client = _follower.Connect();
+            var poster = new Poster(client, _follower.Current, Claim.NameOfWarden(_config.Id), _config.Keys.Signature);
+            if (await AttestClient.PostAsync(poster, _unposted, cancel) is { } rejection) return rejection;
+        }
+
+        return null;
     }
 }

@@ -27,10 +27,17 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
     /// <exception cref="IOException">A file is missing, cannot be read, or has too long a name for the archive.</exception>
     public BackupManifest Write(bool withSpool, Stream destination)
     {
+        var encrypted = Recipients.Count > 0 ? Age.Encrypt(destination, Recipients) : null;
+        var manifest = WriteArchive(withSpool, encrypted ?? destination);
+        encrypted?.Dispose(); // Not after an error: the last chunk would make a partial backup look complete.
+        return manifest;
+    }
+
+    private BackupManifest WriteArchive(bool withSpool, Stream destination)
+    {
         var files = new NodeFiles(nodeFile, options);
         var written = new List<BackupFile>();
-        using var encrypted = Recipients.Count > 0 ? Age.Encrypt(destination, Recipients) : null;
-        using var packed = new GZipStream(encrypted ?? destination, CompressionLevel.Fastest, leaveOpen: true);
+        using var packed = new GZipStream(destination, CompressionLevel.Fastest, leaveOpen: true);
         using var archive = new TarWriter(packed, TarEntryFormat.Ustar);
         // First how far the inputs have read, then the spool: what comes in between is read again. The other way round it would be lost.
         foreach (var path in files.Kept)
@@ -43,7 +50,7 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
         foreach (var path in files.Paths)
         {
             // A key that systemd has decrypted goes only into an encrypted backup.
-            var source = encrypted is null ? path : KeyCredential.ResolveMissing(path);
+            var source = Recipients.Count == 0 ? path : KeyCredential.ResolveMissing(path);
             var suffix = !File.Exists(source) && File.Exists(path + KeyCredential.Suffix) ? KeyCredential.Suffix : "";
             written.Add(Add(archive, files.NameOf(path) + suffix, File.ReadAllBytes(source + suffix)));
         }

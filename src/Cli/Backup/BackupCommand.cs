@@ -76,7 +76,13 @@ internal static class BackupCommand
             return ExitCodes.Usage;
         }
 
-        var backup = new NodeBackup(nodeFile, options!, domain!) { Recipients = recipients };
+        if (domain!.Find(options!.Id) is { Role: NodeRole.Core, Warden: not null })
+        {
+            console.Error.WriteLine(
+                $"WARNING: this backup expires at the next renewal of {options.Id}. Back up its warden instead (docs/operate/backup.md).");
+        }
+
+        var backup = new NodeBackup(nodeFile, options, domain) { Recipients = recipients };
         if (file == StandardOutput)
         {
             using var output = Console.OpenStandardOutput();

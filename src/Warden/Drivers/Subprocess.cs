@@ -22,7 +22,7 @@ internal static class Subprocess
     }
 
     /// <summary>Runs a short command that must succeed, and returns its output.</summary>
-    public static async Task<string> CallAsync(ProcessStartInfo start, string input = "")
+    public static async Task<string> CallAsync(ProcessStartInfo start, string input = "", TimeSpan? timeout = null)
     {
         start.RedirectStandardOutput = true;
         using var process = Start(start);
@@ -31,7 +31,7 @@ internal static class Subprocess
         var (output, line) = (process.StandardOutput.ReadToEndAsync(), $"{start.FileName} {string.Join(' ', start.ArgumentList)}");
         try
         {
-            await Task.WhenAll(output, process.WaitForExitAsync()).WaitAsync(ToolTimeout);
+            await Task.WhenAll(output, process.WaitForExitAsync()).WaitAsync(timeout ?? ToolTimeout);
         }
         catch (TimeoutException error)
         {

@@ -14,6 +14,8 @@ internal sealed class SystemdDriver(WardenOptions options, NodeRole role) : INod
     private const int SignalBase = 128;
     private const UnixFileMode Readable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
 
+    private static readonly TimeSpan StartPoll = TimeSpan.FromMilliseconds(200);
+
     private string Unit => $"massif-supervised@{options.Id}.service";
 
     private string UnitFile => $"/run/systemd/system/{Unit}";
@@ -44,13 +46,22 @@ internal sealed class SystemdDriver(WardenOptions options, NodeRole role) : INod
     {
         await WriteUnitAsync(launch);
         await ControlAsync("daemon-reload");
-        await new ChildRunner(options).RunAsync(
-            new("systemctl", ["start", "--wait", "--quiet", Unit]), started, () => StopAsync(instance), stop);
+        var earlier = await LastStartAsync();
+        var run = new ChildRunner(options).RunAsync(new("systemctl", ["start", "--wait", "--quiet", Unit]), () => { }, StopUnitAsync, stop);
+        if (await WaitForStartAsync(run, earlier)) started();
+        else if (await run != 0 && !stop.IsCancellationRequested)
+            throw new IOException($"systemctl did not start {Unit}; check that D-Bus is running, and see: journalctl -u {Unit}");
+        var (hasFailed, ending) = (await run != 0, await ShowAsync(Unit, "ExecMainCode"));
+        if (hasFailed && ending == "0" && !stop.IsCancellationRequested) throw new IOException($"systemctl stopped waiting for {Unit}");
         var status = int.Parse(await ShowAsync(Unit, "ExecMainStatus"), CultureInfo.InvariantCulture);
-        return await ShowAsync(Unit, "ExecMainCode") is "0" or "1" ? status : SignalBase + status;
+        return ending is "0" or "1" ? status : SignalBase + status;
     }
 
-    public Task StopAsync(Instance instance) => File.Exists(UnitFile) ? ControlAsync("stop", Unit) : Task.CompletedTask;
+    public async Task StopAsync(Instance instance)
+    {
+        await ControlAsync("stop", OrdinaryUnit); // If it was started by mistake, it would take over the directory unverified.
+        await StopUnitAsync();
+    }
 
     public async Task HandOverAsync(string directory) =>
         await Subprocess.CallAsync(new("chown", ["-hR", $"{await ShowAsync(OrdinaryUnit, "User")}:", directory]));
@@ -63,6 +74,21 @@ internal sealed class SystemdDriver(WardenOptions options, NodeRole role) : INod
         $"\"{text.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
 
     private static string Argument(string text) => Quote(text).Replace("%", "%%", StringComparison.Ordinal).ReplaceLineEndings("\\n");
+
+    private Task StopUnitAsync() => File.Exists(UnitFile) ? ControlAsync("stop", Unit) : Task.CompletedTask;
+
+    private Task<string> LastStartAsync() => ShowAsync(Unit, "ExecMainStartTimestampMonotonic");
+
+    /// <summary>Returns whether the unit got a new process before systemctl ended.</summary>
+    private async Task<bool> WaitForStartAsync(Task run, string earlier)
+    {
+        while (true)
+        {
+            var hasEnded = await Task.WhenAny(run, Task.Delay(StartPoll)) == run;
+            if (await LastStartAsync() is not "0" and var start && start != earlier) return true;
+            if (hasEnded) return false;
+        }
+    }
 
     // env drops the variables of systemd and of drop-ins. It expands the values itself, because any user can read a command line.
     private async Task WriteUnitAsync(NodeLaunch launch)

@@ -14,6 +14,8 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     private static readonly TimeSpan ErrorPause = TimeSpan.FromSeconds(10);
 
     private readonly InstanceDirectories _directories = new(config.Options);
+    private IReadOnlyList<ArchiveGap>? _gaps;
+    private Instance? _shrunk;
 
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
@@ -63,6 +65,7 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
         if (await epoch.ReadAsync(Id, cancel) is not var (own, rules)) return;
         if (!RenewalRules.IsAway(own, Now) && !await MayAskAsync(epoch, own, rules, cancel)) return;
         CheckInputs(epoch.Domain); // Before the grant, which would keep the other cores waiting.
+        if (config.Options.EncryptKeys && Progress.Step == RenewalStep.Idle) await SystemdCredentials.CheckAsync();
         var (grant, error) = await epoch.Renewals.AskAsync(cancel);
         if (error is not null) log.Info("renewal_waits", $"the renewal of {Id} is not granted yet: {error}");
         if (grant is not { NewEpoch: null }) return;
@@ -77,7 +80,8 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
 
         if (image is not null && config.Options.Images is not null) CheckRelease(epoch.Domain, image); // While the old keys are valid.
         if (Progress.Step == RenewalStep.Idle) await journal.CreateKeysAsync(config.Options.EncryptKeys);
-        journal.Save(Progress with { Step = RenewalStep.Ordering, Other = new(0, image), KeepOld = own.Detected is not null });
+        var keep = Progress.KeepOld || own.Detected is not null || rules.IsSuspected(own, Now) || grant.Reason == RenewalReason.Suspected;
+        journal.Save(Progress with { Step = RenewalStep.Ordering, Other = new(0, image), KeepOld = keep, OldGaps = _gaps });
         using var keys = await journal.ReadKeysAsync();
         if (await epoch.Renewals.SignAsync(grant, keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public, cancel) is not { } change) return;
         await StageAsync(keys, DomainDescription.Parse(change.Text).Domain!, change); // The old keys stay valid if this fails.
@@ -90,17 +94,25 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     {
         if (rules.ReasonFor(own, Now) is not { } reason)
         {
-            journal.Save(Progress with { DueSince = null });
+            journal.Save(Progress with { DueSince = null, YieldsSince = null });
             return false;
         }
 
-        var wait = rules.Obstacle(own, Now, []);
-        var holds = wait is null ? RenewalGate.Holds(await epoch.Client.GetStatusAsync(cancel), Id, reason, rules.Settings).ToList() : [];
-        if (holds.Count > 0) journal.Save(Progress with { DueSince = Progress.DueSince ?? Now });
-        wait ??= holds.Find(hold => Now < Progress.DueSince + hold.Limit).Reason;
+        var wait = rules.Obstacle(own, Now, []) ?? await FindHoldAsync(epoch, reason, rules.Settings, cancel);
         if (wait is not null) log.Info("renewal_waits", $"the renewal of {Id} is postponed: {wait}");
-        else if (holds is [var first, ..]) log.Warn("renewal_forced", $"the renewal of {Id} cannot wait longer, although {first.Reason}");
         return wait is null;
+    }
+
+    private async Task<string?> FindHoldAsync(Epoch epoch, RenewalReason reason, RecoverySchedule schedule, CancellationToken cancel)
+    {
+        var status = await epoch.Client.GetStatusAsync(cancel);
+        _gaps = RenewalGate.GapsOf(status, Id);
+        var holds = config.HasLostCore ? [] : RenewalGate.Holds(status, Id, reason, schedule).ToList();
+        var (hold, progress) = RenewalGate.Wait(holds, Progress, Now);
+        journal.Save(progress);
+        if (hold is null && holds is [var first, ..])
+            log.Warn("renewal_forced", $"the renewal of {Id} cannot wait longer, although {first.Reason}");
+        return hold?.Reason;
     }
 
     private void CheckInputs(DomainDescription domain)
@@ -145,10 +157,13 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     private async Task CheckProgressAsync(Epoch epoch, bool isRunning, CancellationToken cancel)
     {
         if (await epoch.ReadAsync(Id, cancel) is not var (own, rules)) return;
-        if (await RenewalGate.MissingAsync(epoch.Client, Id, cancel) is not { } missing)
+        var status = await epoch.Client.GetStatusAsync(cancel);
+        if (await RenewalGate.MissingAsync(epoch.Client, status, Id, cancel) is not { } missing)
         {
             if (own.Grant is { NewEpoch: not null } grant && await epoch.Renewals.ReportDoneAsync(grant.Number, cancel) is not null) return;
-            journal.Save(Progress with { Step = RenewalStep.Retiring });
+            var isLastCopy = await MayBeLastCopyAsync(epoch, status, cancel);
+            if (isLastCopy) log.Warn("last_copy", $"the old instance of {Id} may have events or pieces of records that the new one lacks");
+            journal.Save(Progress with { Step = RenewalStep.Retiring, KeepOld = Progress.KeepOld || isLastCopy });
             log.Info("renewal_finished", $"{Id} is renewed and has caught up");
         }
         else if (rules.ReasonFor(own, Now) is not null
@@ -161,14 +176,34 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
         else
         {
             log.Info("renewal_catches_up", $"waiting until {Id} has its {missing}");
+            MakeRoom(status);
         }
+    }
+
+    // The program driver can keep the data where the warden cannot see it.
+    private async Task<bool> MayBeLastCopyAsync(Epoch epoch, DomainStatus status, CancellationToken cancel) =>
+        RenewalGate.LacksMore(RenewalGate.GapsOf(status, Id), Progress.OldGaps)
+        || (config.Options.Driver == DriverKind.Program
+            && (await epoch.Client.QueryAsync(EvidenceApi.Status, Empty.Value, cancel))?.Lost > 0);
+
+    // On a full disk, the new instance would drop the oldest events that it has copied, and then count as complete.
+    private void MakeRoom(DomainStatus status)
+    {
+        if (Progress.KeepOld || _shrunk == Progress.Other || !_directories.IsShortOfSpace) return;
+        if (!RenewalGate.IsArchivedElsewhere(status, Id, Progress.OldGaps)) return;
+        log.Warn("disk_short", $"the disk has no room for two instances of {Id}; deleting the old events, which other cores have");
+        _directories.ShrinkOld();
+        _shrunk = Progress.Other;
     }
 
     private async Task RetireAsync()
     {
         try
         {
-            if (_directories.Retire(Progress.Other!, Progress.KeepOld) is { } kept)
+            var hasPieces = _directories.OldHasOtherRecords();
+            if (hasPieces) log.Warn("last_copy", $"the old instance of {Id} has pieces of records that the new one lacks");
+            if (hasPieces && !Progress.KeepOld) _directories.ShrinkOld();
+            if (_directories.Retire(Progress.Other!, Progress.KeepOld || hasPieces) is { } kept)
                 log.Warn("instance_kept", $"the old directory of {Id} is kept in {kept}");
             await driver.RetireAsync(Progress.Other!, Progress.KeepOld);
         }

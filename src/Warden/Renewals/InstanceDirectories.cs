@@ -1,10 +1,11 @@
 using Massif.Domain;
 using Massif.Storage;
+using Massif.Vault;
 
 namespace Massif.Warden;
 
 /// <summary>Creates, switches and removes the directories of a core's instances. Each operation can be repeated after a crash.</summary>
-/// <remarks>An old directory is only renamed or deleted, and only after its core has ended. Neither follows a link.</remarks>
+/// <remarks>An old directory is only listed, renamed or deleted, after its core has ended, and without following links.</remarks>
 internal sealed class InstanceDirectories(WardenOptions options)
 {
     private readonly string _parent = Path.GetDirectoryName(options.NodeDirectory)!;
@@ -13,6 +14,9 @@ internal sealed class InstanceDirectories(WardenOptions options)
     public string Workspace => Path.Combine(_parent, $".{options.Id}");
 
     public string Next => Path.Combine(Workspace, "next");
+
+    /// <summary>Gets whether less than a tenth of the disk is free. By default, a core stops storing at half of that.</summary>
+    public bool IsShortOfSpace => new DriveInfo(_parent) is var disk && disk.AvailableFreeSpace < disk.TotalSize / 10;
 
     private string Old => Path.Combine(Workspace, "old");
 
@@ -81,12 +85,30 @@ internal sealed class InstanceDirectories(WardenOptions options)
         return Directory.Exists(kept) ? kept : null;
     }
 
+    /// <summary>Returns whether the old instance has a piece of a record of which the new one has none.</summary>
+    public bool OldHasOtherRecords() => RecordsIn(Old).Except(RecordsIn(options.NodeDirectory)).Any();
+
+    /// <summary>Deletes the old instance's data, except for its pieces of records and its ledger.</summary>
+    public void ShrinkOld()
+    {
+        foreach (var entry in List(Old, "data").Where(entry => Path.GetFileName(entry) is not (Piece.DirectoryName or "ledger")))
+            Delete(entry);
+    }
+
+    private static IEnumerable<string> RecordsIn(string instance) => List(instance, "data", Piece.DirectoryName)
+        .Where(file => Path.GetExtension(file) == Piece.Extension).Select(file => Path.GetFileName(file).Split('.', '-')[0]);
+
+    private static IEnumerable<string> List(string directory, params string[] below) => !IsRealDirectory(directory) ? []
+        : below is [var first, .. var rest] ? List(Path.Combine(directory, first), rest)
+        : Directory.EnumerateFileSystemEntries(directory, "*", new EnumerationOptions { IgnoreInaccessible = true });
+
     private static bool IsRealDirectory(string path) => new DirectoryInfo(path) is { Exists: true, LinkTarget: null };
 
     // Unlike Directory.Delete, rm copes with any depth and with names that are not UTF-8. A core could block renewals with either.
     private static void Delete(string path)
     {
-        if (IsRealDirectory(path)) Subprocess.CallAsync(new("rm", ["-rf", "--", path])).GetAwaiter().GetResult();
+        string[] arguments = ["-rf", "--one-file-system", "--", path];
+        if (IsRealDirectory(path)) Subprocess.CallAsync(new("rm", arguments), timeout: Timeout.InfiniteTimeSpan).GetAwaiter().GetResult();
         else File.Delete(path);
     }
 

@@ -5,38 +5,64 @@ using Massif.Domain;
 
 namespace Massif.Warden;
 
+/// <summary>A reason to postpone a renewal.</summary>
+internal sealed record RenewalHold(string Reason, TimeSpan Limit, bool IsOutput = false);
+
 /// <summary>Decides whether a renewal that is due should wait, and whether a new instance has caught up.</summary>
 internal static class RenewalGate
 {
     /// <summary>Returns the reasons to wait. Each has a limit, because a core can lie and an output can be dead.</summary>
-    public static IEnumerable<(string Reason, TimeSpan Limit)> Holds(
-        DomainStatus status, string core, RenewalReason reason, RecoverySchedule schedule)
+    public static IEnumerable<RenewalHold> Holds(DomainStatus status, string core, RenewalReason reason, RecoverySchedule schedule)
     {
         if (reason == RenewalReason.Detected) yield break;
-        foreach (var (output, _) in WaitingOutputs.AtRisk(status, core))
-            yield return ($"without {core}, too few cores have the events that the output {output} has not written", schedule.Every);
+        foreach (var (output, _) in WaitingOutputs.AtRisk(status, core, liars: status.Faults))
+            yield return new($"without {core}, too few cores have the backlog of the output {output}", schedule.Every, IsOutput: true);
         foreach (var other in status.Replicas)
         {
             if (other.Id != core && other.Report is { VoteLog: "checking" } or { Archive.Backfilling: true })
-                yield return ($"{other.Id} is catching up", schedule.Slot);
+                yield return new($"{other.Id} is catching up", schedule.Slot);
         }
     }
 
-    /// <summary>Returns what a new instance still lacks; null if nothing.</summary>
-    public static async Task<string?> MissingAsync(VotingClient client, string core, CancellationToken cancel)
+    /// <summary>Returns the hold that has not expired, if any, and the progress with its clocks. Outputs are waited for first.</summary>
+    public static (RenewalHold? Hold, RenewalProgress Progress) Wait(List<RenewalHold> holds, RenewalProgress progress, DateTimeOffset now)
     {
-        var cores = (await client.GetStatusAsync(cancel)).Replicas;
-        var own = cores.First(replica => replica.Id == core);
+        var (due, yields) = (progress.DueSince ?? now, progress.YieldsSince ?? now);
+        if (holds.Find(hold => hold.IsOutput && now < due + hold.Limit) is { } output)
+            return (output, progress with { DueSince = due, YieldsSince = null });
+        var core = holds.Find(hold => !hold.IsOutput && now < yields + hold.Limit);
+        return (core, core is null ? progress : progress with { YieldsSince = yields });
+    }
+
+    public static IReadOnlyList<ArchiveGap> GapsOf(DomainStatus status, string core) =>
+        status.Replicas.First(replica => replica.Id == core).Report?.Archive?.Gaps ?? [];
+
+    /// <summary>Returns whether an archive lacks events that the old instance may have.</summary>
+    public static bool LacksMore(IReadOnlyList<ArchiveGap> gaps, IReadOnlyList<ArchiveGap>? oldGaps) =>
+        gaps.Any(gap => oldGaps?.Any(old => old.First <= gap.First && gap.Last <= old.Last) != true);
+
+    /// <summary>Returns whether f + 1 other cores have the end of a core's newest gap, where its back-fill continues.</summary>
+    public static bool CanFillGap(DomainStatus status, string core) => GapsOf(status, core) is [.., { Last: var end }]
+        && OtherArchives(status, core).Count(other => !other.Gaps.Any(gap => gap.First <= end && end <= gap.Last)) > status.Faults;
+
+    /// <summary>Returns whether f + 1 correct cores have all events of a core's old instance.</summary>
+    public static bool IsArchivedElsewhere(DomainStatus status, string core, IReadOnlyList<ArchiveGap>? oldGaps) =>
+        OtherArchives(status, core).Count(other => !LacksMore(other.Gaps, oldGaps)) > 2 * status.Faults;
+
+    /// <summary>Returns what a new instance still lacks; null if nothing.</summary>
+    public static async Task<string?> MissingAsync(VotingClient client, DomainStatus status, string core, CancellationToken cancel)
+    {
+        var own = status.Replicas.First(replica => replica.Id == core);
         if (own.State == ReplicaState.Differs) return $"state ({own.Note})";
         if (own is not { State: ReplicaState.Agrees, Report: { VoteLog: "ok", OrderTrouble: null } report }) return "state";
         using var alone = new VotingClient(
             client.Options with { Faults = 0, Replicas = [.. client.Options.Replicas.Where(one => one.Id == core)] });
         if (await alone.QueryAsync(LedgerApi.Status, Empty.Value, cancel) is not { IncompleteFiles: 0 }) return "ledger";
-        // A gap that f + 1 other cores do not have can still be filled.
-        var complete = cores.Count(other => other.Report?.Archive is { Gaps.Count: 0, Backfilling: false });
-        if (report.Archive is { } archive && (archive.Backfilling != false || (archive.Gaps.Count > 0 && complete > client.Options.Faults)))
-            return "archive";
+        if (report.Archive is { Backfilling: not false } || CanFillGap(status, core)) return "archive";
         var store = await client.QueryAsync(EvidenceApi.Status, Empty.Value, cancel);
         return store is null || store.Lacking.Any(lacking => lacking.Core == core) ? "pieces of kept records" : null;
     }
+
+    private static IEnumerable<ArchiveReport> OtherArchives(DomainStatus status, string core) => status.Replicas
+        .Where(other => other.Id != core && other.Report?.Archive is { Backfilling: false }).Select(other => other.Report!.Archive!);
 }

@@ -29,9 +29,12 @@ internal enum RenewalStep
 /// <param name="Current">The instance in the node's directory.</param>
 /// <param name="Other">The new instance before the switch, and the old one after it.</param>
 /// <param name="KeepOld">Whether the old instance is kept.</param>
-/// <param name="DueSince">When the warden first had to postpone the renewal.</param>
+/// <param name="DueSince">When the renewal began to wait for an output.</param>
+/// <param name="YieldsSince">When it began to wait only for cores that are catching up.</param>
+/// <param name="OldGaps">The gaps that the old instance reported in its archive.</param>
 internal sealed record RenewalProgress(
-    RenewalStep Step, Instance Current, Instance? Other = null, bool KeepOld = false, DateTimeOffset? DueSince = null);
+    RenewalStep Step, Instance Current, Instance? Other = null, bool KeepOld = false, DateTimeOffset? DueSince = null,
+    DateTimeOffset? YieldsSince = null, IReadOnlyList<ArchiveGap>? OldGaps = null);
 
 /// <summary>Stores the progress of a renewal and its new keys durably.</summary>
 internal sealed class RenewalJournal

@@ -16,6 +16,8 @@ internal sealed record WardenConfig(WardenOptions Options, DomainDescription Dom
 
     public NodeRole Role => Domain.Find(Id)!.Role;
 
+    public bool HasLostCore => Role == NodeRole.Core && !Directory.Exists(Options.NodeDirectory);
+
     public DescriptionFiles Descriptions => new(Options.Data);
 
     /// <summary>Reads the directory of a warden; null if it has errors.</summary>

@@ -17,14 +17,19 @@ namespace Massif.Warden;
 internal sealed class NodeKeeper(
     WardenConfig config, DomainFollower follower, INodeDriver driver, WardenLog log, Func<Task<Instance>> prepare)
 {
+    private const int UnpostedMax = 32;
+
+    private static readonly TimeSpan StartupTime = TimeSpan.FromSeconds(30);
+
     private readonly Channel<Attestation> _attestations =
-        Channel.CreateBounded<Attestation>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+        Channel.CreateBounded<Attestation>(new BoundedChannelOptions(UnpostedMax) { FullMode = BoundedChannelFullMode.DropOldest });
 
     private volatile TaskCompletionSource _restart = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isRunning;
     private int _starts;
+    private Attestation? _attested;
 
-    /// <summary>Gets the latest start or rejection that has not been posted.</summary>
+    /// <summary>Gets the starts and rejections that have not been posted.</summary>
     public ChannelReader<Attestation> Attestations => _attestations.Reader;
 
     public bool IsRunning => _isRunning;
@@ -45,7 +50,8 @@ internal sealed class NodeKeeper(
             var code = await run;
             if (restart.IsCompleted || Stopwatch.GetElapsedTime(began) >= RestartRule.LongEnough) failures = 1;
             if (restart.IsCompleted || cancel.IsCancellationRequested) continue;
-            if (_starts == 0 || (_starts == 1 && code == ExitCodes.Busy)) return code ?? ExitCodes.Usage;
+            if (_starts == 0 && code == ExitCodes.Usage) return ExitCodes.Usage;
+            if (_starts == 1 && code == ExitCodes.Busy && Stopwatch.GetElapsedTime(began) < StartupTime) return ExitCodes.Busy;
 
             // A core exits as soon as its new keys are ordered, and the switch follows shortly.
             var delay = code == ExitCodes.Removed ? RestartRule.LongEnough : RestartRule.DelayAfter(failures);
@@ -64,7 +70,7 @@ internal sealed class NodeKeeper(
         }
     }
 
-    /// <summary>Returns the node's exit code; null if it could not be started.</summary>
+    /// <summary>Returns the node's exit code; 2 if its first start is rejected for good; null after any other failure.</summary>
     private async Task<int?> RunOnceAsync(CancellationToken stop, CancellationToken cancel)
     {
         try
@@ -74,9 +80,10 @@ internal sealed class NodeKeeper(
             if (launch is null && await follower.CatchUpAsync(cancel)) (launch, errors) = Verify(instance);
             if (launch is null)
             {
-                log.Error("start_rejected", $"{config.Id} is not started: {string.Join("; ", errors)}");
-                _attestations.Writer.TryWrite(LaunchReport.Rejected(errors, instance.Since, instance.Image));
-                return null;
+                var advice = config.HasLostCore ? $". To create it again, run: massif warden renew {config.Id}" : "";
+                log.Error("start_rejected", $"{config.Id} is not started: {string.Join("; ", errors)}{advice}");
+                Attest(LaunchReport.Rejected(errors, instance.Since, instance.Image));
+                return _starts == 0 && !IsRenewable() ? ExitCodes.Usage : null;
             }
 
             if (_starts == 0) Warn(launch);
@@ -100,6 +107,16 @@ internal sealed class NodeKeeper(
             SharesUser = config.Options.Driver == DriverKind.Process,
         });
 
+    // A renewal replaces a core's changed or lost directory, but needs a valid release.
+    private bool IsRenewable() => config.Role == NodeRole.Core
+        && ReleaseVerifier.Verify(config.Options.Release, follower.Current.Releases, config.Options.Home) is (_, []);
+
+    private void Attest(Attestation attestation)
+    {
+        if (attestation != _attested) _attestations.Writer.TryWrite(attestation);
+        _attested = attestation;
+    }
+
     private void Warn(NodeLaunch launch)
     {
         foreach (var warning in launch.Warnings) log.Warn("unverified", warning);
@@ -111,6 +128,6 @@ internal sealed class NodeKeeper(
     {
         (_isRunning, _starts) = (true, _starts + 1);
         log.Info("node_started", $"start {_starts} of {config.Id}: release {launch.Release.List.Version}, keys of epoch {instance.Since}");
-        _attestations.Writer.TryWrite(LaunchReport.Started(launch, instance.Since, instance.Image));
+        Attest(LaunchReport.Started(launch, instance.Since, instance.Image));
     }
 }

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Massif.Cli;
 using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 using Massif.Vault;
@@ -61,6 +62,11 @@ public sealed class EncryptedBackupTests : IDisposable
         Assert.False(Path.Exists(_directory["restored"]));
         Assert.Equal("", await RestoreAsync("theirs", "key"));
         await RunAsync("diff -r restored domain/nodes/core1");
+
+        File.Delete(_directory["domain/nodes/core1/key.pem"]);
+        string[] failing = [.. SelfCommand.Line, .. backup[..3], "-", "--encrypt-to", recipient];
+        await Shell.RunAsync("sh", ["-c", "\"$@\" >partial", "sh", .. failing], _directory.Path);
+        await RunAsync("test -s partial; ! age -d -i key partial >plain");
     }
 
     private static byte[] Encrypt(byte[] plain, string[] recipients)

@@ -26,8 +26,12 @@ public sealed class DrawnImageTests
         foreach (var report in reports) await File.WriteAllTextAsync(report, DiversityCommandTests.Trivy);
         await wardens.RunAsync(["diversity", "apply", $"core1={reports[0]}", $"core2={reports[1]}", "--candidate", .. reports]);
         Assert.Matches("core1 +debian +alma 33%, suse 33%, photon 33%", await wardens.RunAsync("diversity", "show"));
-        var check = await CommandLineTests.Run("check", "--domain", domain.Home);
-        Assert.Matches("diversity +warning .* share: 3 .*CVE-2030-0001.* on core1, core2\n", check.Output);
+        var check = "";
+        await Wait.UntilAsync(
+            async () => (check = (await CommandLineTests.Run("check", "--domain", domain.Home)).Output)
+                .Contains("CVE-2030-0001", StringComparison.Ordinal),
+            () => check);
+        Assert.Matches("diversity +warning .* share: 3 .*CVE-2030-0001.* on core1, core2\n", check);
 
         await domain.StopHereAsync("core1");
         var images = Directory.CreateDirectory(domain.At("images")).FullName;
@@ -40,7 +44,7 @@ public sealed class DrawnImageTests
             () => wardens["core1"].LastWords());
         var grant = (await wardens.UntilAsync("core1", core => core.Grant is not null)).Grant!;
         Assert.Null(grant.NewEpoch);
-        var image = (await DiversityClient.DrawAsync(wardens.Client, "core1", grant.Number, default))!;
+        var image = (await DiversityClient.DrawAsync(wardens.Client, "core1", grant.Number, default).WaitAsync(Wait.Hang))!;
 
         Directory.CreateSymbolicLink(Path.Combine(images, image), Path.GetDirectoryName(PublishedProgram.Assembly)!);
         await wardens.UntilAsync("core1", core => core.Renewals == 1);

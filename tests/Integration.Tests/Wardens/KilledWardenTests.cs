@@ -8,14 +8,15 @@ using Massif.Warden;
 namespace Massif.Integration.Tests.Wardens;
 
 [Collection(BadDaysCollection.Name)]
-[Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.Deep)]
 [SupportedOSPlatform("linux")]
 public sealed class KilledWardenTests
 {
-    // Kills its warden once in each step in which it is called. The core that it starts outlives the warden.
+    // Fails at first, and kills its warden once in each step in which it is called. The core that it starts outlives the warden.
     private const string Driver = """
         #!/bin/sh
         echo "$1 $MASSIF_INSTANCE" >>calls
+        if mkdir failed-once 2>/dev/null; then exit 1; fi
         step=$(grep -Eos 'switching|catching_up|retiring' renewal.json)
         if [ -n "$step" ] && mkdir "killed-$step" 2>/dev/null; then kill -KILL $PPID; exit; fi
         case $1 in
@@ -44,10 +45,14 @@ public sealed class KilledWardenTests
         await domain.ReadyAsync("core1");
         var planted = Directory.CreateSymbolicLink(Path.Combine(domain.DataOf("core1"), "planted"), Own("template")).FullName;
 
-        var request = wardens.RunAsync("warden", "renew", "core1");
-        await Wait.UntilAsync(() => Step("ordering") || wardens["core1"].HasEnded);
+        // A file in the place of the workspace holds the warden in the step that calls no driver.
+        var workspace = Path.Combine(domain.Home, "nodes", ".core1");
+        await File.WriteAllTextAsync(workspace, "");
+        await wardens.RunAsync("warden", "renew", "core1");
+        await Wait.UntilAsync(() => Step("ordering"));
         wardens["core1"].Kill();
-        await request;
+        await Wait.UntilAsync(() => wardens["core1"].HasEnded);
+        File.Delete(workspace);
         await Wait.UntilAsync(
             () =>
             {
@@ -60,16 +65,25 @@ public sealed class KilledWardenTests
         Assert.Equal(3u, (await wardens.UntilAsync("core1", core => core.Renewals == 1)).KeysSince);
         Assert.Equal(3, Directory.GetDirectories(Own("data"), "killed-*").Length);
         Assert.Contains("discard 1", await File.ReadAllLinesAsync(Own("data/calls")));
-        Assert.Single(await File.ReadAllLinesAsync(Own("data/cores")), id => ProcessFacts.Of(int.Parse(id, null)) is not null);
-        Assert.Empty(Directory.GetFileSystemEntries(Path.Combine(domain.Home, "nodes", ".core1")));
+        await Wait.UntilAsync(() => File.ReadLines(Own("data/cores")).Count(id => ProcessFacts.Of(int.Parse(id, null)) is not null) == 1);
+        Assert.Empty(Directory.GetFileSystemEntries(workspace));
         Assert.Equal((false, true), (Path.Exists(planted), File.Exists(Own("template/node.yaml"))));
         await Wait.UntilAsync(
             async () => await AttestClient.ReadAsync(wardens.Client, default) is [{ Attestation.KeyEpoch: 3 }], () => "not attested");
 
         using var certificate = X509Certificate2.CreateFromPemFile(Own("cert.pem"), Own("key.pem"));
         using var warden = new VotingClient(domain.ClientOf(certificate));
-        Assert.NotNull(await warden.QueryAsync(RenewalApi.State, Empty.Value, default));
-        Assert.Null((await warden.SearchAsync(new() { Limit = 1 }, default)).Json);
+        await Wait.UntilAsync(async () => await warden.QueryAsync(RenewalApi.State, Empty.Value, default) is not null, () => "no state");
+        var errors = "";
+        await Wait.UntilAsync(
+            async () =>
+            {
+                var answer = await warden.SearchAsync(new() { Limit = 1 }, default);
+                Assert.Null(answer.Json);
+                errors = answer.Trouble + string.Concat(answer.Replicas.Select(core => core.Note));
+                return errors.Contains("a warden may read only", StringComparison.Ordinal);
+            },
+            () => errors);
 
         await wardens.RunAsync("domain", "replace", "core1", "--yes", "--force");
         var before = domain.Description.Find("core1")!.Warden;

@@ -14,7 +14,8 @@ public sealed class WardenPartTests
     {
         var schedule = RecoverySchedule.Default;
         Assert.Equal([schedule.Every, schedule.Slot], Limits(RenewalReason.Scheduled, 500, 500, 0, 0, 0, 0));
-        Assert.Equal([schedule.Slot], Limits(RenewalReason.Scheduled, 500, 500, 500, 0, 0, 0));
+        Assert.Equal([schedule.Every, schedule.Slot], Limits(RenewalReason.Scheduled, 500, 500, 500, 0, 0, 0));
+        Assert.Equal([schedule.Slot], Limits(RenewalReason.Scheduled, 500, 500, 500, 500, 0, 0));
         Assert.Equal([schedule.Slot], Limits(RenewalReason.Scheduled, 500, 0, 0, 0, 0, 0));
         Assert.Empty(Limits(RenewalReason.Detected, 500, 500, 0, 0, 0, 0));
 
@@ -45,6 +46,49 @@ public sealed class WardenPartTests
         var kept = Directory.GetDirectories(directories.Workspace).Select(Path.GetFileName).Order(StringComparer.Ordinal);
         Assert.Equal(["kept-0000000009", "kept-0000000010"], kept);
         Assert.True(Directory.Exists(root["warden/secret"]));
+    }
+
+    [Fact]
+    public void The_wait_for_another_core_begins_after_the_wait_for_an_output()
+    {
+        RenewalHold output = new("output", TimeSpan.FromHours(5), IsOutput: true), core = new("core", TimeSpan.FromHours(1));
+        var progress = new RenewalProgress(RenewalStep.Idle, new(1, null));
+        foreach (var (hour, expected) in new[] { (0, output), (4, output), (5, core), (6, null) })
+        {
+            (var hold, progress) = RenewalGate.Wait([output, core], progress, DateTimeOffset.UnixEpoch.AddHours(hour));
+            Assert.Equal(expected, hold);
+        }
+    }
+
+    [Fact]
+    public void A_gap_that_all_cores_have_does_not_hide_another()
+    {
+        ArchiveGap common = new(10, 20), wider = new(1, 90);
+        Assert.True(RenewalGate.CanFillGap(Status(wider, common, common, wider), "core1"));
+        Assert.False(RenewalGate.CanFillGap(Status(new(1, 20), common, common, common), "core1"));
+        Assert.True(RenewalGate.LacksMore([new(1, 20)], [common]));
+        Assert.True(RenewalGate.IsArchivedElsewhere(Status(wider, common, common, common), "core1", [common]));
+        Assert.False(RenewalGate.IsArchivedElsewhere(Status(wider, common, common, wider), "core1", [common]));
+
+        static DomainStatus Status(params ArchiveGap[] gaps) => new("massif", 1, true, [.. gaps.Select(Core)], []);
+
+        static ReplicaStatus Core(ArchiveGap gap, int i) =>
+            new($"core{i + 1}", default, null, new() { Archive = new() { Backfilling = false, Gaps = [gap] } });
+    }
+
+    [Fact]
+    public void Pieces_that_only_the_old_instance_has_are_noticed_and_survive_a_lack_of_space()
+    {
+        using var root = new TemporaryDirectory();
+        var directories = new InstanceDirectories(new(root["warden"], "core1", root["core1"], default, null, "", [], 2));
+        foreach (var name in new[] { ".core1/old/data/evidence", ".core1/old/data/archive", "core1/data/evidence" })
+            Directory.CreateDirectory(root[name]);
+        File.WriteAllText(root[".core1/old/data/evidence/ab12.1.piece"], "");
+        directories.ShrinkOld();
+        Assert.False(Directory.Exists(root[".core1/old/data/archive"]));
+        Assert.True(directories.OldHasOtherRecords());
+        File.WriteAllText(root["core1/data/evidence/ab12.2.piece"], "");
+        Assert.False(directories.OldHasOtherRecords());
     }
 
     [Theory]

@@ -1,21 +1,27 @@
 using System.Globalization;
+using Massif.Client;
 using Massif.Contracts;
 
 namespace Massif.Admin;
 
 /// <summary>The disks of the replicas accept data and have room.</summary>
-internal sealed class DiskCheck : StateCheck
+internal sealed class DiskCheck : IDomainCheck
 {
     // Twice the default of stop_at_free_percent, so that there is time to act.
     private const double FreeFractionMin = 0.1;
 
     /// <inheritdoc />
-    public override string Name => "disks";
+    public string Name => "disks";
 
     /// <inheritdoc />
-    protected override IEnumerable<Finding> Look(CheckedDomain domain)
+    public bool WorksWithoutReplicas => false;
+
+    /// <inheritdoc />
+    public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
     {
-        var findings = domain.Answers.Select(answer => Judge(answer.Id, answer.Report)).OfType<Finding>().ToArray();
+        var judged = await Task.WhenAll(domain.Answers.Select(
+            async answer => Judge(answer.Id, answer.Report) ?? await JudgeRenewalAsync(domain, answer.Id, answer.Report, cancel)));
+        var findings = judged.OfType<Finding>().ToArray();
         if (findings.Length > 0) return findings;
         var (fullest, report) = domain.Answers.MinBy(answer => FreeOf(answer.Report));
         if (report.DiskBytes == 0) return [Finding.NotDone("no replica reported its free space")];
@@ -38,6 +44,18 @@ internal sealed class DiskCheck : StateCheck
             $"{id} has {FreeOf(report):P0} of its disk free ({InWords(report.DiskFreeBytes)}); its journal uses " +
             $"{InWords(report.JournalBytes)} of at most {InWords(report.JournalLimitBytes)}");
         return Finding.Warning(detail, $"free up space on the disk of {id}, or lower its journal_limit_mib");
+    }
+
+    private static async Task<Finding?> JudgeRenewalAsync(CheckedDomain domain, string id, ReplicaReport report, CancellationToken cancel)
+    {
+        if (report.DiskBytes == 0 || domain.Description.Find(id)?.Warden is null) return null;
+        var options = domain.Client.Options;
+        using var alone = new VotingClient(options with { Faults = 0, Replicas = [.. options.Replicas.Where(one => one.Id == id)] });
+        var archive = await alone.QueryAsync(SearchApi.Archive, Empty.Value, cancel);
+        var needed = (archive?.Bytes ?? 0) + (long)(report.DiskBytes * FreeFractionMin);
+        return report.DiskFreeBytes >= needed ? null : Finding.Warning(
+            $"{id} has {InWords(report.DiskFreeBytes)} free, and its renewal needs {InWords(needed)} for a second copy of the archive",
+            $"enlarge the disk of {id}, or move nodes/.{id}/kept-* elsewhere");
     }
 
     private static double FreeOf(ReplicaReport report) => report.DiskBytes == 0 ? 1 : (double)report.DiskFreeBytes / report.DiskBytes;
