@@ -4,6 +4,7 @@ using NSec.Cryptography;
 namespace Massif.Domain;
 
 /// <summary>Writes <c>domain.yaml</c>, with comments. Reading the text gives an equal description.</summary>
+/// <remarks>Keep the order and spelling of existing lines, apart from comments: stored renewals are verified against them (W9).</remarks>
 public static class DomainText
 {
     /// <summary>Returns the text of a description.</summary>

@@ -38,11 +38,11 @@ public sealed class RenewalRules(DomainDescription domain, RenewalState state)
         if (IsAway(core, now)) return null;
         if (core.Requested is not null) return RenewalReason.Requested;
         if (_schedule is null) return null;
-        if (core.Grant is { } expired) return now >= expired.Deadline + Backoff(core.Attempts) ? expired.Reason : null;
-        var isScheduled = now >= NextSlot(core);
+        var isScheduled = now >= (core.Grant is { } expired ? expired.Deadline + Backoff(core.Attempts) : NextSlot(core));
         if (core.Detected is not null && (isScheduled || Count(core, RenewalReason.Detected, now - Settings.Every) < DetectionsPerPeriod))
             return RenewalReason.Detected;
-        if (isScheduled) return RenewalReason.Scheduled;
+        if (isScheduled) return core.Grant?.Reason ?? RenewalReason.Scheduled;
+        if (core.Grant is not null) return null;
         return IsSuspected(core, now) && Count(core, RenewalReason.Suspected, now - Settings.Every) == 0 && IsReserveFree(now)
             ? RenewalReason.Suspected
             : null;

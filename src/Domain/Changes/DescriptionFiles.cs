@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Storage;
 
 namespace Massif.Domain;
 
@@ -62,6 +63,8 @@ public sealed class DescriptionFiles(string dataDirectory)
 
             File.Move(file + ".new", file, overwrite: true);
         }
+
+        DirectoryEntries.Sync(Path.GetDirectoryName(Path.GetFullPath(file))!);
     }
 
     /// <summary>Returns whether the description that follows an epoch is here.</summary>

@@ -11,6 +11,11 @@ namespace Massif.Domain;
 /// </remarks>
 public static class Renewal
 {
+    private const int CommentsMax = 16 * 1024;
+
+    // The DER of an uncompressed P-256 key, up to its coordinates. Cryptographic libraries differ in which other forms they accept.
+    private static readonly byte[] TlsKeyPrefix = Convert.FromHexString("3059301306072A8648CE3D020106082A8648CE3D03010703420004");
+
     /// <summary>Returns the core whose warden is named as the signer of a description; null for any other decision.</summary>
     public static string? CoreOf(SignedText decision) => CoreOf(decision.Kind, decision.Operator);
 
@@ -76,9 +81,33 @@ public static class Renewal
         if (next.Find(core.Id) is not { Role: NodeRole.Core } renewed || next.RestartedBy is not null || next.RestartNotes.Count > 0
             || DomainText.Of(next) != DomainText.Of(Next(present, core.Id, renewed.PublicKey, renewed.EndToEndKeys)))
             return new(RejectionCodes.Forbidden, $"a renewal may change only the keys of {core.Id}");
+        if (!HasLayoutOf(DomainText.Of(next), decision.Text) || !renewed.PublicKey.Span.StartsWith(TlsKeyPrefix))
+            return new(RejectionCodes.Malformed, "a renewal must have the standard layout, and at most 16 KiB of ASCII comments");
+        if (present.Operators.Any(one => one.Key.Equals(renewed.EndToEndKeys.Signature)))
+            return Rejection.Invalid("a renewal cannot use the key of an operator");
         var keepsKey = renewed.PublicKey.Span.SequenceEqual(core.PublicKey.Span)
             || renewed.EndToEndKeys.Agreement.Equals(core.EndToEndKeys.Agreement)
             || renewed.EndToEndKeys.Signature.Equals(core.EndToEndKeys.Signature);
         return keepsKey ? Rejection.Invalid($"a renewal must replace all three keys of {core.Id}") : null;
+    }
+
+    // Every node later loads this text from a file, with signatures appended and with its encoding guessed, so a warden gets no freedom
+    // in the syntax. The verdict must not change when another version rewords the comments or writes further keys.
+    private static bool HasLayoutOf(string standard, string text)
+    {
+        var (settings, next, comments) = (Array.ConvertAll(standard.Split('\n'), SettingOf), 0, 0);
+        foreach (var line in text.Split('\n'))
+        {
+            var setting = SettingOf(line);
+            comments += setting.Length == 0 ? line.Length + 1 : line.Length - setting.Length;
+            if (comments > CommentsMax || line.AsSpan(setting.Length).ContainsAnyExceptInRange(' ', '~')) return false;
+            if (setting.Length == 0) continue;
+            next = Array.IndexOf(settings, setting, next) + 1;
+            if (next == 0) return false;
+        }
+
+        return true;
+
+        static string SettingOf(string line) => line.Split('#', 2)[0].TrimEnd(' ');
     }
 }

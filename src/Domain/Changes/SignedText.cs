@@ -37,6 +37,9 @@ public sealed record SignedText(
     /// <summary>Longest accepted, in bytes of UTF-8: a description of about 1,000 nodes.</summary>
     public const int BytesMax = 512 * 1024;
 
+    /// <summary>The most bytes that <see cref="Ends"/> can add, given that an ID has at most 40 characters.</summary>
+    internal const int EndsBytesMax = ReplicaSet.Capacity * 140;
+
     private const string Mark = "# signed: ";
     private const string EndMark = "# ended: ";
     private const string TimeForm = "yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'"; // Whole seconds have no fraction.

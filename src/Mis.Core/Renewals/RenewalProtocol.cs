@@ -88,7 +88,7 @@ internal sealed class RenewalProtocol : IProtocol
         {
             var (node, peer) = (_kernel.Parts.Domain.Replicas[index], _peers[index]);
             if (index == _kernel.Self.Index || _renewals.Current.Find(node.Id) is not { } core) continue;
-            if (core.Grant is not null)
+            if (RenewalRules.IsAway(core, wall))
             {
                 _peers[index] = new(_timeoutMs); // It is expected to be absent.
                 continue;

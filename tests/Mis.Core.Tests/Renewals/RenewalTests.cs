@@ -121,6 +121,45 @@ public sealed class RenewalTests : IDisposable
     }
 
     [Fact]
+    public void A_detection_skips_the_backoff_twice_per_period()
+    {
+        _rig.At(100).Ask(1);
+        _rig.At(111).Detect(1);
+        Assert.Equal(Detected, _rig.Ask(1));
+        Assert.Equal(Detected, _rig.At(122).Ask(1));
+        Assert.Null(_rig.At(133).Ask(1));
+    }
+
+    [Fact]
+    public void A_warden_can_vary_only_short_plain_comments()
+    {
+        var text = DomainText.Of(_rig.Next(2));
+        Assert.Null(Verify($"# Another version's comment.\n{text}"));
+        string[] invalid =
+        [
+            $"{text}#{new string('x', 20_000)}", text + new string('\n', 20_000), $"{text}# \u00A0", $"{text}#\r#", $"{text}...",
+            text.Replace("name: test", "name: >-\n  test", StringComparison.Ordinal),
+        ];
+        Assert.All(invalid, other => Assert.Equal(RejectionCodes.Malformed, Verify(other)?.Code));
+
+        Rejection? Verify(string other)
+        {
+            var signed = SignedText.Propose(_rig.Domain, DecisionKind.Domain, "warden/core2", _rig.Warden(2), _rig.Now, other);
+            return (signed with { Approvals = [_rig.Permit(0, 2, signed.Expires!.Value), _rig.Permit(1, 2, signed.Expires!.Value)] })
+                .Verify(_rig.Domain);
+        }
+    }
+
+    [Fact]
+    public void A_description_leaves_room_for_end_signatures()
+    {
+        var text = (DomainText.Of(_rig.Next(2)) + "#").PadRight(SignedText.BytesMax - 500, 'x');
+        var proposal = SignedText.Propose(_rig.Domain, DecisionKind.Domain, "ann", _rig.Keys("ann").Signature, _rig.Now, text);
+        var approved = ApprovalSignatures.Add(_rig.Domain, proposal, "bob", _rig.Keys("bob").Signature);
+        Assert.Contains("512 KiB", Assert.Single(NextDomain.Read(_rig.Domain, approved).Errors).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void An_overdue_renewal_raises_one_alarm()
     {
         Assert.Equal(_rig.At(130).Time + 100, _rig.State.Renewals!.Deadline);
@@ -169,7 +208,7 @@ public sealed class RenewalTests : IDisposable
         [
             _rig.Sign(2, key: _rig.Warden(3)), _rig.Sign(2, key: _rig.CoreKey(2)), _rig.Sign(2, _rig.Next(3)),
             With(renewed with { Warden = null }), With(renewed with { ApiAddress = new("127.0.0.1", 99) }),
-            With(renewed with { PublicKey = domain.Nodes[2].PublicKey }),
+            With(renewed with { PublicKey = domain.Nodes[2].PublicKey }), With(renewed with { EndToEndKeys = _rig.Keys("ann").Public }),
             _rig.Sign(2, DomainEdit.Restart(domain, _rig.Next(2).Nodes, default, "ann")),
         ];
         Assert.All(invalid, signed => Assert.NotNull(signed.Verify(domain)));
