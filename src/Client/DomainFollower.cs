@@ -12,9 +12,11 @@ namespace Massif.Client;
 /// <param name="certificate">The caller's certificate with its key.</param>
 public sealed class DomainFollower(DomainDescription known, X509Certificate2 certificate)
 {
+    private const int UnsavedMax = 1_024;
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
+    private readonly List<ChainStep> _unsaved = [];
     private volatile DomainDescription _current = known;
     private volatile SignedText? _signed;
     private Task _lookup = Task.CompletedTask;
@@ -29,7 +31,7 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
     /// <summary>Gets the options of a client for the current cores.</summary>
     public ClientOptions Options => ClientOptions.For(_current, certificate) with { Follower = this };
 
-    /// <summary>Gets the callback that stores new descriptions, oldest first. After an I/O error they are only kept in memory.</summary>
+    /// <summary>Gets the callback that stores new descriptions, oldest first. After an I/O error, the next call repeats them.</summary>
     public Action<IReadOnlyList<ChainStep>>? Remember { get; init; }
 
     /// <summary>Returns a value for <see cref="Remember"/> that replaces a <c>domain.yaml</c>.</summary>
@@ -91,16 +93,24 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
         lock (_lock)
         {
             if (_current != from) return; // A concurrent call was faster.
-            try
-            {
-                Remember?.Invoke(steps);
-            }
-            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-            {
-                // The next process catches up again.
-            }
-
+            Save(steps);
             (_signed, _current) = (steps[^1].Text, steps[^1].Domain);
+        }
+    }
+
+    // The stored chain may end early, because the next process catches up again, but it must not have a hole.
+    private void Save(IReadOnlyList<ChainStep> steps)
+    {
+        if (_unsaved.Count >= UnsavedMax) return;
+        _unsaved.AddRange(steps);
+        try
+        {
+            Remember?.Invoke([.. _unsaved]);
+            _unsaved.Clear();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // Retried with the next change.
         }
     }
 }

@@ -41,6 +41,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         It["core4"].Descriptions.Store(chain[^1] with { Ends = [] }); // Its own renewal, as its warden signed it.
         await It.StartHereAsync(current);
         await Wait.UntilAsync(() => It["core4"].Descriptions.HasAfter(count));
+        await FollowWithFailedWriteAsync(chain);
 
         var watch = Stopwatch.StartNew();
         await RunAsync("domain", "show");
@@ -108,6 +109,17 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
             new RulesDecision(Admin.ShippedRules.Text, RulesDecision.HashOf("")).ToString(), default));
         Assert.Single((await stale.GetHistoryAsync(default))!, one => one.Kind == DecisionKind.Rules);
         await VerifyAsync(System.Text.Json.JsonElement.Parse(evidence[0]).GetProperty("event.id").GetString()!, holder);
+    }
+
+    private async Task FollowWithFailedWriteAsync(List<SignedText> chain)
+    {
+        var (stored, writes, last) = (new List<SignedText>(), 0, chain.TakeLast(40).ToList());
+        var follower = new DomainFollower(DomainDescription.Parse(last[0].Text).Domain!, It.Options.Certificate)
+        {
+            Remember = steps => stored.AddRange(++writes == 1 ? throw new IOException("full") : steps.Select(step => step.Text)),
+        };
+        await follower.WaitForChangeAsync(last[^1].Epoch, default).WaitAsync(Wait.Hang);
+        Assert.Equal(last.Skip(1).Select(one => one.Epoch), stored.Select(one => one.Epoch));
     }
 
     private async Task VerifyAsync(string id, string holder)
