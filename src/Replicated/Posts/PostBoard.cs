@@ -31,6 +31,8 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
 
     private const long Cost = 200_000_000;
 
+    private static readonly Rejection Unknown = new(RejectionCodes.Invalid, "it is not a post of a core or warden on a known topic");
+
     private List<PostAccount> _accounts = [];
 
     /// <inheritdoc />
@@ -48,31 +50,18 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
     /// <summary>Returns why a verified claim would be rejected in the current state, or null. Changes nothing.</summary>
     public Rejection? Admit(SignedText claim, long time)
     {
-        if (Post.Read(claim, domain) is not { } post || HandlerOf(post) is not { } handler)
-            return Rejection.Invalid("it is not a post of a core or warden on a known topic");
+        if (Post.Read(claim, domain) is not { } post || HandlerOf(post) is not { } handler) return Unknown;
         var account = AccountOf(claim, post);
-        if (claim.Time.UtcTicks == account.Last) return new(RejectionCodes.Recorded, "the post has been applied");
-        if (claim.Time.UtcTicks < account.Last) return new(RejectionCodes.Superseded, "a later post has been applied; check the clocks");
-        if (claim.IsAhead(time)) return new(RejectionCodes.Expired, "the post is dated in the future; check the clocks");
-        return account.FullAt - time >= Burst * Cost ? new(RejectionCodes.Busy, "too many posts") : handler.Check(post, time);
+        return claim.Time.UtcTicks == account.Rejected
+            ? handler.Check(post, time) ?? Screen(claim, account, time) // Its sender is waiting for the reason.
+            : Screen(claim, account, time) ?? handler.Check(post, time);
     }
 
     /// <inheritdoc />
     public void Decide(SignedText decision, long time)
     {
-        if (decision.Kind != Post.Kind) return;
-        if (Admit(decision, time) is { } rejection)
-        {
+        if (decision.Kind == Post.Kind && Deliver(decision, time) is { } rejection)
             counters.Of($"massif_posts_rejected_total{{reason=\"{rejection.Code}\"}}").Add();
-            return;
-        }
-
-        var post = Post.Read(decision, domain)!;
-        var account = AccountOf(decision, post);
-        // Posts of earlier epochs no longer verify, and what a sender did with its old key must not limit its new one.
-        _accounts.RemoveAll(other => other == account || other.Epoch != domain.Epoch);
-        _accounts.Add(account with { Last = decision.Time.UtcTicks, FullAt = Math.Max(account.FullAt, time) + Cost });
-        HandlerOf(post)!.Apply(post, time);
     }
 
     /// <inheritdoc />
@@ -109,6 +98,38 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
         }
     }
 
+    private static Rejection? Screen(SignedText claim, PostAccount account, long time)
+    {
+        if (claim.Time.UtcTicks == account.Last) return new(RejectionCodes.Recorded, "the post has been applied");
+        if (claim.Time.UtcTicks < account.Last) return new(RejectionCodes.Superseded, "a later post has been applied; check the clocks");
+        if (claim.Time.UtcTicks <= account.Rejected) return new(RejectionCodes.Superseded, "this post or a later one has been rejected");
+        if (claim.IsAhead(time)) return new(RejectionCodes.Expired, "the post is dated in the future; check the clocks");
+        return account.FullAt - time >= Burst * Cost ? new(RejectionCodes.Busy, "too many posts") : null;
+    }
+
+    private Rejection? Deliver(SignedText claim, long time)
+    {
+        if (Post.Read(claim, domain) is not { } post || HandlerOf(post) is not { } handler) return Unknown;
+        var account = AccountOf(claim, post);
+        if (Screen(claim, account, time) is { } screened) return screened;
+        // Posts of earlier epochs no longer verify, and what a sender did with its old key must not limit its new one.
+        _accounts.RemoveAll(other => other == account || other.Epoch != domain.Epoch);
+        account = account with { FullAt = Math.Max(account.FullAt, time) + Cost };
+        if (handler.Check(post, time) is { } rejection)
+        {
+            // A leader can collect the posts that cores did not admit. Voiding the old ones keeps their cost below a burst.
+            // That happens only in a flood, because it also blocks a sender whose clock is slow.
+            var isFlood = account.FullAt - time > Burst / 4 * Cost;
+            var stale = isFlood ? DateTime.UnixEpoch.Ticks + ((time - (Burst / 2 * Cost)) / 100) : 0;
+            _accounts.Add(account with { Rejected = Math.Max(claim.Time.UtcTicks, stale) });
+            return rejection;
+        }
+
+        _accounts.Add(account with { Last = claim.Time.UtcTicks });
+        handler.Apply(post, time);
+        return null;
+    }
+
     private IPostHandler? HandlerOf(Post post) => handlers.FirstOrDefault(handler => handler.Topic == post.Topic);
 
     private PostAccount AccountOf(SignedText claim, Post post) =>
@@ -117,7 +138,8 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
 }
 
 /// <summary>The time of a sender's last post on a topic, in ticks, and the agreed time at which its token bucket is full again.</summary>
-internal sealed record PostAccount(uint Epoch, string Sender, string Topic, long Last, long FullAt);
+/// <remarks>Posts that are dated up to <c>Rejected</c>, in ticks, are neither checked nor charged in the order.</remarks>
+internal sealed record PostAccount(uint Epoch, string Sender, string Topic, long Last, long FullAt, long Rejected = 0);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
 [JsonSerializable(typeof(List<PostAccount>))]

@@ -55,6 +55,26 @@ public sealed class PostBoardTests : IDisposable
         Assert.Null(Board(2, board).Admit(Claim.SignPost(DomainIn(2), Core, _core, Start, "test", "x"), Time));
     }
 
+    [Fact]
+    public void Rejected_posts_count_against_the_limit()
+    {
+        var board = Board(1);
+        for (var i = 1; i <= 2 * PostBoard.Burst; i++) board.Decide(Sign(Core, i, "bad"), Time);
+        Assert.Equal(PostBoard.Burst, _handler.Checks);
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(-2_000_000, PostBoard.Burst * 3 / 4)]
+    public void Replayed_and_withheld_posts_do_not_use_up_the_quota(int ticksApart, int checks)
+    {
+        var board = Board(1);
+        for (var i = 2 * PostBoard.Burst; i > 0; i--) (board = Board(1, board)).Decide(Sign(Core, i * ticksApart, "bad"), Time);
+        Assert.Equal(checks, _handler.Checks);
+        Assert.Equal("bad", board.Admit(Sign(Core, ticksApart, "bad"), Time)?.Message);
+        Assert.Null(board.Admit(Sign(Core, 1), Time));
+    }
+
     private PostBoard Board(uint epoch, PostBoard? before = null)
     {
         var (board, state) = (new PostBoard(DomainIn(epoch), [_handler], new()), new ArrayBufferWriter<byte>());
@@ -82,7 +102,13 @@ public sealed class PostBoardTests : IDisposable
 
         public string Topic => "test";
 
-        public Rejection? Check(Post post, long time) => post.Body == "bad" ? Rejection.Invalid("bad") : null;
+        public int Checks { get; private set; }
+
+        public Rejection? Check(Post post, long time)
+        {
+            Checks++;
+            return post.Body == "bad" ? Rejection.Invalid("bad") : null;
+        }
 
         public void Apply(Post post, long time) => Bodies.Add(post.Body);
     }
