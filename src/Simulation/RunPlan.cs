@@ -136,11 +136,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Custody)
-        {
-            var epochs = DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains().WithEpochs(prng);
-            return epochs with { HasCustody = true, JournalLimit = 64 * 1024 * 1024 }; // A new core needs its epoch's first cuts (T11).
-        }
-
+            return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasCustody = true };
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();

@@ -88,6 +88,7 @@ public sealed partial class OrderProtocol : IOrderEffects
         Decide(cut, state);
         _kernel.Applications.EndCut();
         if (state.HasEnded) EndEpoch(state);
+        else if (_demand?.OnCut(cut.Time) == true) MakeCheckpoint(RestKey, CheckpointNumber.AtRest(state.Batches), state);
         var number = state.Batches / _interval;
         if (number == _lastCheckpoint) return;
         _lastCheckpoint = number;

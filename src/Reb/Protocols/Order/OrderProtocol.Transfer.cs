@@ -15,7 +15,7 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
     /// <summary>The name of the order among the incarnations in the store of checkpoints: no source has this number.</summary>
     private static readonly StreamIncarnation OrderKey = new(new(ushort.MaxValue, StreamClass.Bulk), 0);
 
-    /// <summary>The same for the one checkpoint where the order rests.</summary>
+    /// <summary>The same for the one checkpoint that is made on request.</summary>
     private static readonly StreamIncarnation RestKey = new(OrderKey.Stream, 1);
 
     private const int RestMs = 1_000;
@@ -23,6 +23,7 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
 
     private readonly CheckpointStore _checkpoints;
     private readonly OrderTransfer _transfer;
+    private readonly CheckpointDemand? _demand; // Null at feature level 1.
     private readonly ulong _interval; // In ordered batches; a multiple of the interval of the store.
     private readonly RateCredit[] _serving; // Parts that each peer may have.
     private readonly VerdictCounters _onCheckpoint;
@@ -95,7 +96,8 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
         }
 
         var above = CheckpointNumber.Regular(batches) + 1;
-        var regular = _checkpoints.OffersFrom(OrderKey, above).Where(offer => offer.Seq >= above);
+        var regular = _checkpoints.OffersFrom(OrderKey, above).Where(offer => offer.Seq >= above).ToList();
+        _demand?.OnQuery(from, batches, Core.Agreed.Height, regular.Count > 0);
         foreach (var offer in regular.Concat(_checkpoints.OffersFrom(RestKey, 0)).Concat(_checkpoints.OffersFrom(PastEpoch.StartKey, 0)))
             _kernel.Send(from, TransferFrames.BuildOffer(_kernel.Parts.Domain.Epoch, OrderKey, offer, FrameType.OrderCheckpointOffer));
         return Verdict.Accepted;
@@ -108,6 +110,7 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
             && !_checkpoints.TryFind(PastEpoch.StartKey, wanted.Seq, out kept))
             return Verdict.Old;
         if (kept.Offer.State != state) return Verdict.Old;
+        if (kept.Incarnation == RestKey) _demand?.OnFetch(from);
         if (offset < 0 || _checkpoints.ReadPart(kept, offset) is not { } part) return Verdict.Refused; // Not durable yet, for example.
         _kernel.Send(from, TransferFrames.BuildPart(wanted, offset, part, FrameType.OrderCheckpointPart));
         return Verdict.Accepted;

@@ -57,6 +57,7 @@ public sealed partial class OrderProtocol : IProtocol
         Core = new(kernel.Self, domain.Quorums, options, _signatures);
         if (HasStatements) _onNotice = kernel.VerdictsOn("order_notice");
         _transfer = new(kernel.Self, domain.Quorums) { IsTrue = IsTrue };
+        if (domain.FeatureLevel >= FeatureLevels.Level2) _demand = new(domain.Replicas.Count);
         broadcast.MayRun = domain.Epoch == 1; // Later ones begin with a state.
         _interval = (ulong)domain.Protocol.CheckpointInterval * IntervalsPerCheckpoint;
         var partsPerSecond = domain.Protocol.FetchMebibytesPerSecond * 1024L * 1024 / CheckpointOffer.PartBytes;
