@@ -30,7 +30,10 @@ internal sealed record ImageComparison(
         if (images.Count > ImagePool.ImagesMax) throw new FormatException($"at most {ImagePool.ImagesMax} images can be compared");
         var files = images.SelectMany(paths => paths).Distinct().ToDictionary(path => path, ImageReport.Read);
         var scans = images.ConvertAll(paths => new ImageScan(
-            paths.Key, [.. paths.SelectMany(path => files[path].Advisories)], [.. paths.SelectMany(path => files[path].Packages)]));
+            paths.Key, [.. paths.SelectMany(path => files[path].Advisories)], [.. paths.SelectMany(path => files[path].Packages)])
+        {
+            HasOsFindings = paths.Any(path => files[path].HasOsFindings),
+        });
         var flaws = Flaw.In(scans, kev is null ? null : RatingFile.Read(kev, RatingList.Kev));
         var pool = new ImagePool(images.ConvertAll(one => one.Key), offered.ConvertAll(one => one.Key), Flaw.Summarize(flaws));
         return new(pool, running, scans, flaws);

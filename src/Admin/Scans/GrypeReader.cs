@@ -7,8 +7,11 @@ namespace Massif.Admin;
 internal static class GrypeReader
 {
     /// <summary>Returns null if the JSON is something else.</summary>
-    public static ImageScan? Read(ScanInput input) =>
-        input.ReadJson<Document>().Matches is { } matches ? new("", [.. matches.SelectMany(AdvisoriesOf)], []) : null;
+    public static ImageScan? Read(ScanInput input) => input.ReadJson<Document>().Matches is { } matches
+        ? new("", [.. matches.SelectMany(AdvisoriesOf)], []) { HasOsFindings = matches.Any(IsOsPackage) }
+        : null;
+
+    private static bool IsOsPackage(Match match) => match.Artifact?.Type is "deb" or "rpm" or "apk" or "alpm" or "portage";
 
     // The record of a distribution often has no score, while the related CVEs have theirs.
     private static IEnumerable<Advisory> AdvisoriesOf(Match match)
@@ -32,7 +35,7 @@ internal static class GrypeReader
 
     private sealed record Match(Entry? Vulnerability, LimitedArray<Entry>? RelatedVulnerabilities, Artifact? Artifact);
 
-    private sealed record Artifact(string? Name);
+    private sealed record Artifact(string? Name, string? Type);
 
     private sealed record Entry(string? Id, string? Severity, LimitedArray<Cvss>? Cvss, LimitedArray<Exploited>? KnownExploited);
 

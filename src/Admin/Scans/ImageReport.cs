@@ -18,8 +18,13 @@ internal static class ImageReport
             : keys.Contains("results") ? OsvReader.Read(input)
             : input.Head[0] is '{' or '[' ? TrivyReader.ReadImage(input) : null)
             ?? throw new FormatException("it is not the JSON of Trivy (--format json), Grype (-o json) or OSV-Scanner (--format json)");
-        return new ImageScan(path, [.. scan.Advisories.Select(Sanitize)], [.. scan.Packages.Select(name => Clean(name))]);
+        var advisories = scan.Advisories.Select(Sanitize).Where(one => !IsKernelHeaders(one.Package));
+        return scan with { Name = path, Advisories = [.. advisories], Packages = [.. scan.Packages.Select(name => Clean(name))] };
     });
+
+    // Some scanners list every flaw of the kernel under its headers, which contain no code that runs.
+    private static bool IsKernelHeaders(string package) =>
+        package is "linux-libc-dev" or "kernel-headers" || package.StartsWith("linux-headers", StringComparison.Ordinal);
 
     private static Advisory Sanitize(Advisory advisory) => advisory with
     {

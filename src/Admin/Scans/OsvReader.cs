@@ -15,8 +15,15 @@ internal static class OsvReader
         if (results.Any(result => result.Packages is null && result.Source is null)) return null;
         var packages = results.SelectMany(result => result.Packages ?? []).ToList();
         var advisories = packages.SelectMany(one => one.Vulnerabilities ?? [], AdvisoryOf);
-        return new("", [.. advisories], [.. packages.Select(one => one.Package?.Name ?? "")]);
+        return new("", [.. advisories], [.. packages.Select(NameOf)])
+        {
+            HasOsFindings = results.Any(result => (result.Packages ?? []).Any(
+                one => one.Vulnerabilities?.Count > 0 && (result.Source?.Type == "os" || one.Package?.OsName is not null))),
+        };
     }
+
+    // For an OS package, "name" is the source package. The other scanners name the binary package.
+    private static string NameOf(Affected affected) => FirstOf(affected.Package?.OsName, affected.Package?.Name);
 
     private static Advisory AdvisoryOf(Affected affected, Entry entry)
     {
@@ -29,7 +36,7 @@ internal static class OsvReader
         var word = FirstOf(entry.Database?.Severity?.ToString(), severity?.Score).ToUpperInvariant();
         var stated = severity?.Type == "CVSS_V4" && group?.Ids?.Count == 1 ? highest : null;
         var rating = FlawRating.Of(stated, severity?.Score, highest ?? ScoreOf(word == "MODERATE" ? "MEDIUM" : word));
-        return new(id, [.. entry.Aliases ?? [], .. covered], affected.Package?.Name ?? "", rating);
+        return new(id, [.. entry.Aliases ?? [], .. covered], NameOf(affected), rating);
     }
 
     private sealed record Document(LimitedArray<Result>? Results);
@@ -38,7 +45,7 @@ internal static class OsvReader
 
     private sealed record Affected(Named? Package, LimitedArray<Entry>? Vulnerabilities, LimitedArray<Group>? Groups);
 
-    private sealed record Named(string? Name);
+    private sealed record Named(string? Name, string? Type, [property: JsonPropertyName("os_package_name")] string? OsName);
 
     private sealed record Group(LimitedArray<string>? Ids, [property: JsonPropertyName("max_severity")] string? MaxSeverity);
 

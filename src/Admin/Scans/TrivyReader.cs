@@ -45,7 +45,10 @@ internal static class TrivyReader
             let cvss = CvssOf(entry)
             let rating = FlawRating.Of(cvss.Score, cvss.Vector, ScoreOf(entry.Severity))
             select new Advisory(entry.VulnerabilityId ?? "", entry.VendorIds ?? [], entry.PkgName ?? "", rating);
-        return new("", [.. advisories], [.. file.Results.SelectMany(result => result.Packages ?? []).Select(one => one.Name ?? "")]);
+        return new("", [.. advisories], [.. file.Results.SelectMany(result => result.Packages ?? []).Select(one => one.Name ?? "")])
+        {
+            HasOsFindings = file.Results.Any(result => result is { Class: null or "os-pkgs", Vulnerabilities.Count: > 0 }),
+        };
     }
 
     private static Document? Open(ScanInput input)

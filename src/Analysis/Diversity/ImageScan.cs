@@ -6,7 +6,11 @@ namespace Massif.Analysis.Diversity;
 /// <param name="Name">The image's name.</param>
 /// <param name="Advisories">The findings.</param>
 /// <param name="Packages">Further installed packages, if the report lists them.</param>
-public sealed record ImageScan(string Name, IReadOnlyList<Advisory> Advisories, IReadOnlyList<string> Packages);
+public sealed record ImageScan(string Name, IReadOnlyList<Advisory> Advisories, IReadOnlyList<string> Packages)
+{
+    /// <summary>Gets whether any finding concerns a package of the operating system. If not, the scanner may not support it.</summary>
+    public bool HasOsFindings { get; init; }
+}
 
 /// <summary>One finding of a scanner, which can cover several CVEs.</summary>
 /// <param name="Id">Its ID.</param>

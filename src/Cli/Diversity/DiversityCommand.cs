@@ -113,6 +113,13 @@ internal static class DiversityCommand
             try
             {
                 var images = ImageComparison.Read(parse.GetValue(systems) ?? [], parse.GetValue(candidates) ?? [], parse.GetValue(kev));
+                foreach (var scan in images.Scans.Where(scan => !scan.HasOsFindings))
+                {
+                    parse.InvocationConfiguration.Error.WriteLine(Output.Printable(
+                        $"warning: {scan.Name} has no findings in OS packages, so it scores low and draws favor it. " +
+                        "Check that the scanner supports its distribution."));
+                }
+
                 return images.Scans.Count > 0 ? images : throw new FormatException("No reports were given. See: massif diversity --help");
             }
             catch (FormatException invalid)

@@ -9,6 +9,7 @@ public sealed class DiversityCommandTests : IDisposable
         {"SchemaVersion":2,"Results":[{"Class":"os-pkgs","Vulnerabilities":[
           {"VulnerabilityID":"CVE-2030-0001","PkgName":"tls","CVSS":{"nvd":{"V3Score":9.8}}},
           {"VulnerabilityID":"CVE-2030-0001","PkgName":"libtls","Severity":"LOW"},
+          {"VulnerabilityID":"CVE-2030-0004","PkgName":"linux-libc-dev","Severity":"HIGH"},
           {"VulnerabilityID":"CVE-2030-0002","PkgName":"zip","Severity":"CRITICAL"},
           {"VulnerabilityID":"CVE-2030-0003","PkgName":"zip","Severity":"UNKNOWN"}]}]}
         """;
@@ -20,7 +21,7 @@ public sealed class DiversityCommandTests : IDisposable
         """;
 
     private const string Osv = """
-        {"results":[{"packages":[{"package":{"name":"tls"},"vulnerabilities":[
+        {"results":[{"packages":[{"package":{"name":"tls-source","os_package_name":"tls"},"vulnerabilities":[
           {"id":"GO-1","aliases":["GHSA-aaaa"]},
           {"id":"GO-2","aliases":["GO-1","CVE-2030-0001"],"related":["CVE-2030-0003"]},
           {"id":"UBUNTU-CVE-2030-0002","severity":[{"type":"CVSS_V3","score":"CVSS:3.1/AV:N/AC:L/PR:N/UI:N/S:U/C:N/I:N/A:H"}]}]}]}]}
@@ -46,6 +47,27 @@ public sealed class DiversityCommandTests : IDisposable
         Assert.StartsWith("All cores run the same Massif", text, StringComparison.Ordinal);
         Assert.Matches("CVE-2030-0002 +7.5 +yes +a, b .*\nCVE-2030-0001 +9.8 .*\nCVE-2030-0003 +unrated", text);
         Assert.Matches("\ntls +a, b\n", text);
+    }
+
+    [Theory]
+    [InlineData(Trivy)]
+    [InlineData(Osv)]
+    public async Task Binary_packages_count_except_kernel_headers(string report)
+    {
+        var (_, output, error) = await CommandLineTests.Run("diversity", _files.Write("a", Trivy), _files.Write("b", report));
+        Assert.Matches("\ntls +a, b\n", output);
+        Assert.DoesNotContain("CVE-2030-0004", output, StringComparison.Ordinal);
+        Assert.Empty(error);
+    }
+
+    [Theory]
+    [InlineData("""{"SchemaVersion":2,"Results":[{"Class":"lang-pkgs","Vulnerabilities":[{"VulnerabilityID":"a"}]}]}""")]
+    [InlineData("""{"matches":[{"vulnerability":{"id":"a"},"artifact":{"type":"dotnet"}}]}""")]
+    [InlineData("""{"results":[]}""")]
+    public async Task An_image_without_findings_in_its_OS_gets_a_warning(string report)
+    {
+        var (_, _, error) = await CommandLineTests.Run("diversity", _files.Write("a", Trivy), _files.Write("b", report));
+        Assert.StartsWith("warning: b has no findings in OS packages", error, StringComparison.Ordinal);
     }
 
     [Theory]
