@@ -44,11 +44,18 @@ reject_unmanaged_nodes() {
   exit 1
 }
 
+# The directories of removed wardens and copies for other machines do not count. Without systemd, there is no way to tell.
+is_warden_in_use() {
+  ! has_systemd || systemctl is-enabled --quiet "massif-warden@${1##*/}" 2>/dev/null ||
+    systemctl is-active "massif-warden@${1##*/}" | grep -q '^activ'
+}
+
 # A warden would not start its node from a release that the domain does not allow. packaging/build adds write_release_list.
 reject_disallowed_release() {
   [ -f "${program%/*}/SHA256SUMS" ] && [ -z "${MASSIF_SKIP_RELEASE_CHECK:-}" ] || return 0
   for settings in /etc/massif/wardens/*/warden.yaml; do
     [ -f "$settings" ] || continue
+    is_warden_in_use "${settings%/*}" || continue
     list=$(mktemp -d)
     (cd "$list" && write_release_list)
     allowed=yes

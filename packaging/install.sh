@@ -18,7 +18,11 @@ case $here in /root/* | /home/* | /tmp/* | /var/tmp/*) hidden="the systemd units
 if [ -n "$hidden" ] && ls /etc/systemd/system/*.wants/massif-*.service >/dev/null 2>&1; then fail "$hidden Nothing was changed."; fi
 version=$("$here/massif" --version) || fail "the program does not run on this machine; nothing was changed"
 for settings in /etc/massif/wardens/*/warden.yaml; do
-  [ ! -f "$settings" ] || [ -n "${MASSIF_SKIP_RELEASE_CHECK:-}" ] || "$here/massif" release verify "$here" --warden "${settings%/*}" ||
+  [ -f "$settings" ] || continue
+  unit=massif-warden@$(basename "${settings%/*}")
+  [ ! -d /run/systemd/system ] || systemctl is-enabled --quiet "$unit" 2>/dev/null || systemctl is-active "$unit" | grep -q '^activ' ||
+    continue
+  [ -n "${MASSIF_SKIP_RELEASE_CHECK:-}" ] || "$here/massif" release verify "$here" --warden "${settings%/*}" ||
     fail "the warden in ${settings%/*} would not start this release. Sign or allow it first; nothing was changed."
 done
 
