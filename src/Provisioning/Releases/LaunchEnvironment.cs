@@ -15,6 +15,13 @@ public sealed class LaunchEnvironment(Func<string, string?> read, string preload
         "SASL_PATH", "GSS_", "BASH_", "CREDENTIALS_DIRECTORY",
     ];
 
+    // Exact names, because similar ones such as DOTNET_GCName load a library.
+    private static readonly string[] Tuning =
+    [
+        "DOTNET_GCHeapHardLimit", "DOTNET_GCHeapHardLimitPercent", "DOTNET_GCGen0MaxBudget", "DOTNET_GCConserveMemory",
+        "DOTNET_TieredPGO", "DOTNET_TC_DelaySingleProcMultiplier", "DOTNET_PROCESSOR_COUNT",
+    ];
+
     private static readonly Dictionary<string, string> Fixed = new()
     {
         ["PATH"] = "/usr/sbin:/usr/bin:/sbin:/bin",
@@ -35,7 +42,8 @@ public sealed class LaunchEnvironment(Func<string, string?> read, string preload
         var variables = new Dictionary<string, string>(Fixed);
         foreach (var name in passed)
         {
-            if (Fixed.ContainsKey(name) || ReservedPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)))
+            var isReserved = ReservedPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
+            if (Fixed.ContainsKey(name) || (isReserved && !Tuning.Contains(name)))
                 errors.Add($"the variable {name} cannot be passed to a node, because it can change what the node loads");
             else if (read(name) is { } value) variables[name] = value;
         }

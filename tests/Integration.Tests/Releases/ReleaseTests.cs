@@ -86,6 +86,8 @@ public sealed class ReleaseTests : IDisposable
         Assert.Equal(["AWS_ACCESS_KEY_ID", "DOTNET_EnableDiagnostics", "LANG", "MASSIF_PINNED", "PATH"], start.Environment.Keys.Order());
         Assert.Equal(_directory["release/massif"], start.FileName);
         AssertRejected("CORECLR_PROFILER cannot be passed", Request with { PassEnvironment = ["CORECLR_PROFILER"] });
+        AssertRejected("DOTNET_GCName cannot be passed", Request with { PassEnvironment = ["DOTNET_GCName"] });
+        Assert.NotNull(NodeLaunch.Prepare(Request with { PassEnvironment = ["DOTNET_GCHeapHardLimit"] }).Launch);
         _variables["LD_PRELOAD"] = "other.so";
         AssertRejected("LD_PRELOAD preloads other.so");
     }
