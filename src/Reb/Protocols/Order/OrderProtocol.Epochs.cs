@@ -20,6 +20,9 @@ public sealed partial class OrderProtocol
     /// </summary>
     private const int LingerMs = 2_000;
 
+    /// <summary>The same with scheduled renewals, once at most f peers are missing. A faulty peer can cause it each time.</summary>
+    private const int RenewalLingerMs = 500;
+
     private const int SayEndMs = 300;
 
     private readonly OperatorRequests _requests;
@@ -214,7 +217,9 @@ public sealed partial class OrderProtocol
         var again = HasEnd ? _sayEnd : null;
         EndDeadline = again;
         if (_shown is null && Ends().Count < _kernel.Parts.Domain.Quorums.CorrectMajority) return;
-        var leaves = _endedAt.Value.PlusMilliseconds(LingerMs);
+        var domain = _kernel.Parts.Domain;
+        var isBrief = HasEnd && domain.Recovery is not null && Ends().Count >= domain.Replicas.Count - domain.Quorums.Faults;
+        var leaves = _endedAt.Value.PlusMilliseconds(isBrief ? RenewalLingerMs : LingerMs);
         EndDeadline = Instant.Earlier(leaves, again);
         if (AwaitsOthers() && now < leaves) return;
         EndDeadline = null;
