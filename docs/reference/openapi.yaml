@@ -648,6 +648,132 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/evidence:
+    get:
+      operationId: listEvidence
+      summary: List the records in resilient storage
+      parameters:
+      - name: before
+        in: query
+        required: false
+        description: Only records with a lower number.
+        schema:
+          type: integer
+          minimum: 0
+      - name: match
+        in: query
+        required: false
+        description: Only records with this label or subject, or whose ID starts with it.
+        schema:
+          type: string
+          maxLength: 64
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EvidencePage'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/evidence/status:
+    get:
+      operationId: getEvidenceStatus
+      summary: Get the usage and health of resilient storage
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EvidenceStatus'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/evidence/records/{id}:
+    get:
+      operationId: getEvidenceRecord
+      summary: Get a record with its manifest
+      parameters:
+      - name: id
+        in: path
+        required: true
+        description: Its full ID.
+        schema:
+          type: string
+          maxLength: 32
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EvidenceRecord'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/evidence/risk:
+    get:
+      operationId: getEvidenceRisk
+      summary: Count the records that depend on some cores
+      parameters:
+      - name: without
+        in: query
+        required: false
+        description: Their IDs, separated by commas.
+        schema:
+          type: string
+          default: ""
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EvidenceRisk'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/evidence/records/{id}/piece:
+    get:
+      operationId: getEvidencePiece
+      summary: Get this core's piece of an encrypted record
+      description: An operator needs a read decision for the record from the last hour. While the record is being recoded,
+        the response has several piece files, one after the other.
+      parameters:
+      - name: id
+        in: path
+        required: true
+        description: Its full ID.
+        schema:
+          type: string
+          maxLength: 32
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/status:
     get:
       operationId: getStatus
@@ -734,6 +860,52 @@ paths:
               schema:
                 $ref: '#/components/schemas/ProcessesResponse'
         "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/custody:
+    get:
+      operationId: getCustody
+      summary: Get the state of the shared key
+      description: The values of answers are empty. There is no key at feature level 1.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CustodyState'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/custody/answers:
+    get:
+      operationId: getCustodyAnswers
+      summary: Get the custodians' sealed answers to a read
+      parameters:
+      - name: id
+        in: query
+        required: true
+        description: The ID of its request.
+        schema:
+          type: string
+          maxLength: 128
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CustodyAnswers'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -1214,6 +1386,84 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/attestations:
+    get:
+      operationId: getAttestations
+      summary: Get what each warden last started or rejected
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AttestationsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/renewals:
+    get:
+      operationId: getRenewals
+      summary: Get the renewal state of the cores that have a warden
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RenewalState'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/renewals/{core}/permit:
+    get:
+      operationId: getRenewalPermit
+      summary: Get this core's permit for a granted renewal
+      description: Returns 404 unless the core has an unused grant. Only that core's warden can use the permit.
+      parameters:
+      - name: core
+        in: path
+        required: true
+        description: Its ID.
+        schema:
+          type: string
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Approval'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/diversity:
+    get:
+      operationId: getDiversity
+      summary: Get the image pool and its draws
+      description: The pool is empty until one is applied, which requires feature level 2.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DiversityState'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/assets:
     get:
       operationId: getAssets
@@ -1228,6 +1478,25 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/AssetsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/signing:
+    get:
+      operationId: getSigning
+      summary: Get the key that signs evidence
+      description: Each share is encrypted to its custodian. There is no key until one is dealt, which requires feature level
+        2.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SigningResponse'
         "403":
           $ref: '#/components/responses/Error'
         "503":
@@ -1312,6 +1581,32 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/domain/{epoch}/chain:
+    get:
+      operationId: getDescriptionChain
+      summary: Get a page of the signed domain descriptions that follow an epoch
+      description: Each description carries the signatures of the cores that ended the epoch before it, which can differ between
+        cores. A client can verify it without knowing the current keys (docs/internals/catching-up.md).
+      parameters:
+      - name: epoch
+        in: path
+        required: true
+        description: The epoch.
+        schema:
+          type: integer
+          minimum: 0
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ChainResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/restart-point:
     get:
       operationId: getRestartPoint
@@ -1390,6 +1685,20 @@ components:
           schema:
             $ref: '#/components/schemas/ApiError'
   schemas:
+    Accusation:
+      type: object
+      description: An accusation against the current keys of a core, on which f + 1 cores agree.
+      required: [time, causes]
+      properties:
+        time:
+          type: string
+          format: date-time
+          description: When it was agreed.
+        causes:
+          type: array
+          items:
+            type: string
+          description: The kinds of fault or suspicion that f + 1 cores name. Empty if the accusers have different ones.
     AlarmCase:
       type: object
       description: The triage state and history of one alarm.
@@ -1779,6 +2088,56 @@ components:
         text:
           type: string
           description: 'The YAML text. A long one is `packed: ` and its Brotli-compressed bytes in Base64.'
+    Attestation:
+      type: object
+      description: What a warden says that it started, or why it started nothing. All text is printable ASCII.
+      required: [key_epoch]
+      properties:
+        key_epoch:
+          type: integer
+          description: The epoch in which the node got its keys.
+        started:
+          $ref: '#/components/schemas/AttestedStart'
+          description: What it started; null if it rejected the start.
+        image:
+          type: string
+          description: The image of the instance, if one was drawn.
+        note:
+          type: string
+          description: The errors of a rejected start, or the warnings of another.
+    AttestationsResponse:
+      type: object
+      description: The latest attestation of each node.
+      required: [revision, nodes]
+      properties:
+        revision:
+          type: integer
+          description: The number of attestations so far.
+        nodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/NodeAttestation'
+          description: The attestations, oldest first.
+    AttestedStart:
+      type: object
+      description: A verified release and configuration.
+      required: [version, serial, release, signer, configuration]
+      properties:
+        version:
+          type: string
+          description: The version of Massif.
+        serial:
+          type: integer
+          description: The release's serial number.
+        release:
+          type: string
+          description: SHA-256 of its list of files, in hex.
+        signer:
+          type: string
+          description: The key that signed the list, as in the domain description.
+        configuration:
+          type: string
+          description: SHA-256 of the list of the node's configuration files, in hex.
     ChainReport:
       type: object
       description: The chained digest after one batch.
@@ -1790,6 +2149,16 @@ components:
         digest:
           type: string
           description: The digest in hex.
+    ChainResponse:
+      type: object
+      description: Consecutive domain descriptions.
+      required: [descriptions]
+      properties:
+        descriptions:
+          type: array
+          items:
+            type: string
+          description: Up to 128 signed texts, oldest first; empty if the core has no later description.
     Change:
       type: object
       description: One effect of a decision, as a code with arguments.
@@ -1992,6 +2361,39 @@ components:
         awaits_approval:
           type: boolean
           description: Whether it awaits approval, or would if it were not simulated.
+    Contribution:
+      type: object
+      description: A value that belongs to one custodian.
+      required: [index, value]
+      properties:
+        index:
+          type: integer
+          description: The custodian's index.
+        value:
+          type: string
+          description: The value.
+    CoreDraw:
+      type: object
+      description: The draw of a core's next image.
+      required: [core, grant, deadline, odds]
+      properties:
+        core:
+          type: string
+          description: The core's ID.
+        grant:
+          type: integer
+          description: The number of the renewal grant that opened it.
+        deadline:
+          type: integer
+          description: When the coin times out, in nanoseconds since 1970 UTC.
+        odds:
+          type: array
+          items:
+            $ref: '#/components/schemas/ImageOdds'
+          description: The candidates, fixed before the coin was requested.
+        result:
+          $ref: '#/components/schemas/CoreImage'
+          description: The result; absent while the coin is pending.
     CoreFeatures:
       type: object
       description: The response of `GET /v1/features`. It describes one core and differs from core to core.
@@ -2016,6 +2418,223 @@ components:
           items:
             $ref: '#/components/schemas/StateDigest'
           description: 'Digests of the replicated state in this epoch, oldest first: up to 8 checkpoints and 8 idle states.'
+    CoreImage:
+      type: object
+      description: The image that a core runs.
+      required: [core, image, drawn, without_coin]
+      properties:
+        core:
+          type: string
+          description: The core's ID.
+        image:
+          type: string
+          description: The image's name.
+        drawn:
+          type: boolean
+          description: Whether it results from a draw, rather than from an administrator's statement.
+        without_coin:
+          type: boolean
+          description: Whether it was chosen predictably, because the coin timed out.
+    CoreRenewal:
+      type: object
+      description: The renewal state of one core.
+      required: [core, keys_since, renewals, attempts, reactive, alarmed]
+      properties:
+        core:
+          type: string
+          description: Its ID.
+        keys_since:
+          type: integer
+          description: The first epoch with its current keys.
+        fresh_at:
+          type: string
+          format: date-time
+          description: When it got these keys or joined the schedule. Absent before the first cut.
+        grant:
+          $ref: '#/components/schemas/RenewalGrant'
+          description: Its unfinished renewal, whose deadline may have passed.
+        last:
+          $ref: '#/components/schemas/RenewalGrant'
+          description: Its last finished renewal.
+        renewals:
+          type: integer
+          description: The number of its finished renewals.
+        attempts:
+          type: integer
+          description: The number of grants since its last finished renewal.
+        requested:
+          type: string
+          format: date-time
+          description: When an administrator requested a renewal that has not been granted yet.
+        detected:
+          $ref: '#/components/schemas/Accusation'
+          description: Its proven faults.
+        suspected:
+          $ref: '#/components/schemas/Accusation'
+          description: The latest suspicion, which may have expired.
+        reactive:
+          type: array
+          items:
+            $ref: '#/components/schemas/RenewalGrant'
+          description: Its recent grants after an accusation, which count against the rate limits.
+        alarmed:
+          type: boolean
+          description: Whether the alarm for an overdue renewal has been raised.
+    CustodianId:
+      type: object
+      description: Identifies a custodian.
+      required: [core, key]
+      properties:
+        core:
+          type: string
+          description: The ID of its core.
+        key:
+          type: string
+          description: The Ed25519 key of the core or its warden, in base64.
+    CustodyAnswers:
+      type: object
+      description: The answers to a read, which only its one-time key opens.
+      required: [round, wrap, commitments, cores, answers]
+      properties:
+        round:
+          type: integer
+          description: The ID of the round that produced the current sharing.
+        wrap:
+          type: string
+          description: The wrapped key.
+        commitments:
+          type: array
+          items:
+            type: string
+          description: The commitments that verify the decryption shares.
+        cores:
+          type: array
+          items:
+            type: string
+          description: The cores of the custodians, by index.
+        answers:
+          type: array
+          items:
+            $ref: '#/components/schemas/Contribution'
+          description: The sealed answers.
+    CustodyCoin:
+      type: object
+      description: A public coin.
+      required: [label, shares]
+      properties:
+        label:
+          type: string
+          description: Its name.
+        shares:
+          type: array
+          items:
+            $ref: '#/components/schemas/Contribution'
+          description: The verified shares, until there are enough.
+        value:
+          type: string
+          description: Its 32 random bytes. Absent until f + 1 custodians have contributed.
+    CustodyRead:
+      type: object
+      description: An open read.
+      required: [request, reader, expires, answers]
+      properties:
+        request:
+          $ref: '#/components/schemas/CustodyRequest'
+          description: The request.
+        reader:
+          type: string
+          description: Whose quota it counts against.
+        expires:
+          type: integer
+          description: When it is dropped, in nanoseconds since 1970 UTC.
+        answers:
+          type: array
+          items:
+            $ref: '#/components/schemas/Contribution'
+          description: The sealed answers under the current sharing.
+    CustodyRequest:
+      type: object
+      description: Asks the custodians to unwrap a key and to sign a manifest.
+      required: [id, wrap, reader_key, manifest_hash]
+      properties:
+        id:
+          type: string
+          description: Identifies the read; at most 128 characters.
+        wrap:
+          type: string
+          description: The wrapped key.
+        reader_key:
+          type: string
+          description: The raw one-time X25519 key to which answers are sealed.
+        manifest_hash:
+          type: string
+          description: SHA-256 of the manifest.
+    CustodyState:
+      type: object
+      description: The agreed state of the domain's shared key. It contains no secrets.
+      required: [version, reads, coins, repairs, false_dealers, restores, lost_keys]
+      properties:
+        version:
+          type: integer
+          description: Increases with every change; 0 if no key was ever needed.
+        reads:
+          type: array
+          items:
+            $ref: '#/components/schemas/CustodyRead'
+          description: The open reads, oldest first.
+        coins:
+          type: array
+          items:
+            $ref: '#/components/schemas/CustodyCoin'
+          description: The latest coins, oldest first.
+        repairs:
+          type: array
+          items:
+            $ref: '#/components/schemas/RepairAccount'
+          description: How often each custodian has asked for a new share.
+        false_dealers:
+          type: array
+          items:
+            $ref: '#/components/schemas/CustodianId'
+          description: The custodians that provably dealt a false share.
+        restores:
+          type: array
+          items:
+            $ref: '#/components/schemas/RestoreVote'
+          description: The votes for a sharing that a recovery has dropped.
+        key:
+          $ref: '#/components/schemas/SharedKey'
+          description: The current sharing. Absent until the key is generated.
+        round:
+          $ref: '#/components/schemas/SharingRound'
+          description: The round in progress, if any.
+        lost_keys:
+          type: integer
+          description: How many keys were replaced because too few shares remained.
+    Dealing:
+      type: object
+      description: One dealer's sharing of its old share, or of a random secret.
+      required: [dealer, commitments, proof, ephemeral, shares]
+      properties:
+        dealer:
+          type: integer
+          description: Its index in the old sharing; during key generation, in the round.
+        commitments:
+          type: array
+          items:
+            type: string
+          description: The Feldman commitments.
+        proof:
+          type: string
+          description: Proves knowledge of the secret.
+        ephemeral:
+          type: string
+          description: The public key that encrypts the sub-shares, with a proof of knowledge.
+        shares:
+          type: array
+          items:
+            type: string
+          description: The encrypted sub-shares, in the order of the inboxes.
     DecisionProof:
       type: object
       description: The operator's signature of a decision (docs/internals/formats.md).
@@ -2047,6 +2666,38 @@ components:
         description:
           type: string
           description: The text of domain.yaml with its signature.
+    DiversityState:
+      type: object
+      description: The agreed pool of images, and which of them the cores run.
+      required: [version, revision, pool, running, retired, draws, last_grant]
+      properties:
+        version:
+          type: integer
+          description: Increases with every change.
+        revision:
+          type: integer
+          description: The number of the pool's decision in the history; 0 if there is none.
+        pool:
+          $ref: '#/components/schemas/ImagePool'
+          description: The images and their flaws.
+        running:
+          type: array
+          items:
+            $ref: '#/components/schemas/CoreImage'
+          description: The cores whose image is known.
+        retired:
+          type: array
+          items:
+            type: string
+          description: The images that renewals have replaced, the latest first.
+        draws:
+          type: array
+          items:
+            $ref: '#/components/schemas/CoreDraw'
+          description: The draws of renewals that have not completed.
+        last_grant:
+          type: integer
+          description: The number of the latest renewal grant that this state takes into account.
     EdgeMemberReport:
       type: object
       description: A member of an edge.
@@ -2246,6 +2897,98 @@ components:
           type: string
         event.original:
           type: string
+    EvidenceAmount:
+      type: object
+      description: A number of records and their size before erasure coding.
+      required: [records, bytes]
+      properties:
+        records:
+          type: integer
+          description: The number.
+        bytes:
+          type: integer
+          description: The size.
+    EvidenceLimits:
+      type: object
+      description: The quotas of the store.
+      required: [store, rules, rule, operator]
+      properties:
+        store:
+          $ref: '#/components/schemas/EvidenceAmount'
+          description: For all records.
+        rules:
+          $ref: '#/components/schemas/EvidenceAmount'
+          description: For all rules together.
+        rule:
+          $ref: '#/components/schemas/EvidenceAmount'
+          description: For each rule.
+        operator:
+          $ref: '#/components/schemas/EvidenceAmount'
+          description: For each operator or console user.
+    EvidencePage:
+      type: object
+      description: A page of records.
+      required: [version, records]
+      properties:
+        version:
+          type: integer
+          description: Rises with every change of the store.
+        records:
+          type: array
+          items:
+            $ref: '#/components/schemas/EvidenceRecord'
+          description: The records, newest first.
+        next:
+          type: integer
+          description: The value of `before` for the next page; absent on the last.
+    EvidenceRecord:
+      type: object
+      description: A record in resilient storage.
+      required: [id, number, label, subject, owner, requested, until, state, holders, bytes, version]
+      properties:
+        id:
+          type: string
+          description: 32 hex digits.
+        number:
+          type: integer
+          description: Its position among all records, from 1.
+        label:
+          type: string
+          description: The label of the first request; the ID of the alarm if a rule made it.
+        subject:
+          type: string
+          description: A hash of the alarms and events that were requested.
+        owner:
+          type: string
+          description: 'Whose quota it uses: `rule/ID`, `operator/ID` or `user/NAME`.'
+        requested:
+          type: string
+          format: date-time
+          description: When it was first requested.
+        until:
+          type: string
+          format: date-time
+          description: The end of its retention period.
+        state:
+          enum: [settling, building, sealed, safe]
+          description: Its stage.
+        holders:
+          type: array
+          items:
+            type: string
+          description: The cores that hold a piece.
+        bytes:
+          type: integer
+          description: Its size; an estimate until it is sealed.
+        version:
+          type: integer
+          description: Rises with every change of the record.
+        header:
+          $ref: '#/components/schemas/RecordHeader'
+          description: What the cores have agreed on; absent until it is sealed.
+        ledger_index:
+          type: integer
+          description: The ledger entry whose body is the manifest; absent until it is sealed.
     EvidenceReport:
       type: object
       description: Two conflicting statements from one node.
@@ -2269,6 +3012,50 @@ components:
         number:
           type: integer
           description: Number of the entry since the process started, from 1.
+    EvidenceRisk:
+      type: object
+      description: What the loss of some cores would destroy.
+      required: [version, records]
+      properties:
+        version:
+          type: integer
+          description: Rises with every change of the store.
+        records:
+          type: integer
+          description: How many records have fewer than f + 1 pieces on the other cores, apart from those that are lost.
+    EvidenceStatus:
+      type: object
+      description: The usage and health of the store.
+      required: [version, limits, used, building, unsafe, lacking, rejected, lost]
+      properties:
+        version:
+          type: integer
+          description: Rises with every change of the store.
+        limits:
+          $ref: '#/components/schemas/EvidenceLimits'
+          description: The quotas.
+        used:
+          $ref: '#/components/schemas/EvidenceAmount'
+          description: What all records use.
+        building:
+          type: integer
+          description: How many records the cores are building.
+        unsafe:
+          type: integer
+          description: How many sealed records have a piece on fewer than n - f cores.
+        lacking:
+          type: array
+          items:
+            $ref: '#/components/schemas/LackingPieces'
+          description: The cores that lack pieces.
+        rejected:
+          type: array
+          items:
+            $ref: '#/components/schemas/RejectedKeeps'
+          description: What was not kept, for the 64 most recent owners and reasons.
+        lost:
+          type: integer
+          description: How many of the unsafe records have fewer than f + 1 pieces left.
     ExceptionField:
       type: object
       description: One field in the key of an exception.
@@ -2335,6 +3122,33 @@ components:
         events_before:
           type: integer
           description: Number of events before `next` since the domain was created. Absent if the core no longer knows it.
+    FlawGroup:
+      type: object
+      description: The flaws that occur in exactly the same images.
+      required: [images, count, tenths, unrated, exploited, examples]
+      properties:
+        images:
+          type: array
+          items:
+            type: integer
+          description: The positions of those images in the pool.
+        count:
+          type: integer
+          description: The number of flaws.
+        tenths:
+          type: integer
+          description: The sum of their CVSS scores, in tenths.
+        unrated:
+          type: integer
+          description: How many have no score.
+        exploited:
+          type: integer
+          description: How many are known to be exploited.
+        examples:
+          type: array
+          items:
+            type: string
+          description: The IDs of the worst.
     GapReport:
       type: object
       description: Batches whose effects a core has, but not the batches themselves.
@@ -2375,6 +3189,37 @@ components:
           items:
             type: string
           description: 'The last signed report of each holder: a line of JSON, and a line with its signature.'
+    ImageOdds:
+      type: object
+      description: A candidate of a draw.
+      required: [image, weight]
+      properties:
+        image:
+          type: string
+          description: The image's name.
+        weight:
+          type: integer
+          description: Its chance, relative to the sum of all weights.
+    ImagePool:
+      type: object
+      description: System images and the flaws that they share.
+      required: [images, candidates, groups]
+      properties:
+        images:
+          type: array
+          items:
+            type: string
+          description: The names of all images.
+        candidates:
+          type: array
+          items:
+            type: string
+          description: The images that wardens may draw.
+        groups:
+          type: array
+          items:
+            $ref: '#/components/schemas/FlawGroup'
+          description: The flaws, grouped by the images that have them. The group with the worst flaw is first.
     IntelList:
       type: object
       description: An indicator list without its entries.
@@ -2478,6 +3323,17 @@ components:
           items:
             $ref: '#/components/schemas/ValueCount'
           description: "With `split_by`: those of the response's `values` that occur in this interval, in that order."
+    LackingPieces:
+      type: object
+      description: A core that lacks pieces.
+      required: [core, records]
+      properties:
+        core:
+          type: string
+          description: Its ID.
+        records:
+          type: integer
+          description: The number of sealed records of which it has no piece.
     LedgerEntries:
       type: object
       description: The entries of an alarm or an event.
@@ -2589,6 +3445,21 @@ components:
         stored_bytes:
           type: integer
           description: The bytes of the archive that depend on it. Absent if its node has no archive.
+    NodeAttestation:
+      type: object
+      description: An attestation that is in the ledger.
+      required: [node, time, attestation]
+      properties:
+        node:
+          type: string
+          description: The node whose warden signed it.
+        time:
+          type: string
+          format: date-time
+          description: The agreed time of its entry.
+        attestation:
+          $ref: '#/components/schemas/Attestation'
+          description: What the warden says.
     OutputReport:
       type: object
       description: An output as one core sees it.
@@ -2831,6 +3702,97 @@ components:
         applied:
           type: boolean
           description: Whether the decision took effect.
+    RecordHeader:
+      type: object
+      description: The public part of a sealed record.
+      required: [manifest, wrap, bytes, sha256]
+      properties:
+        manifest:
+          type: string
+          description: The exact text of `manifest.json`, in ASCII.
+        wrap:
+          type: string
+          description: The record's key, wrapped to the domain's key, in base64.
+        bytes:
+          type: integer
+          description: The length of the ciphertext.
+        sha256:
+          type: string
+          description: The hash of the ciphertext, in hex.
+    RejectedKeeps:
+      type: object
+      description: Counts what a quota has rejected.
+      required: [owner, reason, count, last]
+      properties:
+        owner:
+          type: string
+          description: The rule or operator.
+        reason:
+          type: string
+          description: '`store_full`, `rules_full`, `owner_full` or `backlog`.'
+        count:
+          type: integer
+          description: How often.
+        last:
+          type: string
+          format: date-time
+          description: The last time.
+    RenewalGrant:
+      type: object
+      description: The right of a warden to renew its core once.
+      required: [number, reason, granted, deadline]
+      properties:
+        number:
+          type: integer
+          description: Identifies it. Later grants have higher numbers.
+        reason:
+          enum: [scheduled, detected, suspected, requested]
+          description: Why it was granted.
+        granted:
+          type: string
+          format: date-time
+          description: When it was granted, in agreed time.
+        deadline:
+          type: string
+          format: date-time
+          description: After this time its permits are invalid, and an unfinished renewal is overdue.
+        new_epoch:
+          type: integer
+          description: The first epoch with the new keys. Absent until they are ordered.
+        finished:
+          type: string
+          format: date-time
+          description: When the warden reported that the core has caught up. Absent until then.
+    RenewalState:
+      type: object
+      description: The agreed state of renewals.
+      required: [epoch, version, cores]
+      properties:
+        epoch:
+          type: integer
+          description: The current epoch.
+        version:
+          type: integer
+          description: Rises with every change.
+        cores:
+          type: array
+          items:
+            $ref: '#/components/schemas/CoreRenewal'
+          description: The cores that have a warden.
+    RepairAccount:
+      type: object
+      description: Limits how often a custodian starts or restarts a round.
+      required: [core, count, next_at]
+      properties:
+        core:
+          type: string
+          description: The ID of its core.
+        count:
+          type: integer
+          description: The number of its recent requests.
+        next_at:
+          type: integer
+          description: The earliest time of the next one, in nanoseconds since 1970 UTC.
     ReplicaReport:
       type: object
       description: The status of one core as reported by itself, not confirmed by others.
@@ -2974,6 +3936,20 @@ components:
         votes_lost:
           type: boolean
           description: Whether this core lost its votes.
+    RestoreVote:
+      type: object
+      description: A custodian's statement that it holds a share of a later sharing.
+      required: [custodian, digest, until]
+      properties:
+        custodian:
+          $ref: '#/components/schemas/CustodianId'
+          description: The custodian.
+        digest:
+          type: string
+          description: The hash of that sharing.
+        until:
+          type: integer
+          description: Until when it waits for other votes, in nanoseconds since 1970 UTC.
     RuleHistoryResponse:
       type: object
       description: The retained versions of the rules.
@@ -3090,6 +4066,114 @@ components:
           type: integer
           description: 'Present if only some values were counted: none of the others occurs more often than this. The listed
             counts are exact, but `different` is an estimate.'
+    SharedKey:
+      type: object
+      description: A committed sharing of the key.
+      required: [commitments, round, dealers]
+      properties:
+        commitments:
+          type: array
+          items:
+            type: string
+          description: The f + 1 Feldman commitments. The first is the public key.
+        round:
+          $ref: '#/components/schemas/SharingRound'
+          description: The round that produced it.
+        dealers:
+          type: array
+          items:
+            $ref: '#/components/schemas/CustodianId'
+          description: The custodians that could deal in that round, by dealer index.
+    SharingRound:
+      type: object
+      description: A round of key generation or resharing.
+      required: [id, faults, custodians, inboxes, dealings, holders, attempt]
+      properties:
+        id:
+          type: integer
+          description: Increases from round to round.
+        faults:
+          type: integer
+          description: f, the degree of the new sharing.
+        custodians:
+          type: array
+          items:
+            $ref: '#/components/schemas/CustodianId'
+          description: The recipients. An index is a position in this list.
+        inboxes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Contribution'
+          description: The one-time public keys of those that have joined.
+        dealings:
+          type: array
+          items:
+            $ref: '#/components/schemas/Dealing'
+          description: The dealings, at most as many as are needed.
+        holders:
+          type: array
+          items:
+            type: integer
+          description: The indexes of those that have confirmed their sub-shares.
+        attempt:
+          type: integer
+          description: Increases whenever dealings are discarded.
+        deal_from:
+          type: integer
+          description: When dealing may begin, in nanoseconds since 1970 UTC. Absent until a quorum has joined.
+    SigningDealing:
+      type: object
+      description: 'The text of a decision of the kind `signing`: an RSA key and its shares. Numbers are big-endian.'
+      required: [replaces, threshold, modulus, generator, holders]
+      properties:
+        replaces:
+          type: integer
+          description: The revision of the key whose period it ends; 0 for the first key.
+        threshold:
+          type: integer
+          description: How many shares make a signature.
+        modulus:
+          type: string
+          description: The RSA modulus. The exponent is 65537.
+        generator:
+          type: string
+          description: The base of the holders' verifiers.
+        holders:
+          type: array
+          items:
+            $ref: '#/components/schemas/SigningHolder'
+          description: One entry per core.
+    SigningHolder:
+      type: object
+      description: One custodian's part of a ``.
+      required: [core, recipient, verifier, share]
+      properties:
+        core:
+          type: string
+          description: The ID of its core.
+        recipient:
+          type: string
+          description: The custodian's X25519 key.
+        verifier:
+          type: string
+          description: The public value against which its signature shares are verified.
+        share:
+          type: string
+          description: Its key share, encrypted to the recipient.
+    SigningResponse:
+      type: object
+      description: The current signing key. Its period ends with the ledger entry of the next one.
+      required: [revision, entry]
+      properties:
+        revision:
+          type: integer
+          description: The number of its decision in the history; 0 if there is no key.
+        entry:
+          type: integer
+          description: The index of that decision in the ledger.
+        dealing:
+          $ref: '#/components/schemas/SigningDealing'
+          description: The key and its shares.
     SkippedAlarm:
       type: object
       description: An alarm that did not start a context, although the context names its rule.
