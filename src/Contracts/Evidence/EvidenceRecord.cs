@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Serialization;
 
 namespace Massif.Contracts;
 
@@ -7,15 +8,19 @@ namespace Massif.Contracts;
 public enum RecordState : byte
 {
     /// <summary>A rule keeps it, and waits for further revisions of the alarm.</summary>
+    [JsonStringEnumMemberName("settling")]
     Settling,
 
     /// <summary>The cores are building it.</summary>
+    [JsonStringEnumMemberName("building")]
     Building,
 
     /// <summary>Its content is agreed and it can be read, but fewer than n - f cores hold a piece.</summary>
+    [JsonStringEnumMemberName("sealed")]
     Sealed,
 
     /// <summary>At least n - f cores hold a piece.</summary>
+    [JsonStringEnumMemberName("safe")]
     Safe,
 }
 

@@ -1,18 +1,24 @@
+using System.Text.Json.Serialization;
+
 namespace Massif.Contracts;
 
 /// <summary>Why a core is renewed.</summary>
 public enum RenewalReason
 {
     /// <summary>Its slot has begun, or was missed.</summary>
+    [JsonStringEnumMemberName("scheduled")]
     Scheduled,
 
     /// <summary>f + 1 cores have evidence of a fault.</summary>
+    [JsonStringEnumMemberName("detected")]
     Detected,
 
     /// <summary>f + 1 cores suspect it.</summary>
+    [JsonStringEnumMemberName("suspected")]
     Suspected,
 
     /// <summary>An administrator requested it.</summary>
+    [JsonStringEnumMemberName("requested")]
     Requested,
 }
 

@@ -16,6 +16,7 @@ public sealed class EncryptedBackupTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [ToolFact("age")]
+    [Trait(Tier.Name, Tier.System)]
     public async Task Age_and_Massif_read_each_other_at_every_chunk_boundary()
     {
         string[] recipients = [await KeyAsync("other"), await KeyAsync("key")];
@@ -30,6 +31,7 @@ public sealed class EncryptedBackupTests : IDisposable
     }
 
     [ToolFact("age")]
+    [Trait(Tier.Name, Tier.System)]
     public async Task Every_changed_byte_truncation_and_addition_is_rejected()
     {
         string[] recipients = [await KeyAsync("other"), await KeyAsync("key")];
@@ -45,6 +47,7 @@ public sealed class EncryptedBackupTests : IDisposable
     }
 
     [ToolFact("age")]
+    [Trait(Tier.Name, Tier.System)]
     public async Task A_backup_is_restored_only_with_its_identity()
     {
         Assert.Empty(DomainMaker.Create(_directory["domain"], new() { RulesText = "rules: []\n", Address = "127.0.0.2" }));

@@ -128,6 +128,7 @@ public sealed class ReleaseTests : IDisposable
     }
 
     [ToolFact("openssl")]
+    [Trait(Tier.Name, Tier.System)]
     public async Task Packaging_and_the_command_write_the_same_files_which_standard_tools_verify()
     {
         await RunAsync("rm key; openssl genpkey -algorithm ed25519 -out key; cp -r release packaged; RELEASE_KEY=key $0 packaged");
