@@ -73,7 +73,7 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
         while (true) await WaitForChangeAsync(_current.Epoch, cancel);
     }
 
-    /// <summary>Catches up because a core has shown an unknown key. Connections share a lookup, and at most one starts per second.</summary>
+    /// <summary>Catches up because a core has shown an unknown key. Connections share a lookup, at most one per second.</summary>
     internal Task LookUpKeysAsync(CancellationToken cancel)
     {
         lock (_lock)

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Massif.Cli;
+using Massif.Provisioning;
 
 namespace Massif.Integration.Tests;
 
@@ -12,5 +13,9 @@ internal static class PublishedProgram
         "massif.dll");
 
     [ModuleInitializer]
-    internal static void Use() => SelfCommand.Line = [SelfCommand.Line[0], Assembly];
+    internal static void Use()
+    {
+        SelfCommand.Line = [SelfCommand.Line[0], Assembly];
+        ReleaseSigner.RunningDirectory = Path.GetDirectoryName(Assembly)!;
+    }
 }

@@ -78,7 +78,8 @@ internal static class LocalNodes
 
     private static IEnumerable<(string Id, string File)> Templates(string directory) =>
         Path.Combine(directory, NewWarden.FolderName) is var wardens && Directory.Exists(wardens)
-            ? Directory.GetDirectories(wardens).Select(home => (Path.GetFileName(home), Path.Combine(home, NewWarden.Template, "node.yaml")))
+            ? Directory.GetDirectories(wardens)
+                .Select(home => (Path.GetFileName(home), Path.Combine(home, NewWarden.Template, "node.yaml")))
             : [];
 
     private static bool? IsHere(DomainDescription domain, NodeDirectory node, Func<string, bool> isHere)

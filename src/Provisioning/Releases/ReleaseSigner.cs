@@ -11,8 +11,8 @@ public static class ReleaseSigner
     /// <summary>The folder of a warden's directory with the lists that an operator has signed, each in a folder of its own.</summary>
     public const string Folder = "releases";
 
-    /// <summary>Gets the directory of the running program.</summary>
-    public static string RunningDirectory => Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory);
+    /// <summary>Gets or sets the directory of the program. A host that starts it from another directory sets this.</summary>
+    public static string RunningDirectory { get; set; } = Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory);
 
     /// <summary>Signs the running program for some wardens, and returns the section <c>releases</c> that allows it.</summary>
     /// <param name="keyFile">The private key, usually <see cref="ReleaseKey.FileName"/>. It is created if it does not exist.</param>
