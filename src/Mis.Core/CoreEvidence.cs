@@ -83,13 +83,16 @@ internal sealed class CoreEvidence : IDisposable
     {
         try
         {
-            (var table, _source.PublicKey) = await _model.QueryAsync(
+            var (table, key) = await _model.QueryAsync(
                 state =>
                 {
                     state.Evidence!.Changed = OnChanged;
                     return (_table = state.Evidence.Table, state.Custody.PublicKey);
                 },
                 cancel);
+            if (!key.AsSpan().SequenceEqual(_source.PublicKey)) _keeper.ForgetBuilt();
+            _source.PublicKey = key;
+            _source.Waits.Retain(table.Drafts.ContainsKey);
             if (await _keeper.RunRoundAsync(table, cancel) is not { } post)
                 return _keeper.Missing > 0 || table.Drafts.Count > table.Settling.Count;
             // The next round repeats what was not applied, so it need not wait for a core that hangs.

@@ -56,7 +56,7 @@ public sealed class ReplicatedState
         Audit = Ledger is null ? null : new(domain, Ledger, counters);
         feed.Topics = Topics = Ledger is null ? null : new(domain, counters);
         Custody = new(domain);
-        Evidence = Ledger is null ? null : new(domain, Ledger, Custody.Want);
+        Evidence = Ledger is null ? null : new(domain, Ledger, Custody);
         _keeper = Evidence is null ? null : new(Evidence);
         var authorizer = new Authorizer(domain, People);
         History = new(domain, feed);

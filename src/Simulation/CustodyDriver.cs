@@ -48,8 +48,7 @@ internal sealed class CustodyDriver(DomainWorld world, Prng prng)
         var (state, time) = (core.Host!.State.Custody.State, core.Clock.Read().WallNanoseconds);
         if (!core.IsByzantine && state.Version > _latest.Version) _latest = state;
         if (MachineOf(core).Step(state, time, Seed()) is not { } post) return;
-        if (core.IsByzantine && post.Dealing is { } dealing)
-            post = post with { Dealing = dealing with { Shares = [.. dealing.Shares.Select(one => prng.OneIn(2) ? one : new byte[32])] } };
+        if (core.IsByzantine && post.Dealing is { } dealing) post = post with { Dealing = Falsify(state.Round!, dealing, MachineOf(core)) };
         if (!_sent.TryGetValue(core.Index, out var last) || last.Version != state.Version || prng.OneIn(8))
         {
             var (key, now) = (world.Kit.KeysOf(core.Name, core.KeysSince).Signature, DateTimeOffset.UnixEpoch.AddTicks(time / 100));
@@ -60,6 +59,15 @@ internal sealed class CustodyDriver(DomainWorld world, Prng prng)
 
         var bytes = last.Post.ToBytes();
         foreach (var other in world.Cores) other.Submit(bytes);
+    }
+
+    private Dealing Falsify(SharingRound round, Dealing correct, CustodianMachine dealer)
+    {
+        var secret = dealer.Secrets.Shares.Select(share => share.Secret)
+            .FirstOrDefault(one => Ristretto.Same(Ristretto.Base(one), correct.Commitments[0]), Ristretto.Scalar(5));
+        var dealing = Dealings.Deal(round, correct.Dealer, secret, correct.Proof);
+        var shares = dealing.Shares.Select(one => prng.OneIn(2) ? one : new byte[32]);
+        return Dealings.Sign(round, dealing with { Shares = [.. shares] }, secret);
     }
 
     private CustodianMachine MachineOf(CoreProcess core)

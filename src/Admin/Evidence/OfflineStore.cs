@@ -23,8 +23,11 @@ internal sealed class OfflineStore
         _pieces = Find("*" + Piece.Extension).ToLookup(one => string.Concat(Path.GetFileName(one.File).Take(32)));
         _custodians = [.. Find(new ShareFile("").Location).Select(one => Path.GetDirectoryName(one.File)!)];
         // Anyone can encrypt a record to the domain's key, so f + 1 directories must have it. A faulty one can only raise f.
-        _quorum = 1 + (Find("domain.yaml").Max(one => DomainDescription.Load(one.File).Domain?.Quorums.Faults)
+        var claims = Find("domain.yaml").Select(one => (one.File, DomainDescription.Load(one.File).Domain?.Quorums.Faults)).ToList();
+        _quorum = 1 + (claims.Max(one => one.Faults)
             ?? throw new EvidenceException("None of the directories has a valid domain.yaml. Name the directories of the cores."));
+        foreach (var (file, faults) in claims.Where(one => one.Faults == _quorum - 1 && claims.Exists(other => other.Faults < one.Faults)))
+            say($"WARNING: {file} has f = {faults}, which is more than in other directories. If that is wrong, leave its directory out.");
 
         IEnumerable<(string Source, string File)> Find(string pattern) =>
             sources.SelectMany(source => Directory.EnumerateFiles(source, pattern, Nearby).Select(file => (source, file)));

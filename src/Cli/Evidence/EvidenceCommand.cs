@@ -16,6 +16,7 @@ internal static class EvidenceCommand
     {
         CreateList(), CreateShow(), ReadCommands.CreateExport(), OfflineCommands.CreateVerify(), ReadCommands.CreateBackup(),
         OfflineCommands.CreateRebuild(), RetentionCommands.CreateRelease(), RetentionCommands.CreateLimits(), CreateDeal(),
+        RetentionCommands.CreateReplaceKey(),
     }.WithExamples("massif evidence ls", "massif evidence export 1db601c0 --out case-17");
 
     private static Command CreateList() =>

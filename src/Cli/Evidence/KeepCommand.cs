@@ -63,8 +63,7 @@ internal sealed class KeepCommand
         {
             var further = ((index == 0 ? events : null) ?? []).Union(await UnlistedEvents.FindAsync(evidence.Cores, part, cancel));
             var request = new KeepRequest(label, part, parse.GetValue(_period)!, [.. further.Take(KeepRequest.MaxEvents)]);
-            await evidence.DecideAsync(DecisionKind.Evidence, new EvidenceDecision(request).ToString(), cancel);
-            var record = await evidence.Store.WaitAsync(request.Subject(), RecordState.Safe, cancel);
+            var record = await evidence.Store.KeepAsync(request, text => evidence.DecideAsync(DecisionKind.Evidence, text, cancel), cancel);
             var manifest = record.Header!.ReadManifest()!;
             EvidenceAction.Print(
                 parse,

@@ -40,6 +40,9 @@ internal static class RecordChoice
         // A rule keeps one alarm, and a person its whole incident.
         var best = found.MinBy(IsOfRule) ?? await FindInLedgerAsync(evidence, all.FindAll(record => !IsOfRule(record)), id, cancel)
             ?? throw new EvidenceException($"{id}: no such record. See: massif evidence ls. To make one: massif incident keep ID");
+        // A retry can find fewer events than an earlier attempt.
+        if (best.Header?.ReadManifest() is { Missing: > 0 })
+            best = found.FindAll(one => one.Subject == best.Subject).Prepend(best).MaxBy(EventsOf)!;
         found.Remove(best);
         if (found.Count > 0) evidence.Session.Say($"{id} has further records: {string.Join(", ", found.Select(record => record.Id))}");
         return best;
@@ -53,6 +56,8 @@ internal static class RecordChoice
             [var only] => only,
             var several => throw new EvidenceException($"{prefix}: several IDs have this prefix: {string.Join(", ", several)}"),
         };
+
+    private static int EventsOf(EvidenceRecord record) => record.Header?.ReadManifest()?.Events ?? 0;
 
     private static bool IsOfRule(EvidenceRecord record) => record.Owner.StartsWith("rule/", StringComparison.Ordinal);
 

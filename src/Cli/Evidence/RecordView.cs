@@ -45,6 +45,8 @@ internal static class RecordView
         yield return $"pieces on  {string.Join(", ", record.Holders)}";
         yield return Invariant($"ledger     entry {record.LedgerIndex}");
         foreach (var gap in EvidenceClient.GapsOf(manifest)) yield return gap;
+        if (record.Owner.StartsWith("rule/", StringComparison.Ordinal))
+            yield return $"A rule keeps only the events that its alarm lists. To keep more: massif incident keep {record.Label}";
     }
 
     public static void PrintTable(ParseResult parse, IEnumerable<EvidenceRecord> records)

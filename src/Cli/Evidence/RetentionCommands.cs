@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace Massif.Cli;
 
-/// <summary>The commands that delete records and set quotas.</summary>
+/// <summary>The commands that delete records, set quotas and replace a lost key.</summary>
 internal static class RetentionCommands
 {
     public static Command CreateRelease()
@@ -31,6 +31,27 @@ internal static class RetentionCommands
             if (code == ExitCodes.Ok) chosen.ForEach(id => EvidenceAction.Print(parse, new { Id = id }, $"Released {id}."));
             return code;
         }).WithExamples("massif evidence release 8c1f42aa");
+    }
+
+    public static Command CreateReplaceKey()
+    {
+        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var command = new Command(
+            "replace-key",
+            "Give up a lost evidence key, so that new records can be sealed. Existing records can never be exported again. " +
+            "Requires an administrator, and the same approvals as a domain change. See docs/operate/evidence-key.md.")
+        {
+            yes,
+        };
+        return EvidenceAction.Bind(command, async (parse, evidence, cancel) =>
+        {
+            var session = evidence.Session;
+            session.Say("If the key is lost, this gives it up: existing records can never be exported again.");
+            if (!parse.GetValue(yes) && !session.Confirm()) return ExitCodes.Failed;
+            var code = await Decision.MakeAsync(session, DecisionKind.Retention, $"{new RetentionDecision(ReplaceKey: true)}", cancel);
+            if (code == ExitCodes.Ok) EvidenceAction.Print(parse, new { Replaced = true }, "The custodians are generating a new key.");
+            return code;
+        }).WithExamples("massif evidence replace-key");
     }
 
     public static string LineOf(RejectedKeeps one) =>

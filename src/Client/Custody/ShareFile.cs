@@ -24,7 +24,7 @@ public sealed class ShareFile(string directory)
         }
     }
 
-    /// <summary>Replaces the file atomically and durably, then overwrites the old content.</summary>
+    /// <summary>Replaces the file atomically and durably, then overwrites the old content. A damaged file is set aside.</summary>
     public void Save(CustodianSecrets secrets)
     {
         if (!Directory.Exists(directory))
@@ -41,6 +41,7 @@ public sealed class ShareFile(string directory)
             next.Flush(flushToDisk: true);
         }
 
+        if (Load() is null) File.Move(Location, Location + ".damaged", overwrite: true); // Its secret may be intact.
         using var old = File.Exists(Location) ? File.Open(Location, FileMode.Open, FileAccess.Write, FileShare.ReadWrite) : null;
         File.Move(Location + ".new", Location, overwrite: true);
         DirectoryEntries.Sync(directory);

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Massif.Contracts;
 using static System.FormattableString;
 
@@ -43,6 +45,27 @@ public sealed class EvidenceClient(VotingClient cores)
         }
 
         return records;
+    }
+
+    /// <summary>Keeps alarms, and returns the record that this decision made or extended, once n - f cores hold it.</summary>
+    /// <param name="request">What to keep.</param>
+    /// <param name="decide">Signs a text on this machine, and waits until the cores have applied it.</param>
+    /// <param name="cancel">Ends the waiting.</param>
+    public async Task<EvidenceRecord> KeepAsync(KeepRequest request, Func<string, Task> decide, CancellationToken cancel)
+    {
+        var (text, signedFrom) = (new EvidenceDecision(request).ToString(), TimeProvider.System.GetUtcNow().AddMilliseconds(-1));
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+        await decide(text);
+        // Asked for the subject, a faulty core and a lagging one could confirm an earlier record.
+        for (var start = TimeProvider.System.GetTimestamp(); TimeProvider.System.GetElapsedTime(start) < SealTimeout;)
+        {
+            var entry = (await cores.GetHistoryAsync(cancel))
+                ?.LastOrDefault(one => one.Proof?.TextSha256 == hash && one.DecidedAt >= signedFrom);
+            if (entry?.Details?[0]["id"] is { } id) return await WaitAsync(id, RecordState.Safe, cancel);
+            await Task.Delay(4 * Pause, cancel);
+        }
+
+        throw new EvidenceException("Not confirmed: the cores accepted the request, but do not name its record. See: massif evidence ls");
     }
 
     /// <summary>Waits until the newest record with an ID or a subject has reached a state.</summary>

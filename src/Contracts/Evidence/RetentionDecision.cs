@@ -8,8 +8,9 @@ namespace Massif.Contracts;
 /// <summary>A decision of the kind <c>retention</c>. It has exactly one member.</summary>
 /// <param name="Release">The full IDs of the records to delete.</param>
 /// <param name="Limits">New quotas. Lowering them deletes nothing.</param>
+/// <param name="ReplaceKey">True gives up a lost evidence key, and has a new one generated.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record RetentionDecision(IReadOnlyList<string>? Release = null, EvidenceLimits? Limits = null)
+public sealed record RetentionDecision(IReadOnlyList<string>? Release = null, EvidenceLimits? Limits = null, bool? ReplaceKey = null)
 {
     /// <summary>The most records that one decision releases.</summary>
     public const int MaxReleases = 1_000;
@@ -22,12 +23,13 @@ public sealed record RetentionDecision(IReadOnlyList<string>? Release = null, Ev
         var decision = ApiJson.TryRead<RetentionDecision>(Encoding.UTF8.GetBytes(text));
         var error = decision switch
         {
-            { Release: { } ids, Limits: null } =>
+            { Release: { } ids, Limits: null, ReplaceKey: null } =>
                 ids.Count is > 0 and <= MaxReleases && ids.All(EvidenceRecord.IsId) && ids.Distinct().Count() == ids.Count
                     ? null
                     : "release must list 1 to 1,000 different IDs of 32 hex digits",
-            { Release: null, Limits: { } limits } => limits.Check(),
-            _ => "must be JSON with either release or limits",
+            { Release: null, Limits: { } limits, ReplaceKey: null } => limits.Check(),
+            { Release: null, Limits: null, ReplaceKey: true } => null,
+            _ => "must be JSON with one of release, limits and replace_key",
         };
         if (error is null) return decision;
         errors.Add(DecisionKind.Retention, 0, "", error);
@@ -37,6 +39,7 @@ public sealed record RetentionDecision(IReadOnlyList<string>? Release = null, Ev
     /// <summary>Returns the entries for the history.</summary>
     public IReadOnlyList<Change> Describe() => Limits is { } limits
         ? [Quota("store", limits.Store), Quota("rules", limits.Rules), Quota("rule", limits.Rule), Quota("operator", limits.Operator)]
+        : ReplaceKey is true ? [Change.Of("evidence.key_replaced")]
         : [Change.Of("evidence.released", ("count", Release!.Count), ("ids", Release.Take(IdsShown)))];
 
     /// <summary>Returns the text of the decision.</summary>

@@ -39,6 +39,7 @@ public static class ChangeWording
         "evidence.kept" => $"{c["label"]} kept for {c["period"]} as record {c["id"]}",
         "evidence.read" => $"record {c["id"]} read" + (c["reason"] is { Length: > 0 } reason ? $": {reason}" : ""),
         "evidence.released" => $"records released ({c["count"]}): {c["ids"]}",
+        "evidence.key_replaced" => "lost evidence key replaced; its records can no longer be exported",
         "evidence.quota" => $"evidence quota of {c["name"]}: {c["records"]} records, {c["bytes"]} bytes",
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",

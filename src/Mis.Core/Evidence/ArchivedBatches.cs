@@ -12,11 +12,12 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
     private EventId _stream;
     private long _loaded;
 
-    /// <summary>Gets whether a batch that was not found may turn up soon, because the archive or the ledger was not ready.</summary>
-    public bool WasUnready { get; private set; }
+    /// <summary>Gets why a batch that was not found may still turn up.</summary>
+    public ArchiveDelay Delay { get; private set; }
 
     public FoundBatch? Find(EventId batch, CancellationToken cancel)
     {
+        var wasCatchingUp = IsCatchingUp();
         try
         {
             var view = (ledger.Archive() ?? throw new IOException("the archive is not open")).View;
@@ -26,16 +27,17 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
                     [.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))],
                     item.Channels.Sum(one => one.Events));
             }
-
-            WasUnready |= !ledger.Scrubber.IsChecked;
         }
         catch (Exception error) when (error is IOException or LedgerGapException or FormatException)
         {
-            WasUnready = true;
+            if (Delay == ArchiveDelay.None) Delay = ArchiveDelay.Error;
         }
 
+        if (wasCatchingUp || IsCatchingUp()) Delay = ArchiveDelay.CatchingUp;
         return null;
     }
+
+    private bool IsCatchingUp() => ledger.Archive() is null || !ledger.Scrubber.IsChecked || ledger.Healing?.IsBackfilling == true;
 
     private SealedBatch? FindSealed(EventId batch, CancellationToken cancel)
     {

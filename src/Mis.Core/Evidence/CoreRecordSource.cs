@@ -16,12 +16,12 @@ internal sealed partial class CoreRecordSource(
     NodeConfig config, Func<EventId, CancellationToken, Task<FoundBatch?>> findInJournal, CoreLedger ledger, VotingClient client,
     ILogger logger) : IRecordSource
 {
-    private static readonly TimeSpan ArchiveTimeout = TimeSpan.FromSeconds(30), Penalty = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Penalty = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<string, TimeSpan> _delays =
         config.Domain.Replicas.Where(core => core.Id != config.Self.Id).ToDictionary(core => core.Id, _ => TimeSpan.Zero);
 
-    private long? _unreadySince;
+    public ArchiveWaits Waits { get; } = new();
 
     /// <summary>Gets or sets the domain's public key; null until the custodians have generated it.</summary>
     public byte[]? PublicKey { get; set; }
@@ -38,8 +38,7 @@ internal sealed partial class CoreRecordSource(
         var plain = await RecordAssembler.BuildAsync(
             config.Domain.Name, record, async batch => await findInJournal(batch, cancel) ?? archive?.Find(batch, cancel));
         // All cores reopen their archives when an epoch begins, and must not agree on a record without events meanwhile.
-        var clock = TimeProvider.System;
-        if (archive?.WasUnready == true && clock.GetElapsedTime(_unreadySince ??= clock.GetTimestamp()) < ArchiveTimeout) return null;
+        if (archive is not null && Waits.MustWait(record.Info.Id, archive.Delay, TimeProvider.System.GetElapsedTime(0))) return null;
         return RecordCodec.Seal(plain, record.Draft!.Salt, seed => KeyWrap.Wrap(key, seed));
     }
 

@@ -33,6 +33,9 @@ internal sealed class PieceKeeper(string self, PieceStore store, IRecordSource s
     /// <summary>Gets how many pieces were still missing after the last round.</summary>
     public int Missing { get; private set; }
 
+    /// <summary>Has the drafts built again, because the domain's key has changed.</summary>
+    public void ForgetBuilt() => _built.Clear();
+
     /// <summary>Does a bounded amount of work. Returns what the core must post; null if the agreed state says it all.</summary>
     public async Task<EvidencePost?> RunRoundAsync(EvidenceTable table, CancellationToken cancel)
     {
@@ -60,7 +63,12 @@ internal sealed class PieceKeeper(string self, PieceStore store, IRecordSource s
             store.Has(record.Id, NameOf(record)) && (record.Holders.Contains(self) || _verified.Contains(record.Id));
 
         List<string> Unreported(bool holds) =>
-            [.. held[holds].Where(record => record.Holders.Contains(self) != holds).Select(record => record.Id).Take(EvidencePost.MaxIds)];
+        [
+            .. held[holds].Where(record => record.Holders.Contains(self) != holds || (!holds && IsLostSource(record)))
+                .Select(record => record.Id).Take(EvidencePost.MaxIds),
+        ];
+
+        bool IsLostSource(EvidenceRecord record) => table.Records[record.Id].IsOn(self) && !store.HasAny(record.Id, record.Header!);
     }
 
     private async Task<List<RecordHeader>> BuildAsync(EvidenceTable table, CancellationToken cancel)

@@ -40,6 +40,10 @@ internal sealed class PieceStore(IPieceFiles files)
     /// <summary>Returns whether a piece is stored and not known to be damaged.</summary>
     public bool Has(string id, string name) => NamesOf(id).Contains(name) && !_damaged.ContainsKey(name);
 
+    /// <summary>Returns whether any piece or copy of a record is stored and not known to be damaged.</summary>
+    public bool HasAny(string id, RecordHeader header) =>
+        NamesOf(id).Exists(name => name.StartsWith(PrefixOf(id, header), StringComparison.Ordinal) && Has(id, name));
+
     public void Write(string id, Piece piece)
     {
         var name = NameOf(id, piece.Header, piece.Needed, piece.Index);

@@ -66,8 +66,11 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets or sets the function that returns the core's archive, which has the events under older seals.</summary>
     internal Func<Archive.EventArchive?> Archive { get; set; } = static () => null;
 
+    /// <summary>Gets the result of <see cref="CreateHealing"/>.</summary>
+    internal HealingService? Healing { get; private set; }
+
     /// <summary>Creates the service that heals the core's archive, which it verifies against this ledger.</summary>
-    internal HealingService CreateHealing(ILogger logger) => new(
+    internal HealingService CreateHealing(ILogger logger) => Healing = new(
         _config.Domain,
         [.. CopySource.OfCores(_client, _config.Domain).Where(core => core.Name != _config.Self.Id)],
         () => Scrubber.IsChecked ? Current.Reader : throw new LedgerGapException("this core is checking its copy"),

@@ -9,6 +9,7 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Posts;
+using Massif.Vault.Custody;
 using static System.FormattableString;
 
 namespace Massif.Replicated.Evidence;
@@ -16,8 +17,8 @@ namespace Massif.Replicated.Evidence;
 /// <summary>Resilient storage: which records exist, and who holds their pieces (docs/internals/protocols/evidence.md).</summary>
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="ledger">Provides the salts, and gets the manifests.</param>
-/// <param name="wantKey">Asks the custodians for the domain's key.</param>
-internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledger, Action wantKey) : IOrderedApplication, IPostHandler
+/// <param name="custody">Has the domain's key.</param>
+internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledger, CustodyBook custody) : IOrderedApplication, IPostHandler
 {
     public const long Second = 1_000_000_000;
 
@@ -40,6 +41,8 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     public long Time => ledger.Time;
 
     public long? Deadline { get; private set; }
+
+    public bool IsKeyLost => custody.IsKeyLost;
 
     public string Name => "evidence";
 
@@ -83,12 +86,19 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     {
         if (record.Draft is { Salt: [] } draft) record = record with { Draft = draft with { Salt = ledger.NextSecret() } };
         Table = Table.With(record);
-        wantKey();
+        custody.Want();
     }
 
     /// <summary>Ends the settling of a record.</summary>
     public void StartBuilding(StoredRecord record) =>
         Put(record with { Info = record.Info with { State = RecordState.Building }, Draft = record.Draft! with { Due = null } });
+
+    /// <summary>Replaces a lost key. The cores build the drafts again for the new one.</summary>
+    public void ReplaceKey()
+    {
+        custody.ReplaceKey();
+        foreach (var record in Table.Drafts.Values.Where(record => record.Info.State == RecordState.Building)) BuildAgain(record);
+    }
 
     public void CountRejection(string owner, string reason)
     {
@@ -113,12 +123,14 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     public void BeginCut(long time)
     {
         if (_table.Head.Version > 0 && _table.Head.Epoch != domain.Epoch) Use(Table);
-        if (!_table.Drafts.IsEmpty) wantKey(); // A recovery can lose it.
+        if (!_table.Drafts.IsEmpty) custody.Want(); // A recovery can lose it.
         if (Deadline is null || time < Deadline) return;
         foreach (var record in _table.Drafts.Values.Where(record => record.Draft!.Due <= time))
         {
             if (record.Info.State == RecordState.Settling) StartBuilding(record);
-            else if (Agreed(record.Draft!, _table.Head.Needed) is { } header) Seal(record, header);
+            else if (IsKeyLost) BuildAgain(record);
+            else if (record.Draft!.Due == RecordDraft.RestartTimer) AwaitAgreement(record, record.Draft with { Due = null }, time);
+            else if (Agreed(record.Draft, _table.Head.Needed) is { } header) Seal(record, header);
             else KeepAlarmsOnly(record, "no_agreement"); // E4
         }
     }
@@ -151,25 +163,32 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         var manifest = header.ReadManifest()!;
         if (_table.Find(manifest.Id) is not { Info.State: RecordState.Building, Draft: { } draft } record) return;
         if (manifest.AlarmsOnly != draft.AlarmsOnly || draft.Proposals.Exists(one => one.Core == core)) return;
+        if (custody.IsForLostKey(header.WrapBytes())) return;
         draft = draft with { Proposals = draft.Proposals.Add(new(core, header)) };
         var isFinal = manifest.Missing == 0 || draft.AlarmsOnly is not null || draft.Proposals.Count == domain.Replicas.Count;
         if (Agreed(draft, isFinal ? _table.Head.Needed : _table.SafeHolders) is { } agreed
             && (agreed == header || draft.Proposals.Count == domain.Replicas.Count))
         {
-            Seal(record, agreed);
+            Seal(record with { Draft = draft }, agreed);
             return;
         }
 
-        // The time starts only when a correct core has proposed, so that waiting for the domain's key costs no events.
-        if (draft.Proposals.Count >= _table.Head.Needed) draft = draft with { Due = draft.Due ?? Time + AgreementTimeout };
+        AwaitAgreement(record, draft, Time);
+    }
+
+    // E4. The time starts only when f + 1 correct cores have proposed, so that slow cores cost no events.
+    private void AwaitAgreement(StoredRecord record, RecordDraft draft, long time)
+    {
+        if (draft.Proposals.Count >= _table.SafeHolders) draft = draft with { Due = draft.Due ?? time + AgreementTimeout };
         Table = Table.With(record with { Draft = draft });
     }
 
     private void Seal(StoredRecord record, RecordHeader header)
     {
         var info = record.Info with { Header = header, Bytes = header.Bytes, LedgerIndex = ledger.Size };
-        var done = record with { Info = info, Draft = null, IsRecoding = true };
-        if (record.Draft!.AlarmsOnly is null && CheckQuota(done) is { } reason)
+        var builders = record.Draft!.Proposals.Where(one => one.Header == header).Select(one => one.Core);
+        var done = record with { Info = info, Draft = null, Sources = new(_table.Head.Needed, [.. builders]) };
+        if (record.Draft.AlarmsOnly is null && CheckQuota(done) is { } reason)
         {
             CountRejection(info.Owner, reason);
             KeepAlarmsOnly(record, "quota");
@@ -181,11 +200,15 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     }
 
     private void KeepAlarmsOnly(StoredRecord record, string reason) =>
-        Put(record with { Draft = record.Draft! with { AlarmsOnly = record.Draft.AlarmsOnly ?? reason, Proposals = [], Due = null } });
+        BuildAgain(record with { Draft = record.Draft! with { AlarmsOnly = record.Draft.AlarmsOnly ?? reason } });
+
+    private void BuildAgain(StoredRecord record) => Put(record with { Draft = record.Draft! with { Proposals = [], Due = null } });
 
     private void SetHolder(string id, string core, bool holds)
     {
-        if (_table.Find(id) is not { Draft: null, Info: var info } record || info.Holders.Contains(core) == holds) return;
+        if (_table.Find(id) is not { Draft: null, Info: var info } record) return;
+        if (holds ? info.Holders.Contains(core) : !record.IsOn(core)) return;
+        if (!holds) record = record with { Sources = record.Sources?.Among(other => other != core) };
         var holders = holds ? info.Holders.Append(core) : info.Holders.Where(holder => holder != core);
         Table = Table.With(record with { Info = info with { Holders = [.. holders.Order(StringComparer.Ordinal)] } });
     }

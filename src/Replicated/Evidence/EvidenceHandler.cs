@@ -17,6 +17,7 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
     : DecisionHandler<EvidenceDecision>(DecisionKind.Evidence, evidence.Name, PersonRole.Analyst)
 {
     private const int MaxAlarmBytes = 1024 * 1024, MaxReads = 256, MaxReadsPerReader = 16;
+    private const int NearlyFull = EvidenceLimits.MaxRecordBytes - (2 * 1024 * 1024);
 
     public override IOrderedApplication State => evidence;
 
@@ -49,8 +50,7 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
     protected override void Apply(EvidenceDecision request, DecisionContext context, PastDecision entry)
     {
         if (request.Keep is not { } keep) Read(request.Read!, context);
-        else if (FindSame(keep) is null) evidence.Put(Draft(keep, context));
-        else Extend(keep, context);
+        else Keep(keep, context);
     }
 
     private static string? CheckEvents(KeepRequest keep)
@@ -86,12 +86,21 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
     private IEnumerable<StoredRecord> WithSubject(string subject) =>
         evidence.Table.Records.Values.Where(one => one.Info.Subject == subject);
 
-    // A new revision makes a new record, and so does a retry after the events were left out. Neither is possible without the alarms.
+    // A new revision makes a new record, and so does a retry of an incomplete one. Neither is possible without the alarms.
     private StoredRecord? FindSame(KeepRequest keep)
     {
         var (newest, latest) = (WithSubject(keep.Subject()).MaxBy(record => record.Info.Number), LatestRevisions(keep));
-        var isCurrent = newest?.Revisions == latest.Sum() && newest.Info.Header?.ReadManifest()!.AlarmsOnly is null;
-        return isCurrent || latest.Contains(0) ? newest : null;
+        var header = newest?.Info.Header;
+        if (header is not null && (!evidence.Table.IsReadable(newest!) || custody.IsForLostKey(header.WrapBytes()))) return null;
+        var isComplete = header is null or { Bytes: > NearlyFull } || header.ReadManifest() is { AlarmsOnly: null, Missing: 0 };
+        return (isComplete && newest?.Revisions == latest.Sum()) || latest.Contains(0) ? newest : null;
+    }
+
+    private void Keep(KeepRequest keep, DecisionContext context)
+    {
+        var draft = FindSame(keep) is null ? Draft(keep, context) : null;
+        Extend(keep, context); // Earlier records can have events that have expired since.
+        if (draft is not null) evidence.Put(draft);
     }
 
     private StoredRecord Draft(KeepRequest keep, DecisionContext context)

@@ -16,7 +16,7 @@ internal static class EvidenceQueries
 
     public static EvidenceStatus Status(this EvidenceTable table)
     {
-        var readable = Readable(table).ToList();
+        var readable = table.Records.Values.Where(table.IsReadable).Select(record => record.Info).ToList();
         var lacking = table.Head.Cores.Select(core => new LackingPieces(core.Id, readable.Count(info => !info.Holders.Contains(core.Id))));
         return new(
             table.Head.Version, table.Head.Limits, table.Usage.Total, table.Drafts.Count - table.Settling.Count,
@@ -33,15 +33,16 @@ internal static class EvidenceQueries
             ? "other cores are still rebuilding their pieces of kept evidence"
             : null;
 
-    /// <summary>Counts the records of which the other cores hold fewer than a number of pieces (E11).</summary>
+    /// <summary>Counts the records on some cores of which the others hold fewer than a number of pieces (E11).</summary>
     public static int CountDependingOn(this EvidenceTable table, IReadOnlyCollection<string> cores, int pieces) =>
-        Readable(table).Count(info => info.Holders.Count(holder => !cores.Contains(holder)) < pieces);
+        table.Records.Values.Where(table.IsReadable)
+            .Count(record => cores.Any(record.IsOn) && record.Info.Holders.Count(holder => !cores.Contains(holder)) < pieces);
 
     /// <summary>Returns whether a read of a record by this operator, or <c>console/user</c>, is on record (E7).</summary>
     public static bool MayRead(this EvidenceTable table, string reader, string id, DateTimeOffset now) =>
         table.Head.Reads.Exists(read => read.Reader == reader && read.Id == id && now < read.Until);
 
-    // A record that is lost already must not block changes of the domain forever.
-    private static IEnumerable<EvidenceRecord> Readable(EvidenceTable table) => table.Records.Values
-        .Where(record => record.IsRecoding || record.Info.Holders.Count >= table.Head.Needed).Select(record => record.Info);
+    /// <summary>Returns whether a record is sealed and not lost. A lost one must not block changes of the domain forever.</summary>
+    public static bool IsReadable(this EvidenceTable table, StoredRecord record) =>
+        record.Sources is not null || record.Info.Holders.Count >= table.Head.Needed;
 }

@@ -73,7 +73,7 @@ internal sealed record EvidenceTable
         var isSafe = info.Holders.Count >= SafeHolders; // E5
         if (record.Draft is null) info = info with { State = isSafe ? RecordState.Safe : RecordState.Sealed };
         return With(Head with { Last = Math.Max(Head.Last, info.Number) })
-            .Replace(Find(info.Id), record with { Info = info, IsRecoding = record.IsRecoding && !isSafe });
+            .Replace(Find(info.Id), record with { Info = info, Sources = isSafe ? null : record.Sources });
     }
 
     public EvidenceTable Release(string id) => With(Head).Replace(Records[id], null) with
@@ -96,8 +96,11 @@ internal sealed record EvidenceTable
         return Records.Values.Aggregate(next, (table, record) => table.With(record with
         {
             Info = record.Info with { Holders = isRecoded ? [] : [.. record.Info.Holders.Where(staying.Contains)] },
-            Draft = record.Draft is { } open ? open with { Proposals = open.Proposals.FindAll(one => staying.Contains(one.Core)) } : null,
-            IsRecoding = record.IsRecoding || (isRecoded && record.Info.Holders.Count(staying.Contains) >= Head.Needed),
+            Draft = record.Draft is { Proposals.IsEmpty: false } open
+                ? open with { Proposals = open.Proposals.FindAll(one => staying.Contains(one.Core)), Due = RecordDraft.RestartTimer }
+                : record.Draft,
+            Sources = (isRecoded ? new RecordSources(Head.Needed, record.Info.Holders).Among(staying.Contains) : null)
+                ?? record.Sources?.Among(staying.Contains),
         }));
     }
 

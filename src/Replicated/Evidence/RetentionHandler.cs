@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace Massif.Replicated.Evidence;
 
-/// <summary>Releases records (E10), and sets the quotas.</summary>
+/// <summary>Releases records (E10), sets the quotas, and replaces a lost key (S13).</summary>
 internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence evidence)
     : DecisionHandler<RetentionDecision>(DecisionKind.Retention, evidence.Name, PersonRole.Administrator)
 {
@@ -15,6 +15,7 @@ internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence 
     protected override Rejection? Validate(RetentionDecision request, DecisionContext context)
     {
         if (context.Decision.PersonName is not null) return new(RejectionCodes.Forbidden, "retention cannot be decided through a console");
+        if (request.ReplaceKey is true && !evidence.IsKeyLost) return Rejection.Invalid("the evidence key is not lost");
         var signers = domain.Operators.Where(one => context.Decision.Signers.Contains(one.Id));
         var mayBeEarly = domain.Approvals.For(Kind) is { Admins: >= 2 } rule && rule.IsMetBy(signers);
         var table = evidence.Table;
@@ -31,8 +32,10 @@ internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence 
 
     protected override IReadOnlyList<Change> Describe(RetentionDecision request) => request.Describe();
 
-    protected override void Apply(RetentionDecision request, DecisionContext context, PastDecision entry) =>
-        evidence.Table = request.Limits is { } limits
-            ? evidence.Table.With(evidence.Table.Head with { Limits = limits })
-            : request.Release!.Aggregate(evidence.Table, (table, id) => table.Release(id));
+    protected override void Apply(RetentionDecision request, DecisionContext context, PastDecision entry)
+    {
+        if (request.Limits is { } limits) evidence.Table = evidence.Table.With(evidence.Table.Head with { Limits = limits });
+        else if (request.Release is { } ids) evidence.Table = ids.Aggregate(evidence.Table, (table, id) => table.Release(id));
+        else evidence.ReplaceKey();
+    }
 }

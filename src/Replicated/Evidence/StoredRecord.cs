@@ -7,8 +7,22 @@ namespace Massif.Replicated.Evidence;
 /// <param name="Info">What the API shows.</param>
 /// <param name="Revisions">The sum of the latest revision numbers of its alarms; 0 if it continues an earlier record.</param>
 /// <param name="Draft">What the cores need to build it; null once it is sealed.</param>
-/// <param name="IsRecoding">Whether it still depends on whole copies, or on pieces for an earlier f.</param>
-internal sealed record StoredRecord(EvidenceRecord Info, long Revisions, RecordDraft? Draft = null, bool IsRecoding = false);
+/// <param name="Sources">From where the cores get their pieces; null once it is safe, or if too few remain.</param>
+internal sealed record StoredRecord(EvidenceRecord Info, long Revisions, RecordDraft? Draft = null, RecordSources? Sources = null)
+{
+    /// <summary>Returns whether a core holds a piece, or is a source.</summary>
+    public bool IsOn(string core) => Info.Holders.Contains(core) || Sources?.Cores.Contains(core) == true;
+}
+
+/// <summary>The cores with a whole copy of a record, or with a piece for an earlier f.</summary>
+/// <param name="Needed">f + 1 at that time. Even one whole copy takes as many, because f cores can claim one falsely.</param>
+/// <param name="Cores">Their IDs.</param>
+internal sealed record RecordSources(int Needed, IReadOnlyList<string> Cores)
+{
+    /// <summary>Returns the sources that remain; null if they are too few.</summary>
+    public RecordSources? Among(Func<string, bool> remains) =>
+        Cores.Count(remains) < Needed ? null : this with { Cores = [.. Cores.Where(remains)] };
+}
 
 /// <summary>A record that is not sealed yet.</summary>
 /// <param name="Salt">The secret from which its salts and its key are derived.</param>
@@ -21,6 +35,9 @@ internal sealed record RecordDraft(
     byte[] Salt, ImmutableList<byte[]> Alarms, IReadOnlyList<string> Events, ImmutableList<CoreProposal> Proposals, long? Due = null,
     string? AlarmsOnly = null)
 {
+    /// <summary>The value of <see cref="Due"/> with which the next cut starts the wait for agreement again.</summary>
+    public const long RestartTimer = 1;
+
     /// <summary>Returns roughly how many bytes of replicated state it takes, with room for proposals.</summary>
     public long Weight() => 4096 + Alarms.Sum(alarm => (long)alarm.Length) + Events.Sum(range => (long)range.Length);
 }
@@ -45,6 +62,7 @@ internal sealed record EvidencePost(IReadOnlyList<RecordHeader> Built, IReadOnly
         ApiJson.TryRead<EvidencePost>(System.Text.Encoding.UTF8.GetBytes(body)) is
         { Built.Count: <= MaxBuilt, Held.Count: <= MaxIds, Lost.Count: <= MaxIds } post
         && post.Built.All(header => ApiJson.Write(header).Length <= MaxHeaderLength && header.ReadManifest() is not null)
+        && post.Built.All(header => Convert.TryFromBase64String(header.Wrap, new byte[MaxHeaderLength], out _))
             ? post
             : null;
 }

@@ -39,12 +39,23 @@ public class CustodyBook(DomainDescription domain)
     /// <summary>Gets the key for <see cref="KeyWrap.Wrap"/>; null until it is generated, and if too few shares remain.</summary>
     public byte[]? PublicKey { get; private set; }
 
-    /// <summary>Has a key generated, unless a usable one exists or is being generated (S1, S13).</summary>
+    /// <summary>Gets whether there is a key, but too few of its shares remain.</summary>
+    public bool IsKeyLost => State.Key is not null && PublicKey is null;
+
+    /// <summary>Has a key generated, unless there is one, even a lost one, or it is being generated (S1, S13).</summary>
     public void Want()
     {
-        if (PublicKey is not null || State is { Key: null, Round: not null }) return;
-        Change(RoundRules.Open(State, domain) with { Key = null, Reads = [], LostKeys = State.LostKeys + (State.Key is null ? 0 : 1) });
+        if (State is { Key: null, Round: null }) Change(RoundRules.Open(State, domain));
     }
+
+    /// <summary>Gives up the key if it is lost, and has a new one generated (S13).</summary>
+    public void ReplaceKey()
+    {
+        if (IsKeyLost) Change(RoundRules.Open(State, domain) with { Key = null, Reads = [], LostKeys = State.LostKeys + 1 });
+    }
+
+    /// <summary>Returns whether a wrap cannot be opened because of the loss of a key.</summary>
+    public bool IsForLostKey(byte[] wrap) => IsKeyLost || (State.LostKeys > 0 && !(PublicKey is { } key && KeyWrap.IsFor(key, wrap)));
 
     /// <summary>Returns why the custodians cannot answer a request, or null (S9).</summary>
     public Rejection? CheckRequest(CustodyRequest request) => Rejection.Invalid(

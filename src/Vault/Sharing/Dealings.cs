@@ -14,14 +14,18 @@ internal static class Dealings
         var ephemeral = HashToScalar("ephemeral", seed, context);
         var shares = round.Inboxes.Select(inbox =>
             Sum(Polynomial.Share(coefficients, inbox.Index), Pad(context, inbox.Index, Times(ephemeral, inbox.Value))));
-        return new(dealer, [.. coefficients.Select(Base)], Proofs.Know(secret, context), Proofs.Know(ephemeral, context), [.. shares]);
+        return Sign(round, new(dealer, [.. coefficients.Select(Base)], [], Proofs.Know(ephemeral, context), [.. shares]), secret);
     }
+
+    /// <summary>Adds the proof. It covers the whole dealing, so a core cannot post a changed copy of its warden's.</summary>
+    public static Dealing Sign(SharingRound round, Dealing dealing, byte[] secret) =>
+        dealing with { Proof = Proofs.Know(secret, DigestOf(round, dealing)) };
 
     /// <summary>Checks all but the values of the sub-shares.</summary>
     public static bool IsWellFormed(SharingRound round, Dealing dealing) =>
         dealing.Commitments.Count == round.Faults + 1 && dealing.Commitments.All(IsPoint)
         && dealing.Shares.Count == round.Inboxes.Count && dealing.Shares.All(IsScalar)
-        && Proofs.IsProduct(dealing.Proof, dealing.Commitments[0], Generator, ContextOf(round, dealing.Dealer))
+        && Proofs.IsProduct(dealing.Proof, dealing.Commitments[0], Generator, DigestOf(round, dealing))
         // With a copied ephemeral key, a complaint would open the sub-share of a correct dealer.
         && Proofs.IsKnown(dealing.Ephemeral, ContextOf(round, dealing.Dealer));
 
@@ -53,6 +57,9 @@ internal static class Dealings
     }
 
     private static byte[] Pad(byte[] context, int recipient, byte[] shared) => HashToScalar("pad", context, Scalar(recipient), shared);
+
+    private static byte[] DigestOf(SharingRound round, Dealing dealing) =>
+        Hash("dealt", [ContextOf(round, dealing.Dealer), dealing.Ephemeral, .. dealing.Commitments, .. dealing.Shares]);
 
     private static byte[] ContextOf(SharingRound round, int dealer) => Hash(
         "dealing", [Scalar(round.Id), Scalar(dealer), .. round.Inboxes.SelectMany(inbox => new[] { Scalar(inbox.Index), inbox.Value })]);

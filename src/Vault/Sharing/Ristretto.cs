@@ -14,6 +14,8 @@ internal static class Ristretto
 
     private const string Library = "libsodium";
 
+    private static readonly bool IsInitialized = Initialize() >= 0;
+
     public static byte[] Generator { get; } = Base(Scalar(1));
 
     /// <summary>Returns whether the bytes encode an element other than the identity.</summary>
@@ -65,6 +67,7 @@ internal static class Ristretto
 
     private static byte[] Result(Action<byte[]> write)
     {
+        if (!IsInitialized) throw new CryptographicException("libsodium cannot be initialized.");
         var result = new byte[Bytes];
         write(result);
         return result;
@@ -80,6 +83,9 @@ internal static class Ristretto
     {
         if (!isValid) throw new CryptographicException("The value is not a valid ristretto255 element or scalar.");
     }
+
+    [DllImport(Library, EntryPoint = "sodium_init")]
+    private static extern int Initialize();
 
     [DllImport(Library, EntryPoint = "crypto_core_ristretto255_is_valid_point")]
     private static extern int IsValidPoint(byte[] point);

@@ -21,8 +21,11 @@ internal sealed class VisitorEvidence(VotingClient client, Decisions decisions, 
         if (request.Check() is { } invalid) throw new EvidenceException($"Nothing was kept: {invalid}.");
         var cores = visitor.Name is { } user ? client.For(user) : client;
         request = request with { Events = await UnlistedEvents.FindAsync(cores, request.Alarms, default) };
-        if (await decisions.SubmitAsync(visitor, DecisionKind.Evidence, new EvidenceDecision(request).ToString()) is { } error)
-            throw new EvidenceException(error);
-        return await new EvidenceClient(cores).WaitAsync(request.Subject(), RecordState.Safe, default);
+        return await new EvidenceClient(cores).KeepAsync(request, DecideAsync, default);
+    }
+
+    private async Task DecideAsync(string text)
+    {
+        if (await decisions.SubmitAsync(visitor, DecisionKind.Evidence, text) is { } error) throw new EvidenceException(error);
     }
 }

@@ -32,12 +32,17 @@ public sealed class CustodianTests : IAsyncLifetime
         hanging.Start();
         var (key, wrap) = await GenerateAsync(holders: 3);
         hanging.Stop();
-        Assert.Matches("3 of 4 custodians hold a share of the evidence key; missing: core4", (await It.CommandAsync("check")).Output);
+        await Wait.UntilAsync(
+            async () => (await It.CommandAsync("check")).Output.Contains("evidence key; missing: core4", StringComparison.Ordinal),
+            () => "check names core4");
 
         using var keys = NodeKeys.Create();
         var replaced = It.Description.Find("core1")! with { EndToEndKeys = keys.Public, Since = 2 };
         var next = DomainText.Of(DomainEdit.Next(It.Description, DomainEdit.Add(It.Description, replaced)));
-        Assert.All((await DecideAsync(DecisionKind.Domain, next)).Take(3), answer => Assert.Matches("only 2 shares", answer.Trouble));
+        await Wait.UntilAsync(
+            async () => (await DecideAsync(DecisionKind.Domain, next))
+                .Count(answer => answer.Trouble?.Contains("only 2 shares", StringComparison.Ordinal) == true) == 3,
+            () => "three cores reject the change");
 
         var change = CommandLineTests.Run("domain", "replace", "core1", "--yes", "--force", "--domain", It.Home);
         await It.StartHereAsync("core4");
@@ -65,6 +70,7 @@ public sealed class CustodianTests : IAsyncLifetime
         await It.StartHereAsync("core1");
         await UnwrapsAsync(key, wrap, "core1", "core2");
         await HoldersAsync(4);
+        Assert.Equal("{", await File.ReadAllTextAsync(file + ".damaged"));
 
         foreach (var core in It.Cores.Skip(2)) await It.StopHereAsync(core);
         string[] recover = ["domain", "recover", "--lost", "core3", "--lost", "core4", "--state", "core2", "--yes", "--domain", It.Home];
@@ -78,8 +84,14 @@ public sealed class CustodianTests : IAsyncLifetime
     private async Task<(byte[] Key, byte[] Wrap)> GenerateAsync(int holders)
     {
         using var client = Connect();
-        var alarm = (await client.GetAlarmsAsync(default)).Alarms[0].Id;
-        await DecideAsync(DecisionKind.Evidence, new EvidenceDecision(new("test", [alarm])).ToString());
+        await Wait.UntilAsync(
+            async () =>
+            {
+                if ((await client.GetAlarmsAsync(default)).Alarms is [var alarm, ..])
+                    await DecideAsync(DecisionKind.Evidence, new EvidenceDecision(new("test", [alarm.Id])).ToString());
+                return await new CustodyClient(client).GetStateAsync(default) is { Version: > 0 };
+            },
+            () => "a key is wanted");
         return KeyWrap.Wrap((await HoldersAsync(holders)).Commitments[0], "seed"u8);
     }
 

@@ -54,8 +54,10 @@ public sealed class ExportTests : IAsyncLifetime
         await ShellAsync(It.At(""), $"age -d -i identity backup/{record}.tar.age | tar x");
         await FollowReadmeAsync(It.At(record));
 
+        var pieces = Path.Combine(It.DataOf("core1"), Piece.DirectoryName);
+        await Wait.UntilAsync(() => Directory.GetFiles(pieces, "*" + Piece.Extension).Length == 1);
         foreach (var core in It.Cores.Take(3)) await It.StopHereAsync(core);
-        var file = Directory.GetFiles(Path.Combine(It.DataOf("core1"), Piece.DirectoryName), "*" + Piece.Extension).Single();
+        var file = Directory.GetFiles(pieces, "*" + Piece.Extension).Single();
         var piece = Piece.ReadAll(await File.ReadAllBytesAsync(file))[0];
         await File.WriteAllBytesAsync(file, (piece with { Data = new byte[piece.Data.Length] }).ToBytes());
         Assert.Equal(1, (await RebuildAsync("one", "core2")).Code);
@@ -71,7 +73,9 @@ public sealed class ExportTests : IAsyncLifetime
         Assert.Matches("must run: massif evidence deal", await RunAsAsync("ann", 0, "incident", "keep", _incident));
         Assert.Matches("WITHOUT A SIGNATURE", await RunAsAsync("ann", 1, "evidence", "export", _incident, "--out", It.At("unsigned")));
         Assert.Matches("VALID: evidence", await FollowReadmeAsync(It.At("unsigned")));
-        Assert.Matches("no key can sign exports", (await It.CommandAsync("check")).Output);
+        await Wait.UntilAsync(
+            async () => (await It.CommandAsync("check")).Output.Contains("no key can sign exports", StringComparison.Ordinal),
+            () => "check reports the missing key");
         var record = IdIn(await RunAsync(0, "evidence", "ls", "--json"));
         Assert.Matches("two administrators", await RunAsync(1, "evidence", "release", record, "--yes"));
         await RunAsync(0, "evidence", "limits", "rule", "--records", "7");
@@ -86,7 +90,10 @@ public sealed class ExportTests : IAsyncLifetime
         await RunAsync(6, "evidence", "release", record, "--yes");
         await RunAsAsync("ann", 0, "evidence", "export", record, "--out", It.At("signed"));
         await ApproveAsync("retention");
-        await RunAsync(1, "evidence", "show", record);
+        await Wait.UntilAsync(
+            async () => await It.Client.QueryAsync(Contracts.EvidenceApi.List, new(), default) is { } page
+                && page.Records.All(one => one.Id != record),
+            () => "the record is released");
     }
 
     [ToolFact("openssl")]

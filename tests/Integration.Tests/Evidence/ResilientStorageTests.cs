@@ -27,12 +27,14 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
         await using var it = await StartAsync(replicas: 4);
         var alarm = await RaiseAsync(it);
         await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.Numbered(Marker, 1_000));
-        await Wait.UntilAsync(async () => (await RunAsync(it, "search", Marker, "--count")) == "1000\n", () => "lines are missing");
-        var ids = (await it.CommandAsync("search", Marker, "--json")).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Select(line => EventId.Parse(JsonElement.Parse(line).GetProperty("event.id").GetString()!))
+        string[] found = [];
+        await Wait.UntilAsync(
+            async () => (found = (await it.CommandAsync("search", Marker, "--json")).Output.TrimEnd().Split('\n')).Length == 1_000,
+            () => "lines are missing");
+        var ids = found.Select(line => EventId.Parse(JsonElement.Parse(line).GetProperty("event.id").GetString()!))
             .OrderBy(id => (id.Seq, id.Index)).ToList();
         var record = await KeepAsync(it, alarm, $"{ids[0]}..{ids[^1]}");
-        await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core) is [var only] && new FileInfo(only).Length < record.Bytes));
+        await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core).Length == 1));
         var pieces = it.Cores.Select(core => File.ReadAllBytes(PiecesOf(it, core)[0])).ToList();
         Assert.InRange(pieces.Sum(piece => piece.Length), 2 * record.Bytes, 2.02 * record.Bytes);
         Assert.All(pieces, piece => Assert.DoesNotContain(Marker, Encoding.Latin1.GetString(piece), StringComparison.Ordinal));
@@ -40,12 +42,16 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
         var damaged = PiecesOf(it, "core1")[0];
         await KeepAsync(it, alarm, $"{ids[1]}..{ids[^1]}");
 
+        var segments = it.Cores.SelectMany(core => Directory.GetFiles(it.DataOf(core), "journal-*.log")).ToList();
+        Assert.NotEmpty(segments);
         await Wait.UntilAsync(
             async () =>
             {
+                var last = RandomNumberGenerator.GetString("ghijklmnop", 16);
                 var noise = Enumerable.Range(0, 1_000).Select(_ => $"<14>1 - h a - - - {RandomNumberGenerator.GetHexString(6_000)}");
-                await Senders.SendAsync(it.Listener("syslog-tcp"), noise);
-                return await it.Client.QueryAsync(FeedApi.Event, new(ids[^1].Edge, ids[^1].Incarnation, ids[^1].Seq, 0), default) is null;
+                await Senders.SendAsync(it.Listener("syslog-tcp"), noise.Append($"<14>1 - h a - - - {last}"));
+                await PrintsAsync(it, last, "search", last, "--json");
+                return !segments.Exists(File.Exists);
             },
             () => "the journal still has the events");
         var archived = await KeepAsync(it, alarm, [.. ids.Select(id => $"{id}")]);
@@ -75,12 +81,12 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
         it.ReadDescription();
         await it.StartHereAsync(["core2", "core3", "core4"]);
         await StatusAsync(it, status => status.Lacking.Count == 0);
+        await ListAsync(it, null, all => all is [{ Holders.Count: 4 }]);
         await Wait.UntilAsync(() => PiecesOf(it, "core1").Length == 1);
         Assert.Contains("Failed password", (await ReadAsync(it, record, "core3", "core4"))[0], StringComparison.Ordinal);
         await it.StopHereAsync("core2");
         await it.StopHereAsync("core3");
-        Assert.Contains(
-            "does not override", await RunAsync(it, "domain", "replace", "core1", "--yes", "--force"), StringComparison.Ordinal);
+        await PrintsAsync(it, "does not override", "domain", "replace", "core1", "--yes", "--force");
     }
 
     [Fact]
@@ -96,11 +102,32 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
             it.Listener("syslog-tcp"), Enumerable.Range(0, 2_000).Select(i => Senders.BruteForce($"198.18.{i >> 8}.{i & 255}").First()));
         await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core).Length >= 101));
         await StatusAsync(it, status => status is { Used.Records: 101, Building: 0, Lacking: [], Rejected: [{ Count: 1_900 }] });
-        Assert.Contains("rule/each: 1,900 not kept", await RunAsync(it, "check"), StringComparison.Ordinal);
-        var all = (await it.Client.QueryAsync(EvidenceApi.List, new(), default))!.Records;
+        await PrintsAsync(it, "rule/each: 1,900 not kept", "check");
+        var all = await ListAsync(it, null, records => records.Count == 101);
+        await PrintsAsync(it, "only the events that its alarm lists", "evidence", "show", all[0].Id);
+        await Wait.UntilAsync(() => all[0].Until.AddSeconds(1) < DateTimeOffset.UtcNow);
         await DecideAsync(it, DecisionKind.Retention, new RetentionDecision([.. all.Select(one => one.Id).Except([first.Id])]));
         await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core).Length == 1));
         Assert.NotEmpty(await ReadAsync(it, first, "core1", "core2"));
+    }
+
+    [Fact]
+    public async Task A_lost_key_is_replaced_on_request_and_the_alarm_is_kept_again()
+    {
+        await using var it = await StartAsync(replicas: 1);
+        var request = new KeepRequest("case", [await RaiseAsync(it)]);
+        var first = await KeepAgainAsync();
+        await it.StopHereAsync("core1");
+        File.Delete(new ShareFile(it.DataOf("core1")).Location);
+        await it.StartHereAsync("core1");
+        await PrintsAsync(it, "massif evidence replace-key", "check");
+        await PrintsAsync(it, "generating a new key", "evidence", "replace-key", "--yes");
+        var second = await KeepAgainAsync();
+        Assert.NotEqual(first.Id, second.Id);
+        Assert.Contains("Failed password", (await ReadAsync(it, second, "core1"))[0], StringComparison.Ordinal);
+
+        Task<EvidenceRecord> KeepAgainAsync() =>
+            new EvidenceClient(it.Client).KeepAsync(request, text => DecideAsync(it, DecisionKind.Evidence, text), default);
     }
 
     private static async Task<LiveDomain> StartAsync(int replicas)
@@ -115,20 +142,38 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     {
         await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
         await it.AgreeAsync(alarms: 1);
-        return JsonElement.Parse((await it.CommandAsync("alarm", "ls", "--json")).Output).GetProperty("id").GetString()!;
+        string? id = null;
+        await Wait.UntilAsync(
+            async () => (id = (await it.Client.GetAlarmsAsync(default)).Alarms is [var one, ..] ? one.Id : null) is not null,
+            () => "an alarm");
+        return id!;
     }
 
     private async Task<EvidenceRecord> KeepAsync(LiveDomain it, string alarm, params string[] events)
     {
         var (request, watch) = (new KeepRequest("case", [alarm], Events: events), Stopwatch.StartNew());
         await DecideAsync(it, DecisionKind.Evidence, new EvidenceDecision(request));
+        var record = (await ListAsync(it, request.Subject(), all => all is [var one] && one.Holders.Count == it.Cores.Count()))[0];
+        output.WriteLine($"on all cores after {watch.ElapsedMilliseconds} ms: {record.Header!.Manifest}");
+        return record;
+    }
+
+    private static async Task<IReadOnlyList<EvidenceRecord>> ListAsync(
+        LiveDomain it, string? match, Func<IReadOnlyList<EvidenceRecord>, bool> holds)
+    {
         EvidencePage? page = null;
         await Wait.UntilAsync(
-            async () => (page = await it.Client.QueryAsync(EvidenceApi.List, new(Match: request.Subject()), default))?.Records is [var one]
-                && one.Holders.Count == it.Cores.Count(),
+            async () => (page = await it.Client.QueryAsync(EvidenceApi.List, new(Match: match), default)) is not null
+                && holds(page.Records),
             () => ApiJson.Write(page));
-        output.WriteLine($"on all cores after {watch.ElapsedMilliseconds} ms: {page!.Records[0].Header!.Manifest}");
-        return page.Records[0];
+        return page!.Records;
+    }
+
+    private static Task PrintsAsync(LiveDomain it, string expected, params string[] arguments)
+    {
+        var printed = "";
+        return Wait.UntilAsync(
+            async () => (printed = await RunAsync(it, arguments)).Contains(expected, StringComparison.Ordinal), () => printed);
     }
 
     private static async Task<string[]> ReadAsync(LiveDomain it, EvidenceRecord record, params string[] cores)

@@ -18,6 +18,7 @@ public sealed class CustodyMutants
         Of("A dealer reshares another secret (S4)", Rounds, "state.Key is { } key && !", "state.Key is { Round.Id: 0 } key && !", Own),
         Of("A dealer copies an ephemeral key (S4)", Dealings, "Proofs.IsKnown(dealing.Ephemeral, ContextOf(round, dealing.Dealer))", "true",
             Own),
+        Of("The proof omits the sub-shares (S4)", Dealings, ", .. dealing.Shares]", "]", "A_core_cannot_change_the_dealing_of_its_warden"),
         Of("A complaint needs no proof (S5)", Dealings, "&& Proofs.IsProduct(complaint,", "&& !Proofs.IsProduct(complaint,",
             "A_correct_dealer_cannot_be_accused"),
         Of("A false dealer deals again (S5)", Rounds, "&& !state.FalseDealers.Contains(owner)", "", "A_false_dealer_is_excluded true"),

@@ -13,7 +13,7 @@ public sealed class EvidenceMutants
         Of("E2: a record has no secret", "AgreedEvidence", "ledger.NextSecret()", "new byte[32]", Again),
         Of("E3: f + 1 cores leave out events", "AgreedEvidence", "manifest.Missing == 0", "manifest.Missing >= 0",
             "Two_cores_cannot_leave_out_events_that_the_others_have"),
-        Of("E4: one core starts the timeout", "AgreedEvidence", "Count >= _table.Head.Needed", "Count > 0",
+        Of("E4: f + 1 cores start the timeout", "AgreedEvidence", "Count >= _table.SafeHolders", "Count >= _table.Head.Needed",
             "Without_agreement_in_a_minute_the_alarms_are_kept_alone"),
         Of("E5: f + 1 pieces are safe", "EvidenceTable", ">= SafeHolders", ">= Head.Needed",
             "A_record_is_sealed_by_two_cores_and_safe_on_three"),

@@ -113,13 +113,15 @@ public sealed class CustodyTests
         [
             Dealings.Deal(round, 0, Ristretto.Scalar(5), world.Seed()),
             dealing with { Ephemeral = world.Prepare(world[1])!.Dealing!.Ephemeral },
-            dealing with { Proof = dealing.Ephemeral },
             dealing with { Commitments = [.. dealing.Commitments, Ristretto.Generator] },
             dealing with { Commitments = [dealing.Commitments[0], []] },
             dealing with { Shares = [] },
             dealing with { Dealer = -1 },
         ];
-        Assert.All(invalid, one => Assert.False(world.Send(world[0], post with { Dealing = one })));
+        var secret = world[0].Machine.Secrets.Shares[0].Secret;
+        foreach (var one in invalid.Concat(invalid.Select(changed => Dealings.Sign(round, changed, secret))))
+            Assert.False(world.Send(world[0], post with { Dealing = one }));
+        Assert.False(world.Send(world[0], post with { Dealing = dealing with { Proof = dealing.Ephemeral } }));
         Assert.False(world.Send(world[1], post));
         Assert.True(world.Send(world[0], post));
         Assert.False(world.Send(world[0], post));
@@ -141,6 +143,42 @@ public sealed class CustodyTests
         Assert.Null(world.Prepare(world[0]));
         world.Run();
         Assert.Equal(4, Holders(world));
+    }
+
+    [Fact]
+    public void A_core_cannot_change_the_dealing_of_its_warden()
+    {
+        var world = CustodyWorld.WithKey();
+        var core = world[0];
+        world.Change(world.WithWardens());
+        world.Run();
+        world.Change(world.Replacing(3));
+        world.Step(0, 1, 2, 3);
+        var post = world.Prepare(world[0])!;
+        var dealing = post.Dealing!;
+        Dealing[] changed =
+        [
+            dealing with { Shares = [.. dealing.Shares.Reverse()] },
+            dealing with { Commitments = [dealing.Commitments[0], Ristretto.Generator] },
+            dealing with { Ephemeral = Dealings.Deal(world.State.Round!, 0, Ristretto.Scalar(5), world.Seed()).Ephemeral },
+        ];
+        Assert.All(changed, one => Assert.False(world.Send(core, post with { Dealing = one })));
+        Assert.True(world.Send(core, post));
+    }
+
+    [Fact]
+    public void A_lost_key_returns_with_its_shares()
+    {
+        var world = CustodyWorld.WithKey(1);
+        var ((key, wrap), disk) = (world.Wrap(), world[0].Machine.Secrets);
+        world[0].Restart(CustodianSecrets.None);
+        world.Run();
+        world.Book.Toss("a");
+        world.Run();
+        Assert.True(world.Book.IsKeyLost && world.Book.IsForLostKey(wrap));
+        world[0].Restart(disk);
+        world.Run(10);
+        Assert.Equal(key, world.Finish(world.Ask(wrap)).Key);
     }
 
     [Fact]
@@ -261,8 +299,9 @@ public sealed class CustodyTests
         world.Enter(world.Replacing(0, 1, 2), world.Book.Stored);
         world.Run();
         Assert.Null(world.Book.PublicKey);
-        world.Book.Want();
+        world.Book.ReplaceKey();
         world.Run();
+        Assert.Equal((true, false), (world.Book.IsForLostKey(wrap), world.Book.IsForLostKey(world.Wrap().Wrap)));
         Assert.Equal((4, 1), (Holders(world), world.State.LostKeys));
         Assert.NotNull(world.Book.CheckRequest(world.Request(wrap)));
         Assert.Equal(key, CustodianSecrets.Unwrap([foundLater, world[3].Machine.Secrets], wrap));

@@ -146,8 +146,11 @@ internal sealed class CustodyWorld
     public CustodyPost Cheat(CustodyPost post, int victim)
     {
         if (post.Dealing is not { } dealing || State.Round is not { } round) return post;
+        var secret = Parties.SelectMany(party => party.Machine.Secrets.Shares).Select(share => share.Secret)
+            .FirstOrDefault(one => Ristretto.Same(Ristretto.Base(one), dealing.Commitments[0]), Ristretto.Scalar(5));
+        dealing = Dealings.Deal(round, dealing.Dealer, secret, dealing.Proof);
         var shares = dealing.Shares.Zip(round.Inboxes, (share, inbox) => inbox.Index == victim ? Ristretto.Scalar(1) : share);
-        return post with { Dealing = dealing with { Shares = [.. shares] } };
+        return post with { Dealing = Dealings.Sign(round, dealing with { Shares = [.. shares] }, secret) };
     }
 
     private static Key ReaderKey() => Key.Import(KeyAgreementAlgorithm.X25519, Ristretto.Scalar(1_000), KeyBlobFormat.RawPrivateKey);

@@ -75,9 +75,13 @@ public sealed class AgreedEvidenceTests
         _rig.Keep(_rig.Raise());
         var full = _rig.Header();
         _rig.Propose(full, 1);
-        _rig.Wait(600);
         _rig.Propose(_rig.Header(bytes: 5), 2);
-        _rig.NextEpoch([1, 1, 1, 1]);
+        _rig.Wait(600);
+        _rig.Propose(_rig.Header(bytes: 6), 3);
+        _rig.NextEpoch([1, 1, 2, 1]);
+        _rig.Wait(600);
+        _rig.Propose(_rig.Header(bytes: 6), 3);
+        _rig.NextEpoch([1, 1, 2, 1]);
         _rig.Wait(58);
         Assert.Null(_rig.Last.Draft!.AlarmsOnly);
         _rig.Wait(1);
@@ -101,7 +105,51 @@ public sealed class AgreedEvidenceTests
         Assert.Equal((1, 0), (_rig.Table.RiskWithout(["core1"]).Records, _rig.Table.RiskWithout(["core4"]).Records));
         Assert.NotNull(_rig.Table.RenewalObstacle("core3"));
         _rig.NextEpoch([1, 2, 1, 1, 2, 3, 3]);
-        Assert.Equal((0, 1, 0), (Last.Holders.Count, _rig.Table.RiskWithout(["core7"]).Records, _rig.Table.Status().Lost));
+        Assert.Equal((0, 1, 0), (Last.Holders.Count, _rig.Table.RiskWithout(["core1"]).Records, _rig.Table.Status().Lost));
+    }
+
+    [Fact]
+    public void Keeping_again_retries_a_record_that_lacks_events_and_extends_it()
+    {
+        var alarm = _rig.Raise();
+        _rig.Keep(alarm);
+        _rig.Propose(_rig.Header(missing: 9), 1, 2, 3);
+        _rig.Keep(alarm, "9y");
+        _rig.Propose(_rig.Header(missing: 1, bytes: 14 << 20), 1, 2, 3);
+        Assert.Equal([Last.Until, Last.Until], _rig.Table.Records.Values.Select(record => record.Info.Until));
+        _rig.Keep(alarm);
+        Assert.Equal(2, Last.Number);
+    }
+
+    [Fact]
+    public void A_record_whose_copy_is_lost_is_reported_and_blocks_no_core()
+    {
+        _rig.Keep(_rig.Raise());
+        _rig.Propose(_rig.Header(), 1, 2);
+        Assert.NotNull(_rig.Table.RenewalObstacle("core2"));
+        Assert.Null(_rig.Table.RenewalObstacle("core3"));
+        _rig.Hold(2);
+        _rig.Post(new([], [], [Last.Id]), 1);
+        Assert.True(_rig.Table.Status() is { Lost: 1, Lacking: [] });
+        Assert.Null(_rig.Table.RenewalObstacle("core2"));
+        _rig.Keep(_rig.Raise());
+        Assert.Equal(2, Last.Number);
+    }
+
+    [Fact]
+    public void Nothing_is_sealed_for_a_lost_key_and_only_an_administrator_replaces_it()
+    {
+        var (custody, replace) = (_rig.Test.State.Custody, new RetentionDecision(ReplaceKey: true));
+        _rig.Keep(_rig.Raise());
+        _rig.Propose(_rig.Header(), 1);
+        Assert.NotNull(_rig.Decide(DecisionKind.Retention, "ann", replace));
+        custody.Stored = custody.State with { Key = new([], custody.State.Round!, []), Round = null };
+        _rig.Wait(1);
+        _rig.Propose(_rig.Header(), 2);
+        Assert.NotNull(_rig.Decide(DecisionKind.Retention, "analyst", replace));
+        Assert.Null(_rig.Decide(DecisionKind.Retention, "ann", replace));
+        _rig.Propose(_rig.Header(), 3, 4);
+        Assert.Equal((1, 0), (custody.State.LostKeys, _rig.Last.Draft?.Proposals.Count));
     }
 
     [Fact]

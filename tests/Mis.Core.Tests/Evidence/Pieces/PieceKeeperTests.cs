@@ -85,6 +85,19 @@ public sealed class PieceKeeperTests
         Assert.Equal([True(2, 0)], _machine.Files.Values);
     }
 
+    [Fact]
+    public void The_loss_of_a_whole_copy_is_reported() =>
+        Assert.Equal([Id], _machine.Run(Table(2).With(Table(2).Records[Id] with { Sources = new(2, ["core0", "core1"]) }))!.Lost);
+
+    [Fact]
+    public void Each_draft_has_its_own_wait_for_the_archive()
+    {
+        var (waits, later) = (new ArchiveWaits(), TimeSpan.FromMinutes(10));
+        Assert.True(waits.MustWait("a", ArchiveDelay.Error, default) && waits.MustWait("b", ArchiveDelay.CatchingUp, default));
+        Assert.False(waits.MustWait("a", ArchiveDelay.Error, later) || waits.MustWait("b", ArchiveDelay.None, later));
+        Assert.True(waits.MustWait("b", ArchiveDelay.CatchingUp, later) && waits.MustWait("b", ArchiveDelay.Error, later));
+    }
+
     private static (RecordHeader Header, byte[] Ciphertext) Seal(byte salt)
     {
         var builder = new RecordBuilder(new("test", Id, DateTimeOffset.UnixEpoch, [salt], ["{\"id\":1}"u8.ToArray()], 1));
