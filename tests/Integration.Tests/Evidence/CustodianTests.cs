@@ -44,9 +44,12 @@ public sealed class CustodianTests : IAsyncLifetime
                 .Count(answer => answer.Trouble?.Contains("only 2 shares", StringComparison.Ordinal) == true) == 3,
             () => "three cores reject the change");
 
-        var change = CommandLineTests.Run("domain", "replace", "core1", "--yes", "--force", "--domain", It.Home);
+        // On a busy machine, the resharing can take longer than the command waits.
+        string[] replace = ["domain", "replace", "core1", "--yes", "--force", "--domain", It.Home];
+        var result = (Code: 1, Output: "", Error: "");
+        var change = Wait.UntilAsync(async () => (result = await CommandLineTests.Run(replace)).Code == 0, () => result.Error);
         await It.StartHereAsync("core4");
-        Assert.True((await change).Code == 0, (await change).Error);
+        await change;
         await It.StopHereAsync("core1");
         It.ReadDescription();
         await It.StartHereAsync("core1");

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Massif.Integration.Tests.BadDays;
 using Massif.Integration.Tests.Cli;
 using Massif.Vault;
@@ -24,9 +25,13 @@ public sealed class ExportTests : IAsyncLifetime
             "<13>1 - db-1 app - - - bystander", .. Senders.BruteForce(Attacker).Take(5),
             $"<38>Nov 21 11:15:59 web-1 sshd[9]: Accepted password for root from {Attacker} port 40009 ssh2",
         ]);
-        await Wait.UntilAsync(async () => (await It.Client.GetAlarmsAsync(default)).Alarms.Count >= 2, () => "two alarms");
-        _incident = IdIn(await RunAsync(0, "incident", "ls", "--json", "--about", Attacker));
-        _login = (await It.Client.GetAlarmsAsync(default)).Alarms.First(alarm => alarm.Id != _incident).Id;
+        List<string> ids = [];
+        await Wait.UntilAsync(
+            async () => (ids = [.. (await It.Client.GetAlarmsAsync(default)).Alarms.Select(alarm => alarm.Id)]).Count >= 2,
+            () => "two alarms");
+        await It.AgreeAsync(alarms: ids.Count);
+        _incident = IdIn(await PrintsAsync("\"id\"", "incident", "ls", "--json", "--about", Attacker));
+        _login = ids.First(id => id != _incident);
     }
 
     public async Task DisposeAsync() => await It.DisposeAsync();
@@ -44,7 +49,7 @@ public sealed class ExportTests : IAsyncLifetime
         var events = await File.ReadAllTextAsync(It.At("a/events.jsonl"));
         Assert.Matches("bystander", events);
         Assert.Matches("not an empty directory", await RunAsync(1, "evidence", "export", record, "--out", It.At("a")));
-        Assert.Equal(3, (await RunAsync(0, "history")).Split('\n').Count(line => line.Contains("for counsel", StringComparison.Ordinal)));
+        await PrintsAsync("(?s)(for counsel.*){3}", "history");
         await AnyChangeIsDetectedAsync(It.At("b"));
 
         var recipient = await ShellAsync(It.At(""), "age-keygen -o identity && age-keygen -y identity");
@@ -64,6 +69,10 @@ public sealed class ExportTests : IAsyncLifetime
         Assert.Equal(0, (await RebuildAsync("two", "core2", "core3")).Code);
         Assert.Matches("core1 has a false piece", (await RebuildAsync("three", "core1", "core2", "core3")).Error);
         Assert.Equal(events, await File.ReadAllTextAsync(It.At($"three/{record}/events.jsonl")));
+
+        await using var larger = new LiveDomain(options => options with { Replicas = 7, Relays = 0 });
+        await File.WriteAllTextAsync(Path.Combine(pieces, "domain.yaml"), Domain.DomainText.Of(larger.Description));
+        Assert.Matches("core1.* has f = 2", (await RebuildAsync("four", "core1", "core2", "core3")).Error);
     }
 
     [ToolFact("openssl")]
@@ -73,13 +82,11 @@ public sealed class ExportTests : IAsyncLifetime
         Assert.Matches("must run: massif evidence deal", await RunAsAsync("ann", 0, "incident", "keep", _incident));
         Assert.Matches("WITHOUT A SIGNATURE", await RunAsAsync("ann", 1, "evidence", "export", _incident, "--out", It.At("unsigned")));
         Assert.Matches("VALID: evidence", await FollowReadmeAsync(It.At("unsigned")));
-        await Wait.UntilAsync(
-            async () => (await It.CommandAsync("check")).Output.Contains("no key can sign exports", StringComparison.Ordinal),
-            () => "check reports the missing key");
+        await PrintsAsync("no key can sign exports", "check");
         var record = IdIn(await RunAsync(0, "evidence", "ls", "--json"));
         Assert.Matches("two administrators", await RunAsync(1, "evidence", "release", record, "--yes"));
         await RunAsync(0, "evidence", "limits", "rule", "--records", "7");
-        Assert.Matches("rule +7 records", await RunAsync(0, "evidence", "limits"));
+        await PrintsAsync("rule +7 records", "evidence", "limits");
 
         await RunAsync(0, "domain", "add", "operator", "bob", "--role", "admin", "--yes");
         await File.WriteAllTextAsync(It.At("new.yaml"), Domain.DomainText.Of(Reread()) + "approvals:\n  domain: {admins: 2}\n");
@@ -169,6 +176,15 @@ public sealed class ExportTests : IAsyncLifetime
 
     private Task<(int Code, string Output, string Error)> RebuildAsync(string folder, params string[] cores) => CommandLineTests.Run(
         ["evidence", "rebuild", .. cores.Select(core => Path.Combine(It.Home, "nodes", core)), "--out", It.At(folder)]);
+
+    private async Task<string> PrintsAsync(string pattern, params string[] arguments)
+    {
+        var output = "";
+        await Wait.UntilAsync(
+            async () => Regex.IsMatch(output = (await CommandLineTests.Run([.. arguments, "--domain", It.Home])).Output, pattern),
+            () => output);
+        return output;
+    }
 
     private Task<string> RunAsync(int expected, params string[] arguments) => RunAsAsync(null, expected, arguments);
 

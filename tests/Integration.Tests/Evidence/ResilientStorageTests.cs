@@ -22,6 +22,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     private const string Marker = "topsecretmarker";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_record_outlives_journal_and_archive_and_a_damaged_piece_is_rebuilt()
     {
         await using var it = await StartAsync(replicas: 4);
@@ -82,6 +83,9 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
         await it.StartHereAsync(["core2", "core3", "core4"]);
         await StatusAsync(it, status => status.Lacking.Count == 0);
         await ListAsync(it, null, all => all is [{ Holders.Count: 4 }]);
+        await Wait.UntilAsync(
+            async () => await new CustodyClient(it.Client).GetStateAsync(default) is { Round: null, Key.Round.Holders.Count: 4 },
+            () => "all cores have a key share");
         await Wait.UntilAsync(() => PiecesOf(it, "core1").Length == 1);
         Assert.Contains("Failed password", (await ReadAsync(it, record, "core3", "core4"))[0], StringComparison.Ordinal);
         await it.StopHereAsync("core2");
@@ -140,7 +144,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
 
     private static async Task<string> RaiseAsync(LiveDomain it)
     {
-        await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
+        await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9").Take(5)); // No later revision.
         await it.AgreeAsync(alarms: 1);
         string? id = null;
         await Wait.UntilAsync(
