@@ -37,7 +37,7 @@ internal static class Submissions
 
     private static List<string> Lines(IEnumerable<PostAnswer> answers) =>
     [
-        .. answers.GroupBy(answer => answer.Trouble)
+        .. answers.GroupBy(answer => answer.Trouble?.Replace("HTTP 409: ", "", StringComparison.Ordinal))
             .Select(alike => $"{string.Join(", ", alike.Select(answer => answer.Replica))}: {alike.Key}"),
     ];
 }

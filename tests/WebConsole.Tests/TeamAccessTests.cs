@@ -153,7 +153,7 @@ public sealed class TeamAccessTests : IAsyncLifetime
         var refusal = await decisions.PauseAsync(new TestVisitor("victor", isLetThrough: false), "archive");
         Assert.Equal("Your role does not allow this.", refusal);
         var trouble = await decisions.PauseAsync(new TestVisitor("victor", isLetThrough: true), "archive");
-        Assert.Equal("core1, core2, core3, core4: HTTP 409: \"victor\" has viewer permissions: this requires the role operator", trouble);
+        Assert.Equal("core1, core2, core3, core4: \"victor\" has viewer permissions: this requires the role operator", trouble);
         Assert.Equal(outputs, _team.Order.Outputs);
 
         Assert.Null(await decisions.PauseAsync(new TestVisitor("olga", isLetThrough: true), "archive"));

@@ -29,11 +29,14 @@ internal static class WardenChange
         var next = DomainEdit.Next(session.Domain, DomainEdit.Add(session.Domain.Nodes, node));
         if (next.Releases is null)
         {
-            var (releases, _) = ReleaseSigner.AllowRunningProgram(Path.Combine(session.Home, ReleaseKey.FileName), []);
+            var keyFile = Path.Combine(session.Home, ReleaseKey.FileName);
+            var isNew = !File.Exists(keyFile);
+            var (releases, _) = ReleaseSigner.AllowRunningProgram(keyFile, []);
+            if (isNew) session.Say($"Created {keyFile}, which signs releases. Keep it off the nodes, and back it up.");
             next = DomainEdit.Next(session.Domain, DomainEdit.Allow(next, releases));
         }
 
-        var note = $"Now stop {id} and start its warden instead: {LocalNodes.StartCommand(session.Home, node)}";
+        var note = $"Unless massif up runs {id}, stop it and start its warden instead: {LocalNodes.StartCommand(session.Home, node)}";
         return await new DomainChange(session, yes).RunAsync(next, [warden], note, cancel);
     }
 

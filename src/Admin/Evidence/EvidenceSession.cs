@@ -37,7 +37,7 @@ internal sealed class EvidenceSession(DomainSession session) : IDisposable
     /// <summary>Generates a signing key for the current custodians.</summary>
     public SigningDealing Deal(SigningResponse current, CancellationToken cancel)
     {
-        session.Say("Generating a key for signing exports, and dealing its shares to the cores. This takes a few seconds.");
+        session.Say("Generating a key for signing exports, and dealing its shares to the cores. This can take a minute.");
         return SigningShares.Deal(session.Domain, current.Revision, RandomNumberGenerator.GetBytes, cancel);
     }
 
@@ -51,6 +51,7 @@ internal sealed class EvidenceSession(DomainSession session) : IDisposable
             try
             {
                 await DecideAsync(DecisionKind.Signing, ApiJson.Write(Deal(key, cancel)) + "\n", cancel);
+                session.Say("The signing key is ready.");
             }
             catch (EvidenceException rejected)
             {

@@ -17,16 +17,28 @@ internal sealed record VerifiedExport(
 internal static class ExportVerifier
 {
     /// <summary>Checks a folder. Without a trusted policy, it uses the one in the folder.</summary>
-    public static VerifiedExport Verify(string directory, Func<Checkpoint, Policy>? trusted) => Verify(
-        name => new FileInfo(Path.Combine(directory, name)) switch
+    public static VerifiedExport Verify(string directory, Func<Checkpoint, Policy>? trusted)
+    {
+        HashSet<string> covered = [ReadmeFile, PolicyFile];
+        var export = Verify(Read, trusted);
+        var added = new DirectoryInfo(directory).EnumerateFileSystemInfos().Select(entry => entry.Name).Except(covered);
+        return string.Join(", ", added.Order(StringComparer.Ordinal)) is [_, ..] names
+            ? throw new FormatException($"the export's own files are valid, but these are not part of it: {names}")
+            : export;
+
+        byte[] Read(string name)
         {
-            { Exists: false } => throw new FormatException($"{directory} has no {name}"),
-            { LinkTarget: not null } => throw new FormatException($"{name} is a symbolic link"),
-            { Length: > EvidenceLimits.MaxRecordBytes } => throw new FormatException($"{name} is larger than any record"),
-            { Length: 0 } => [], // Also a pipe or a device, which would block.
-            var file => File.ReadAllBytes(file.FullName),
-        },
-        trusted);
+            covered.Add(name);
+            return new FileInfo(Path.Combine(directory, name)) switch
+            {
+                { Exists: false } => throw new FormatException($"{directory} has no {name}"),
+                { LinkTarget: not null } => throw new FormatException($"{name} is a symbolic link"),
+                { Length: > EvidenceLimits.MaxRecordBytes } => throw new FormatException($"{name} is larger than any record"),
+                { Length: 0 } => [], // Also a pipe or a device, which would block.
+                var file => File.ReadAllBytes(file.FullName),
+            };
+        }
+    }
 
     /// <summary>Checks the files that a function returns by name.</summary>
     public static VerifiedExport Verify(Func<string, byte[]> read, Func<Checkpoint, Policy>? trusted)

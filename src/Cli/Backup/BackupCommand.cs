@@ -53,6 +53,14 @@ internal static class BackupCommand
         {
             file, node, spool, recipients, json,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(file)?.Tokens is [{ Value: var name }] && name.EndsWith(".age", StringComparison.OrdinalIgnoreCase)
+                && result.GetResult(recipients) is null)
+            {
+                result.AddError($"{name} would not be encrypted. Add --encrypt-to, or choose a name without .age.");
+            }
+        });
         command.SetAction(parse => Run(
             parse, parse.GetValue(node)!, parse.GetValue(file)!, parse.GetValue(spool), parse.GetValue(json),
             [.. parse.GetValue(recipients)!.Select(Age.ParseRecipient)]));

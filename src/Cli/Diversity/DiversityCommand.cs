@@ -63,9 +63,12 @@ internal static class DiversityCommand
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
             if (await ReadAsync(session, cancel) is not { } state) return ExitCodes.Failed;
-            if (parse.GetValue(json)) PoolView.PrintJson(parse, state, session.Domain);
+            using var cores = session.Connect();
+            var starts = state.Running.Any(one => one.Drawn) ? await AttestClient.ReadAsync(cores, cancel) : [];
+            if (starts is null) session.Say("WARNING: the cores do not confirm that the drawn images were started.");
+            if (parse.GetValue(json)) PoolView.PrintJson(parse, state, session.Domain, starts ?? []);
             else if (state.Pool.Images.Count == 0) session.Say("The domain has no image pool. To define one, run: massif diversity apply");
-            else PoolView.Print(parse, state, session.Domain);
+            else PoolView.Print(parse, state, session.Domain, starts ?? []);
             return ExitCodes.Ok;
         }).WithExamples("massif diversity show");
     }

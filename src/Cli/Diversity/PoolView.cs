@@ -12,7 +12,7 @@ internal static class PoolView
     /// <summary>The first line of every report.</summary>
     public const string Notice = "All cores run the same Massif on the same .NET runtime; no choice of system removes the flaws of those.";
 
-    public static void Print(ParseResult parse, DiversityState state, DomainDescription domain)
+    public static void Print(ParseResult parse, DiversityState state, DomainDescription domain, IEnumerable<NodeAttestation> starts)
     {
         parse.InvocationConfiguration.Output.WriteLine($"{Notice}\n");
         var cores = new TextTable("CORE", "RUNS", "NEXT");
@@ -21,29 +21,33 @@ internal static class PoolView
             var next = state.DrawOf(core) is not { } draw
                 ? string.Join(", ", ChancesOf(state, core).Select(one => Invariant($"{one.Key} {one.Value * 100:0}%")))
                 : draw.Result is null ? "waiting for the coin" : $"drawn: {NameOf(draw.Result)}";
-            cores.Row(core, NameOf(state.Running.FirstOrDefault(one => one.Core == core)), next);
+            var runs = OtherStart(state, core, starts) is { } start
+                ? $"{start.Image ?? "unknown"} ({state.ImageOf(core)} was drawn, but not started)"
+                : NameOf(state.Running.FirstOrDefault(one => one.Core == core));
+            cores.Row(core, runs, next);
         }
 
         cores.Print(parse);
         PrintPairs(parse, state.Pool, ImagesOf(state.Pool));
     }
 
-    public static void PrintJson(ParseResult parse, DiversityState state, DomainDescription domain) => Output.PrintJson(parse, new
-    {
-        notice = Notice,
-        revision = state.Revision,
-        images = state.Pool.Images,
-        candidates = state.Pool.Candidates,
-        cores = domain.Replicas.Select(core => new
+    public static void PrintJson(ParseResult parse, DiversityState state, DomainDescription domain, IEnumerable<NodeAttestation> starts) =>
+        Output.PrintJson(parse, new
         {
-            id = core.Id,
-            image = state.ImageOf(core.Id),
-            without_coin = state.Running.Any(one => one.Core == core.Id && one.WithoutCoin),
-            drawn = state.DrawOf(core.Id)?.Result?.Image,
-            odds = ChancesOf(state, core.Id),
-        }),
-        pairs = PairsAsJson(state.Pool, ImagesOf(state.Pool)),
-    });
+            notice = Notice,
+            revision = state.Revision,
+            images = state.Pool.Images,
+            candidates = state.Pool.Candidates,
+            cores = domain.Replicas.Select(core => new
+            {
+                id = core.Id,
+                image = OtherStart(state, core.Id, starts) is { } start ? start.Image : state.ImageOf(core.Id),
+                without_coin = state.Running.Any(one => one.Core == core.Id && one.WithoutCoin),
+                drawn = state.DrawOf(core.Id)?.Result?.Image,
+                odds = ChancesOf(state, core.Id),
+            }),
+            pairs = PairsAsJson(state.Pool, ImagesOf(state.Pool)),
+        });
 
     public static void PrintPairs(ParseResult parse, ImagePool pool, IReadOnlyList<CoreImage> systems)
     {
@@ -67,6 +71,12 @@ internal static class PoolView
         let tenths = pool.ScoreOf(a.Item.Image, b.Image)
         orderby tenths descending
         select (a.Item.Core, b.Core, tenths, shared.Sum(one => (long)one.Count), shared.Sum(one => (long)one.Unrated));
+
+    /// <summary>Returns what a warden started instead of the drawn image; null if it followed the draw.</summary>
+    private static Attestation? OtherStart(DiversityState state, string core, IEnumerable<NodeAttestation> starts) =>
+        state.Running.Any(one => one.Core == core && one.Drawn) && state.DrawOf(core) is null
+            ? starts.FirstOrDefault(one => one.Node == core && one.Attestation.Image != state.ImageOf(core))?.Attestation
+            : null;
 
     private static CoreImage[] ImagesOf(ImagePool pool) => [.. pool.Images.Select(image => new CoreImage(image, image))];
 

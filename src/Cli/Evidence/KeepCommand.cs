@@ -59,6 +59,7 @@ internal sealed class KeepCommand
         var (label, alarms) = await RecordChoice.FindIncidentAsync(evidence.Cores, parse.GetValue(_id)!, cancel)
             ?? throw new EvidenceException($"{parse.GetValue(_id)}: no such incident or alarm. See: massif incident ls --all");
         var (events, code) = (await SearchAsync(parse, evidence.Cores, cancel), ExitCodes.Ok);
+        var kept = new List<string>();
         foreach (var (index, part) in alarms.Chunk(KeepRequest.MaxAlarms).Index())
         {
             var further = ((index == 0 ? events : null) ?? []).Union(await UnlistedEvents.FindAsync(evidence.Cores, part, cancel));
@@ -68,8 +69,8 @@ internal sealed class KeepCommand
             EvidenceAction.Print(
                 parse,
                 RecordView.JsonOf(record),
-                Invariant($"Kept {RecordView.Contents(manifest)} until {record.Until:yyyy-MM-dd} as record {record.Id}."),
-                $"Export it: massif evidence export {record.Id[..8]} --out DIR");
+                Invariant($"Kept {RecordView.Contents(manifest)} until {record.Until:yyyy-MM-dd} as record {record.Id}."));
+            kept.Add(record.Id);
             RecordView.WarnOfGaps(parse, manifest);
             if (manifest is { Events: 0, Missing: > 0 }) code = ExitCodes.Failed;
         }
@@ -77,12 +78,15 @@ internal sealed class KeepCommand
         try
         {
             await evidence.EnsureKeyAsync(cancel);
+            RecordChoice.NameOthers(evidence, await evidence.Store.ListAsync(null, cancel), [.. alarms], kept);
         }
         catch (EvidenceException error)
         {
-            evidence.Session.Say($"WARNING: the signing key could not be checked. {error.Message}");
+            evidence.Session.Say($"WARNING: the signing key or earlier records could not be checked. {error.Message}");
         }
 
+        if (!parse.GetValue<bool>("--json"))
+            kept.ForEach(id => EvidenceAction.Print(parse, id, $"Export it: massif evidence export {id[..8]} --out DIR"));
         return code;
     }
 

@@ -60,7 +60,11 @@ internal static class ReadCommands
             var (path, recipients) = (parse.GetValue(folder)!, parse.GetValue(recipient)!.Select(Age.ParseRecipient).ToList());
             OwnerOnly.CreateDirectory(path);
             var all = await evidence.Store.ListAsync(null, cancel);
-            var due = all.FindAll(record => record.Header is not null && !File.Exists(FileOf(record, isComplete: true)));
+            var due = all.FindAll(record => record.Header is not null && !BackupChecksum.IsIntact(FileOf(record, isComplete: true)));
+            var checksum = new BackupChecksum(parse.GetValue(recipient)!);
+            var intact = all.Except(due).Where(record => record.Header is not null).Select(record => FileOf(record, isComplete: true));
+            if (intact.FirstOrDefault(file => !checksum.HasSameRecipients(file)) is { } other)
+                throw new EvidenceException($"Nothing was written: {other} is encrypted to other recipients. Use a new directory.");
             var (key, added, failures) = (due.Count > 0 ? await evidence.EnsureKeyAsync(cancel) : null, 0, 0);
             foreach (var record in due.TakeWhile(_ => failures < MaxFailuresInARow))
             {
@@ -78,8 +82,11 @@ internal static class ReadCommands
 
             async Task<int> CopyAsync(EvidenceRecord record)
             {
+                var target = FileOf(record, isComplete: true);
+                if (File.Exists(target)) evidence.Session.Say($"WARNING: {target} is damaged or has no checksum; writing it again.");
                 var export = await EvidenceExport.ReadAsync(evidence, record, key, "backup", cancel);
                 ExportWriter.WriteArchive(FileOf(record, export.IsComplete), export, recipients);
+                if (export.IsComplete) checksum.Write(target);
                 if (export.IsComplete) File.Delete(FileOf(record, isComplete: false));
                 failures = 0;
                 return Report(parse, export, FileOf(record, export.IsComplete));

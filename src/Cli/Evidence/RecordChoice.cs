@@ -31,21 +31,31 @@ internal static class RecordChoice
         return (full, [.. incident?.Alarms.Select(alarm => alarm.Id) ?? [full]]);
     }
 
-    /// <summary>Returns the newest record for an ID.</summary>
+    /// <summary>Returns the record with the most events for an ID, and names the others.</summary>
     public static async Task<EvidenceRecord> FindAsync(EvidenceSession evidence, string id, CancellationToken cancel)
     {
-        var all = await evidence.Store.ListAsync(null, cancel);
+        var all = (await evidence.Store.ListAsync(null, cancel)).OrderByDescending(EventsOf).ToList();
         var full = Complete(id, all.SelectMany(record => new[] { record.Id, record.Label }));
         var found = all.Find(record => record.Id == full) is { } exact ? [exact] : all.FindAll(record => record.Label == full);
         // A rule keeps one alarm, and a person its whole incident.
         var best = found.MinBy(IsOfRule) ?? await FindInLedgerAsync(evidence, all.FindAll(record => !IsOfRule(record)), id, cancel)
             ?? throw new EvidenceException($"{id}: no such record. See: massif evidence ls. To make one: massif incident keep ID");
-        // A retry can find fewer events than an earlier attempt.
-        if (best.Header?.ReadManifest() is { Missing: > 0 })
-            best = found.FindAll(one => one.Subject == best.Subject).Prepend(best).MaxBy(EventsOf)!;
-        found.Remove(best);
-        if (found.Count > 0) evidence.Session.Say($"{id} has further records: {string.Join(", ", found.Select(record => record.Id))}");
+        if (best.Id == full) return best;
+        // The same incident may have been kept under another of its alarms.
+        var incident = all.Exists(one => one.Label != best.Label) ? await FindIncidentAsync(evidence.Cores, best.Label, cancel) : null;
+        NameOthers(evidence, all, [best.Label, .. incident?.Alarms ?? []], [best.Id]);
         return best;
+    }
+
+    /// <summary>Names the records of some alarms, except those already shown.</summary>
+    public static void NameOthers(EvidenceSession evidence, List<EvidenceRecord> all, HashSet<string> alarms, List<string> shown)
+    {
+        foreach (var one in all.Where(one => alarms.Contains(one.Label) && !shown.Contains(one.Id)))
+        {
+            var contents = one.Header?.ReadManifest() is { } manifest ? RecordView.Contents(manifest) : "not sealed yet";
+            evidence.Session.Say(FormattableString.Invariant(
+                $"The incident also has record {one.Id}: {contents}, kept from {one.Requested:u} until {one.Until:yyyy-MM-dd}."));
+        }
     }
 
     /// <summary>Returns the only ID with a prefix; null if there is none.</summary>

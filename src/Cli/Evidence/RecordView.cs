@@ -37,10 +37,10 @@ internal static class RecordView
         yield return $"record     {record.Id}";
         yield return $"incident   {record.Label}";
         yield return $"state      {YamlMap.Word(record.State)}";
-        yield return Invariant($"requested  {record.Requested:u} by {record.Owner}");
+        yield return Invariant($"requested  {record.Requested:u} by {OwnerOf(record)}");
         yield return Invariant($"until      {record.Until:u}");
         if (record.Header?.ReadManifest() is not { } manifest) yield break;
-        yield return $"contents   {Contents(manifest)}, {MemberDrain.Size(record.Bytes)}";
+        yield return $"contents   {Contents(manifest)}, {Size(record.Bytes)}";
         if (manifest.First is not null) yield return $"events     {manifest.First} to {manifest.Last}";
         yield return $"pieces on  {string.Join(", ", record.Holders)}";
         yield return Invariant($"ledger     entry {record.LedgerIndex}");
@@ -56,10 +56,15 @@ internal static class RecordView
         {
             table.Row(
                 record.Id, record.Label, YamlMap.Word(record.State), Invariant($"{record.Header?.ReadManifest()?.Events}"),
-                MemberDrain.Size(record.Bytes), Invariant($"{record.Requested:yyyy-MM-dd}"), Invariant($"{record.Until:yyyy-MM-dd}"),
-                record.Owner);
+                Size(record.Bytes), Invariant($"{record.Requested:yyyy-MM-dd}"), Invariant($"{record.Until:yyyy-MM-dd}"),
+                OwnerOf(record));
         }
 
         table.Print(parse);
     }
+
+    private static string Size(long bytes) =>
+        bytes is >= 1 << 10 and < 1 << 20 ? Invariant($"{bytes / 1024.0:0.0} KiB") : MemberDrain.Size(bytes);
+
+    private static string OwnerOf(EvidenceRecord record) => record.Owner.Split('/') is ["operator", var id] ? id : record.Owner;
 }

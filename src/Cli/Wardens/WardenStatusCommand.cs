@@ -20,7 +20,7 @@ internal static class WardenStatusCommand
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
             if (await ReadAsync(session, cancel) is not { } nodes) return ExitCodes.Failed;
-            if (nodes.Count == 0) session.Say("No node has a warden. See docs/operate/renewals.md");
+            if (nodes.Count == 0) session.Say("No node has a warden. See docs/operate/wardens.md");
             else if (!parse.GetValue(json)) Print(parse, session.Domain, nodes);
             else nodes.ForEach(node => session.Output.WriteLine(Output.Json(parse, ApiJson.Write(node))));
             return ExitCodes.Ok;

@@ -45,11 +45,15 @@ public sealed class ConfigurationPins
 
     /// <summary>Returns why a warden rejects this configuration; empty if it does not.</summary>
     public IReadOnlyList<string> Errors(string wardenDirectory) => Changes(wardenDirectory) is [_, ..] changes
-        ? [.. changes, $"to use this configuration, run: massif release accept --warden {wardenDirectory}"]
+        ? [.. changes, $"to use this configuration, run: massif release accept --warden {wardenDirectory}", .. Note(wardenDirectory)]
         : [];
 
     /// <summary>Makes this the configuration that a warden starts.</summary>
     public void Accept(string wardenDirectory) => FileDigests.Replace(Path.Combine(wardenDirectory, FileName), Bytes);
+
+    private static string[] Note(string wardenDirectory) => Directory.Exists(Path.Combine(wardenDirectory, "template"))
+        ? [$"the next renewal discards changes that are not also in {Path.Combine(wardenDirectory, "template")}"]
+        : [];
 
     private void Add(string name) => _files[name] = FileDigests.Of(Path.Combine(_home, name));
 

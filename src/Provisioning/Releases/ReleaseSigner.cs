@@ -43,7 +43,9 @@ public static class ReleaseSigner
             list = new(version, serial, followLinks && files.Links.Count > 0, files.Digests);
         }
 
-        return files.Compare(list) is [var first, ..] ? throw new IOException($"{root} is not an intact release: {first}") : list;
+        return files.Compare(list) is [_, ..] differences
+            ? throw new IOException($"{root} is not an intact release: {string.Join("; ", differences)}")
+            : list;
     }
 
     /// <summary>Adds a signed list to a warden's directory. Earlier lists stay, so that signing can precede an upgrade.</summary>

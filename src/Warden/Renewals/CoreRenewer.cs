@@ -70,7 +70,8 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
         if (error is not null) log.Info("renewal_waits", $"the renewal of {Id} is not granted yet: {error}");
         if (grant is not { NewEpoch: null }) return;
 
-        log.Info("renewal_granted", $"renewing {Id} (grant {grant.Number}, {YamlMap.Word(grant.Reason)})");
+        log.Info("renewal_granted", $"renewing {Id} (grant {grant.Number}, {YamlMap.Word(grant.Reason)}) from the warden's template; "
+            + "edits in the core's own directory are discarded");
         var image = await DiversityClient.DrawAsync(epoch.Client, Id, grant.Number, cancel);
         if (image is not null && config.Options is { Driver: not DriverKind.Program, Images: null })
         {

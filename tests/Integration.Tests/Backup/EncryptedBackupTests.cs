@@ -54,6 +54,7 @@ public sealed class EncryptedBackupTests : IDisposable
         var (recipient, _) = (await KeyAsync("key"), await KeyAsync("other"));
         string[] backup = ["backup", "-c", _directory["domain/nodes/core1/node.yaml"], _directory["ours"], "--encrypt-to"];
         Assert.Equal(2, (await CommandLineTests.Run([.. backup, recipient[..^1] + (recipient[^1] == 'q' ? 'p' : 'q')])).Code);
+        Assert.Matches("would not be encrypted", (await CommandLineTests.Run([.. backup[..3], _directory["plain.age"]])).Error);
         Assert.Equal(0, (await CommandLineTests.Run([.. backup, recipient])).Code);
         await RunAsync($"age -d -i key ours >plain; tar -tzf plain key.pem; age -r {recipient} plain >theirs; head -c -1 ours >short");
 

@@ -29,12 +29,19 @@ public sealed class LossCheckTests
     public async Task Without_a_host_the_address_counts(string places, string expected) =>
         Assert.Matches(expected, await CheckAsync(places, 1, 0, ofSites: false));
 
-    private static async Task<string> CheckAsync(string places, int f, int k, bool ofSites)
+    [Theory]
+    [InlineData("aabb ---", false, "^Warning: n0, n1 share the machine a.*n2, n3 share the machine b.*machines a, b share the address")]
+    [InlineData("abcd ---", false, "^Ok: agreement survives the crash of any 1.*machines a, b, c, d share the address 127.0.0.1")]
+    [InlineData("abcd ---", true, "^Ok: agreement survives the crash of any 1 of 4.*sites a, b, c, d share the address 127.0.0.1")]
+    public async Task A_shared_address_is_reported_apart_from_the_declared_layout(string places, bool ofSites, string expected) =>
+        Assert.Matches("(?s)" + expected, await CheckAsync(places, 1, 0, ofSites, "127.0.0.1"));
+
+    private static async Task<string> CheckAsync(string places, int f, int k, bool ofSites, string? address = null)
     {
         var cores = places.Length - 4;
         var nodes = places.Remove(cores, 1).Select(place => place == '-' ? null : $"{place}").Select((place, i) => new DomainNode(
             new((ushort)i), $"n{i}", i < cores ? NodeRole.Core : i < cores + 2 ? NodeRole.Relay : NodeRole.Edge,
-            [new($"10.0.0.{(ofSites ? i : i / 2)}", 7400)], null, default, NodePublicKeys.None)
+            [new(address ?? $"10.0.0.{(ofSites ? i : i / 2)}", 7400)], null, default, NodePublicKeys.None)
         { Host = place, Site = place });
         var domain = new DomainDescription("test", f, k, 1, 1, false, [.. nodes], [new("events", StreamClass.Bulk, default)], new(), 2);
         var findings = await new LossCheck(ofSites).RunAsync(new(domain, null!, null!, null!, [], null!, default), default);

@@ -51,11 +51,17 @@ public sealed class ExportTests : IAsyncLifetime
         Assert.Matches("not an empty directory", await RunAsync(1, "evidence", "export", record, "--out", It.At("a")));
         await PrintsAsync("(?s)(for counsel.*){3}", "history");
         await AnyChangeIsDetectedAsync(It.At("b"));
+        await File.WriteAllTextAsync(It.At("b/added"), "x");
+        Assert.Matches("not part of it: added", (await CommandLineTests.Run("evidence", "verify", It.At("b"))).Error);
 
         var recipient = await ShellAsync(It.At(""), "age-keygen -o identity && age-keygen -y identity");
         string[] backup = ["evidence", "backup", "--to", It.At("backup"), "--recipient", recipient.Trim()];
         Assert.Matches("added: 1, already there: 0", await RunAsync(0, backup));
         Assert.Matches("added: 0, already there: 1", await RunAsync(0, backup));
+        var other = await ShellAsync(It.At(""), "age-keygen | age-keygen -y");
+        Assert.Matches("other recipients", await RunAsync(1, [.. backup[..^1], other.Trim()]));
+        await File.WriteAllTextAsync(It.At($"backup/{record}.tar.age"), "");
+        Assert.Matches("added: 1, already there: 0", await RunAsync(0, backup));
         await ShellAsync(It.At(""), $"age -d -i identity backup/{record}.tar.age | tar x");
         await FollowReadmeAsync(It.At(record));
 
@@ -73,6 +79,18 @@ public sealed class ExportTests : IAsyncLifetime
         await using var larger = new LiveDomain(options => options with { Replicas = 7, Relays = 0 });
         await File.WriteAllTextAsync(Path.Combine(pieces, "domain.yaml"), Domain.DomainText.Of(larger.Description));
         Assert.Matches("core1.* has f = 2", (await RebuildAsync("four", "core1", "core2", "core3")).Error);
+    }
+
+    [Fact]
+    public async Task A_later_and_smaller_record_does_not_hide_a_search()
+    {
+        await PrintsAsync("^1\n", "search", "bystander", "--count");
+        await RunAsync(0, "domain", "add", "operator", "ann", "--role", "analyst", "--yes"); // An analyst generates no RSA key.
+        Reread();
+        await It.InEpochAsync();
+        var record = IdIn(await RunAsAsync("ann", 0, "incident", "keep", _incident, "--search", "bystander", "--json"));
+        Assert.Matches($"also has record {record}: .* events", await RunAsAsync("ann", 0, "incident", "keep", _incident));
+        foreach (var id in new[] { _incident, _login }) await PrintsAsync($"^record +{record}", "evidence", "show", id);
     }
 
     [ToolFact("openssl")]

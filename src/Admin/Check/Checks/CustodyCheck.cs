@@ -32,7 +32,6 @@ internal sealed class CustodyCheck : IDomainCheck
 
     private static Finding Shares(CustodyState state, DomainDescription domain)
     {
-        const string Start = "start the core, or its warden if it has one, and read its log; it requests a share by itself";
         if (state is { Key: null, Round: null }) return Finding.Ok("no evidence key has been needed yet");
         if (state.Key?.IsLostIn(domain) == true)
         {
@@ -42,11 +41,18 @@ internal sealed class CustodyCheck : IDomainCheck
         }
 
         if (state.Round is { } round && state.Key?.Round.IsFor(domain) != true)
-            return Finding.Warning(HandoverRules.Pending(round).Message, Start);
+        {
+            var absent = string.Join(", ", round.Custodians.Where((_, index) => round.InboxOf(index) is null).Select(one => one.Core));
+            return Finding.Warning(HandoverRules.Pending(round).Message, absent.Length > 0 ? Start(absent) : "wait, and check again");
+        }
+
         var holders = state.Key!.HoldersIn(domain);
         var lacking = string.Join(", ", state.Key.Round.Custodians.Except(holders).Select(custodian => custodian.Core));
         var count = Invariant($"{holders.Count} of {domain.Replicas.Count} custodians hold a share of the evidence key");
         if (lacking.Length == 0) return Finding.Ok(count);
-        return new(holders.Count > 2 * domain.Quorums.Faults ? Outcome.Warning : Outcome.Problem, $"{count}; missing: {lacking}", Start);
+        var outcome = holders.Count > 2 * domain.Quorums.Faults ? Outcome.Warning : Outcome.Problem;
+        return new(outcome, $"{count}; missing: {lacking}", Start(lacking));
+
+        static string Start(string cores) => $"start {cores} (the warden, if there is one) and read the log; the share follows by itself";
     }
 }

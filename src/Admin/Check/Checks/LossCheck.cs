@@ -25,7 +25,7 @@ internal sealed class LossCheck(bool ofSites) : StateCheck
             return [Finding.Ok($"{only} is the only core: the domain survives neither a crash nor a compromise of its {_unit}")];
         return string.Join(", ", domain.Description.Replicas.Except(groups.SelectMany(group => group.Cores))) is [_, ..] unplaced
             ? [Finding.NotDone($"no {_unit} is set for {unplaced}", "set it with: massif domain apply")]
-            : Look(domain.Description, groups);
+            : Look(domain.Description, groups).Concat(Contradictions(domain.Description));
     }
 
     private static string CrashOf(int cores, Quorums quorums) =>
@@ -51,6 +51,29 @@ internal sealed class LossCheck(bool ofSites) : StateCheck
         var paths = new OverlayPaths(domain, edge.Index, [core], prefersRelays: true);
         return [.. Enumerable.Range(0, paths.Count).SelectMany(path => paths.Route(path, core)?.ToArray() ?? [])];
     }
+
+    private IEnumerable<Finding> Contradictions(DomainDescription domain)
+    {
+        const string Advice = "correct the hosts and sites with: massif domain apply";
+        foreach (var host in domain.Members.Where(node => node.Host is not null).GroupBy(node => node.Host))
+        {
+            if (Several(host) is { } sites)
+                yield return Finding.Warning($"the host {host.Key} is declared at several sites ({sites}), which can fail with it", Advice);
+        }
+
+        var addresses = domain.Members.SelectMany(node => node.Addresses, (node, address) => (Node: node, address.Host));
+        foreach (var address in addresses.GroupBy(one => one.Host, one => one.Node, StringComparer.OrdinalIgnoreCase))
+        {
+            if (Several(address) is not { } places) continue;
+            yield return Finding.Warning(
+                $"the declared {Name} {places} share the address {address.Key}: if that is one machine, they all fail together", Advice);
+        }
+    }
+
+    private string? Several(IEnumerable<DomainNode> nodes) =>
+        nodes.Select(node => ofSites ? node.Site : node.Host).OfType<string>().Distinct().ToList() is [_, _, ..] places
+            ? string.Join(", ", places)
+            : null;
 
     private IEnumerable<Finding> Look(DomainDescription domain, List<FailureGroup> groups)
     {

@@ -29,7 +29,9 @@ internal sealed class RenewalCheck : IDomainCheck
             yield return Finding.Warning($"{core} has no warden, so it is never renewed", Manual);
         foreach (var core in state.Cores)
         {
-            var renew = $"inspect the core; to renew it: massif warden renew {core.Core}";
+            var renew = core.Requested is not null
+                ? "its renewal is already requested; see: massif warden status"
+                : $"inspect the core; to renew it: massif warden renew {core.Core}";
             if (now > rules.OverdueAfter(core))
             {
                 var cause = core.Grant switch
