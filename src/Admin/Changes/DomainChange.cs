@@ -48,7 +48,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         // A restart is only for cores that cannot agree. So they did not agree on an earlier change either, and never will.
         var isRestart = next.RestartState is not null;
         if (!isRestart && Pending is { } pending) return await FinishAsync(pending, next, cancel);
-        if (!await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
+        if (isRestart && !await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed; // It warns before the question.
         if (session.ReadKey() is not var (id, signature)) return ExitCodes.Usage;
         using var owned = signature;
         Explain(next);
@@ -57,6 +57,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
             && next.Operators.Count(one => one.Role == OperatorRole.Admin) == rule.Admins && next.Approvals != session.Domain.Approvals)
             session.Say("Warning: the rule needs every administrator. If one key is lost, the domain can never be changed or recovered.");
         if (!yes && !session.Confirm()) return ExitCodes.Failed;
+        if (!isRestart && !await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
         if (!await EvidenceGuard.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
 
         var (now, text) = (TimeProvider.System.GetUtcNow(), DomainText.Of(next));

@@ -161,8 +161,8 @@ public sealed class CheckCommandTests : IAsyncLifetime
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
         const string Untested =
-            "no replica responds: versions, rules, votes, clocks, disks, links, members, outages, blocking, geoip, events, order, " +
-            "outputs\n";
+            "no replica responds: versions, releases, rules, votes, clocks, disks, links, members, diversity, custody, outages, " +
+            "renewals, blocking, geoip, evidence, signing, events, order, outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);
     }
