@@ -2,6 +2,7 @@ using System.Net;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Pipeline;
@@ -103,6 +104,8 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             section.Error(section, $"{relay.Name} has commands: true, which is only supported on an edge");
         if (inputs.FirstOrDefault(input => input.Channel is not null) is { } signing)
             section.Error(section, $"{signing.Name} has ledger, which is only supported on an edge: an agent has no key to sign with");
+        if (inputs.FirstOrDefault(input => input is HttpOptions { FromDomain: not null }) is { } parsed)
+            section.Error(section, $"{parsed.Name} has from_domain, which is only supported on an edge: an agent forwards no fields");
         return inputs;
     }
 

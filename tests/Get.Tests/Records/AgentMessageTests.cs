@@ -67,6 +67,7 @@ public sealed class AgentMessageTests
             Labels = [MessageLabel.Of("unit", "shop.service")],
             LeftOutBytes = 7,
             RecordChannel = "billing"u8.ToArray(),
+            Forwarded = "{}"u8.ToArray(),
             IsShipped = true,
             Text = "a \"text\""u8.ToArray(),
             Years = new(2020, 0),
@@ -74,11 +75,11 @@ public sealed class AgentMessageTests
         Assert.True(AgentMessage.TryRead(Write("x"u8, new(facts) { ReadAt = ReadAt }), out _, out var known));
 
         // The subject in an event is the one that the edge has checked. Bytes that were left out are counted at the agent.
-        // Only replayed logs have years, and an agent replays none. Only an edge makes signed records.
+        // Only replayed logs have years, and an agent replays none. Only an edge makes signed records or accepts other domains.
         string[] stay =
         [
             nameof(MessageFacts.PeerSubject), nameof(MessageFacts.LeftOutBytes), nameof(MessageFacts.Years),
-            nameof(MessageFacts.RecordChannel),
+            nameof(MessageFacts.RecordChannel), nameof(MessageFacts.Forwarded),
         ];
         foreach (var property in typeof(MessageFacts).GetProperties().Where(one => one.CanWrite))
         {

@@ -51,5 +51,20 @@ public sealed class AgentCommandTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task A_listener_for_another_domain_is_rejected()
+    {
+        var file = _directory.Write("agent.yaml", """
+            send_to: edge1:2514
+            inputs:
+              http:
+                - {name: branch, address: "127.0.0.1:8088", from_domain: branch, token: a-token-that-is-long-enough}
+
+            """);
+        var (code, _, error) = await CommandLineTests.Run("check-config", file);
+        Assert.Equal(2, code);
+        Assert.Contains("branch has from_domain, which is only supported on an edge", error, StringComparison.Ordinal);
+    }
+
     public void Dispose() => _directory.Dispose();
 }
