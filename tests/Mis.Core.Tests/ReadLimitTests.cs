@@ -81,7 +81,11 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     [Fact]
     public async Task A_holder_may_call_only_the_ledger_and_follow_the_domain()
     {
-        string[] allowed = ["getLedger", "getCheckpoint", "getTile", "getLedgerBodies", "getProof", "getLedgerHolders", "getDescription"];
+        string[] allowed =
+        [
+            "getLedger", "getCheckpoint", "getTile", "getLedgerBodies", "getProof", "getLedgerHolders", "getDescription",
+            "getDescriptionChain",
+        ];
         foreach (var endpoint in core.Endpoints.Where(endpoint => endpoint.Method == "GET"))
         {
             var (status, _) = await GetAsync(core.Holder, string.Join('/', endpoint.Path.Split('/').Select(Fill)));

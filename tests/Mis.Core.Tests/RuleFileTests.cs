@@ -48,7 +48,7 @@ public sealed class RuleFileTests
                 "rules.yaml:6: rules[0].key: there is no field 'nowhere'",
                 "rules.yaml:7: rules[0].threshold: is 0 (allowed: 1 to 5000)",
                 "rules.yaml:9: rules[0].colour: unknown key " +
-                "(allowed: alarms_of, all_of, attack, average, close_seconds, description, distinct, examples, first_seen, id, key, " +
+                "(allowed: alarms_of, all_of, attack, average, close_seconds, description, distinct, examples, first_seen, id, keep, key, " +
                 "learn_seconds, percentile, percentile_of, process, reaction, sequence, severity, sum, threshold, " +
                 "title, unless, version, where, window_seconds)",
                 "rules.yaml:10: rules[1].title: is missing",

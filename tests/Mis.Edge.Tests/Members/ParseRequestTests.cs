@@ -37,6 +37,7 @@ public sealed class ParseRequestTests
             Facility = 9,
             Severity = 1,
             Origin = "g"u8.ToArray(),
+            Forwarded = "{}"u8.ToArray(),
             Labels = [MessageLabel.Of("h", "i")],
             LeftOutBytes = 10,
         },
