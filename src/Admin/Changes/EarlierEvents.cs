@@ -13,8 +13,8 @@ internal static class EarlierEvents
         if (first <= FirstReadableEpoch(present)) return null;
         if (next.FeatureLevel >= FeatureLevels.Level2)
         {
-            return "note: new cores copy earlier events for searches. massif tail --from and the evidence in massif alarm show read the "
-                + "journals instead, which are not copied, so they will lack some earlier events.";
+            return "note: new cores copy earlier events for searches and for the evidence of alarms, except that from feature level 1. "
+                + "massif tail --from and outputs read the journals, which are not copied, so they will lack some earlier events.";
         }
 
         var keeping = string.Join(", ", next.Replicas.Where(core => core.Since < first).Select(core => core.Id));

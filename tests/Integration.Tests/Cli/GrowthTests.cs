@@ -37,7 +37,7 @@ public sealed class GrowthTests : IDisposable
         Assert.Equal(0, (await CommandLineTests.Run("init", Home, "--replicas", cores, "--address", host)).Code);
         var (_, said) = await AddAsync(NodeRole.Core, ids, host);
         Assert.Contains($"core {ids[0]} added", said, StringComparison.Ordinal);
-        Assert.Equal(warns, said.Contains("massif tail --from and the evidence", StringComparison.Ordinal));
+        Assert.Equal(warns, said.Contains("massif tail --from and outputs", StringComparison.Ordinal));
     }
 
     [Fact]
