@@ -11,6 +11,7 @@ namespace Massif.Mis.Core;
 /// <param name="adopt">Receives verified later descriptions.</param>
 internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLinked, Action<IReadOnlyList<SignedText>> adopt)
 {
+    private const int MaxPages = 64;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2), LongestPause = TimeSpan.FromHours(1);
 
     private readonly DomainDescription _domain = config.Domain;
@@ -29,8 +30,7 @@ internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLin
             await Task.Delay(Pause, cancel);
             if (_domain.Replicas.Count(core => isLinked(core.Index)) < 2 * _domain.Quorums.Faults)
             {
-                var steps = DescriptionChain.Follow(_domain, await ChainClient.FetchAsync(_domain, Options, cancel));
-                if (steps.Count > 0) adopt([.. steps.Select(step => step.Text)]);
+                if (await FetchLaterAsync(cancel) is { Count: > 0 } later) adopt(later);
             }
             else if (!isComplete && Environment.TickCount64 >= due)
             {
@@ -39,6 +39,21 @@ internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLin
                 if (backoff < LongestPause) backoff *= 2; // Cores that were replaced at feature level 1 took their copies with them.
             }
         }
+    }
+
+    /// <summary>Follows many pages at once, because each adoption restarts the core and creates a journal.</summary>
+    private async Task<List<SignedText>> FetchLaterAsync(CancellationToken cancel)
+    {
+        var (later, present) = (new List<SignedText>(), _domain);
+        for (var page = 0; page < MaxPages; page++)
+        {
+            var steps = DescriptionChain.Follow(present, await ChainClient.FetchAsync(present, Options, cancel));
+            later.AddRange(steps.Select(step => step.Text));
+            if (steps.Count == 0) break;
+            present = steps[^1].Domain;
+        }
+
+        return later;
     }
 
     /// <summary>Copies what f + 1 cores have. Returns whether the chain is complete.</summary>
