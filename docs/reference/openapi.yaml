@@ -2970,7 +2970,7 @@ components:
           format: date-time
           description: The end of its retention period.
         state:
-          enum: [settling, building, sealed, safe]
+          enum: [settling, building, sealed, safe, unreadable]
           description: Its stage.
         holders:
           type: array

@@ -66,7 +66,7 @@ internal static class ReadCommands
             if (intact.FirstOrDefault(file => !checksum.HasSameRecipients(file)) is { } other)
                 throw new EvidenceException($"Nothing was written: {other} is encrypted to other recipients. Use a new directory.");
             var (key, added, failures) = (due.Count > 0 ? await evidence.EnsureKeyAsync(cancel) : null, 0, 0);
-            foreach (var record in due.TakeWhile(_ => failures < MaxFailuresInARow))
+            foreach (var record in due.OrderBy(RecordChoice.IsUnreadable).TakeWhile(_ => failures < MaxFailuresInARow))
             {
                 failures++;
                 if (await EvidenceAction.GuardAsync(parse, () => CopyAsync(record), $"{record.Id}: ") == ExitCodes.Ok) added++;

@@ -31,14 +31,15 @@ internal static class RecordChoice
         return (full, [.. incident?.Alarms.Select(alarm => alarm.Id) ?? [full]]);
     }
 
-    /// <summary>Returns the record with the most events for an ID, and names the others.</summary>
+    /// <summary>Returns the readable record with the most events for an ID, and names the others.</summary>
     public static async Task<EvidenceRecord> FindAsync(EvidenceSession evidence, string id, CancellationToken cancel)
     {
-        var all = (await evidence.Store.ListAsync(null, cancel)).OrderByDescending(EventsOf).ToList();
+        var all = (await evidence.Store.ListAsync(null, cancel)).OrderBy(IsUnreadable).ThenByDescending(EventsOf).ToList();
         var full = Complete(id, all.SelectMany(record => new[] { record.Id, record.Label }));
         var found = all.Find(record => record.Id == full) is { } exact ? [exact] : all.FindAll(record => record.Label == full);
         // A rule keeps one alarm, and a person its whole incident.
-        var best = found.MinBy(IsOfRule) ?? await FindInLedgerAsync(evidence, all.FindAll(record => !IsOfRule(record)), id, cancel)
+        var best = found.MinBy(record => (IsUnreadable(record), IsOfRule(record)))
+            ?? await FindInLedgerAsync(evidence, all.FindAll(record => !IsOfRule(record)), id, cancel)
             ?? throw new EvidenceException($"{id}: no such record. See: massif evidence ls. To make one: massif incident keep ID");
         if (best.Id == full) return best;
         // The same incident may have been kept under another of its alarms.
@@ -53,6 +54,7 @@ internal static class RecordChoice
         foreach (var one in all.Where(one => alarms.Contains(one.Label) && !shown.Contains(one.Id)))
         {
             var contents = one.Header?.ReadManifest() is { } manifest ? RecordView.Contents(manifest) : "not sealed yet";
+            if (IsUnreadable(one)) contents += " (unreadable)";
             evidence.Session.Say(FormattableString.Invariant(
                 $"The incident also has record {one.Id}: {contents}, kept from {one.Requested:u} until {one.Until:yyyy-MM-dd}."));
         }
@@ -66,6 +68,8 @@ internal static class RecordChoice
             [var only] => only,
             var several => throw new EvidenceException($"{prefix}: several IDs have this prefix: {string.Join(", ", several)}"),
         };
+
+    public static bool IsUnreadable(EvidenceRecord record) => record.State == RecordState.Unreadable;
 
     private static int EventsOf(EvidenceRecord record) => record.Header?.ReadManifest()?.Events ?? 0;
 

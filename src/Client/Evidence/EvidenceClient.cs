@@ -76,6 +76,8 @@ public sealed class EvidenceClient(VotingClient cores)
         {
             var page = await cores.QueryAsync(EvidenceApi.List, new(Match: match), cancel);
             record = page?.Records.FirstOrDefault(one => one.Id == match || one.Subject == match) ?? record;
+            if (record?.State == RecordState.Unreadable && state == RecordState.Safe)
+                throw new EvidenceException($"Not confirmed: record {record.Id} has lost its key or its pieces. See: massif check");
             if (record?.State >= state) return record;
             await Task.Delay(Pause + (TimeProvider.System.GetElapsedTime(start) / 50), cancel);
         }

@@ -22,6 +22,10 @@ public enum RecordState : byte
     /// <summary>At least n - f cores hold a piece.</summary>
     [JsonStringEnumMemberName("safe")]
     Safe,
+
+    /// <summary>Too few of its pieces, or of the shares of its key, remain. The API derives this state; it is never stored.</summary>
+    [JsonStringEnumMemberName("unreadable")]
+    Unreadable,
 }
 
 /// <summary>A record in resilient storage.</summary>

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Massif.Contracts;
 using Massif.Replicated.Evidence;
+using Massif.Vault.Custody;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Api;
@@ -13,15 +14,22 @@ internal sealed class EvidenceRoutes(ApiRouter api, PieceReader? pieces)
 {
     public void Map()
     {
-        api.MapJson(EvidenceApi.List, async call => (await GetTableAsync(call.Cancel)).Page(call.Request));
+        api.MapJson(EvidenceApi.List, async call => await ReadAsync((table, custody) => table.Page(call.Request, custody), call.Cancel));
         api.MapJson(EvidenceApi.Status, async call => (await GetTableAsync(call.Cancel)).Status());
-        api.MapJson(EvidenceApi.Get, async call => (await GetTableAsync(call.Cancel)).Find(call.Request.Id)?.Info);
+        api.MapJson(EvidenceApi.Get, call => ReadAsync((table, custody) => table.Describe(call.Request.Id, custody), call.Cancel));
         api.MapJson(EvidenceApi.Risk, async call => (await GetTableAsync(call.Cancel)).RiskWithout(call.Request.Without.Split(',')));
         api.Map(EvidenceApi.Piece, ServePieceAsync);
     }
 
     private Task<EvidenceTable> GetTableAsync(CancellationToken cancel) =>
         api.Model.QueryAsync(state => state.Evidence?.Table ?? new(), cancel);
+
+    // After a key was replaced, each record costs a proof check, which must not run on the host's thread.
+    private async Task<T> ReadAsync<T>(Func<EvidenceTable, CustodyBook, T> read, CancellationToken cancel)
+    {
+        var (table, custody) = await api.Model.QueryAsync(state => (state.Evidence?.Table ?? new(), state.Custody.Copy()), cancel);
+        return read(table, custody);
+    }
 
     private async Task ServePieceAsync(ApiCall<RecordRequest> call)
     {

@@ -1,18 +1,28 @@
 using Massif.Contracts;
+using Massif.Vault.Custody;
 
 namespace Massif.Replicated.Evidence;
 
 /// <summary>Answers the API's queries about resilient storage.</summary>
 internal static class EvidenceQueries
 {
-    public static EvidencePage Page(this EvidenceTable table, EvidenceQuery query)
+    public static EvidencePage Page(this EvidenceTable table, EvidenceQuery query, CustodyBook custody)
     {
         var found = table.Records.Values.Select(record => record.Info)
             .Where(info => info.Number < (query.Before ?? long.MaxValue) && (query.Match is not { } match
                 || info.Label == match || info.Subject == match || info.Id.StartsWith(match, StringComparison.Ordinal)))
             .OrderByDescending(info => info.Number).Take(EvidenceApi.PageSize + 1).ToList();
-        return new(table.Head.Version, [.. found.Take(EvidenceApi.PageSize)], found.Count > EvidenceApi.PageSize ? found[^2].Number : null);
+        var shown = found.Take(EvidenceApi.PageSize).Select(info => table.Describe(info.Id, custody)!);
+        return new(table.Head.Version, [.. shown], found.Count > EvidenceApi.PageSize ? found[^2].Number : null);
     }
+
+    /// <summary>Returns a record as the API shows it; null if there is none.</summary>
+    public static EvidenceRecord? Describe(this EvidenceTable table, string id, CustodyBook custody) => table.Find(id) switch
+    {
+        { Info.Header: { } header } record when !table.IsReadable(record) || custody.IsForLostKey(header.WrapBytes()) =>
+            record.Info with { State = RecordState.Unreadable },
+        var record => record?.Info,
+    };
 
     public static EvidenceStatus Status(this EvidenceTable table)
     {

@@ -42,6 +42,9 @@ public class CustodyBook(DomainDescription domain)
     /// <summary>Gets whether there is a key, but too few of its shares remain.</summary>
     public bool IsKeyLost => State.Key is not null && PublicKey is null;
 
+    /// <summary>Returns a copy that another thread can read.</summary>
+    public CustodyBook Copy() => new(domain) { Stored = Stored };
+
     /// <summary>Has a key generated, unless there is one, even a lost one, or it is being generated (S1, S13).</summary>
     public void Want()
     {

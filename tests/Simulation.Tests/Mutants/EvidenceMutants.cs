@@ -17,6 +17,8 @@ public sealed class EvidenceMutants
             "Without_agreement_in_a_minute_the_alarms_are_kept_alone"),
         Of("E5: f + 1 pieces are safe", "EvidenceTable", ">= SafeHolders", ">= Head.Needed",
             "A_record_is_sealed_by_two_cores_and_safe_on_three"),
+        Of("E5: a record without its key is safe", "EvidenceQueries", " || custody.IsForLostKey(header.WrapBytes())", "",
+            "A_record_whose_key_is_lost_or_replaced_is_listed_as_unreadable"),
         Of("E6: a renewed core still holds its pieces", "EvidenceTable", "node.Since != core.Since", "node.Since < core.Since", Epochs),
         Of("E7: a read permits everybody", "EvidenceQueries", "read.Reader == reader && ", "",
             "A_read_permits_one_reader_one_record_for_a_while"),

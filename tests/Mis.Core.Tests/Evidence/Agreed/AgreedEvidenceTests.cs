@@ -131,6 +131,7 @@ public sealed class AgreedEvidenceTests
         _rig.Hold(2);
         _rig.Post(new([], [], [Last.Id]), 1);
         Assert.True(_rig.Table.Status() is { Lost: 1, Lacking: [] });
+        Assert.Equal(RecordState.Unreadable, _rig.Table.Describe(Last.Id, _rig.Test.State.Custody)?.State);
         Assert.Null(_rig.Table.RenewalObstacle("core2"));
         _rig.Keep(_rig.Raise());
         Assert.Equal(2, Last.Number);
@@ -150,6 +151,22 @@ public sealed class AgreedEvidenceTests
         Assert.Null(_rig.Decide(DecisionKind.Retention, "ann", replace));
         _rig.Propose(_rig.Header(), 3, 4);
         Assert.Equal((1, 0), (custody.State.LostKeys, _rig.Last.Draft?.Proposals.Count));
+    }
+
+    [Fact]
+    public void A_record_whose_key_is_lost_or_replaced_is_listed_as_unreadable()
+    {
+        var custody = _rig.Test.State.Custody;
+        _rig.Keep(_rig.Raise());
+        _rig.Propose(_rig.Header(), 1, 2);
+        _rig.Hold(1, 2, 3);
+        Assert.Equal(RecordState.Safe, Listed());
+        custody.Stored = custody.State with { Key = new([], custody.State.Round!, []), Round = null };
+        Assert.Equal(RecordState.Unreadable, Listed());
+        Assert.Null(_rig.Decide(DecisionKind.Retention, "ann", new RetentionDecision(ReplaceKey: true)));
+        Assert.Equal(RecordState.Unreadable, Listed());
+
+        RecordState Listed() => Assert.Single(_rig.Table.Page(new(), custody.Copy()).Records).State;
     }
 
     [Fact]
