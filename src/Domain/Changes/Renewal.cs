@@ -55,17 +55,6 @@ public static class Renewal
         return signed with { Approvals = [.. permits] };
     }
 
-    /// <summary>Signs a renewal without a grant, valid for an hour. It takes the Ed25519 keys of f + 1 cores, as tests have them.</summary>
-    public static SignedText SignWithKeys(
-        DomainDescription present, string core, NodeKeys fresh, Key warden, IEnumerable<(string Id, Key Key)> cores, DateTimeOffset time)
-    {
-        var deadline = time.AddHours(1);
-        var permits = cores.Select(one => new Approval(one.Id, Convert.ToBase64String(
-            new StatementSigner(present, present.Find(one.Id)!.Index, one.Key).Sign(PermitStatement(core, deadline)))));
-        var next = Next(present, core, fresh.Tls.ExportSubjectPublicKeyInfo(), fresh.Public);
-        return Sign(present, next, core, warden, time, deadline, permits);
-    }
-
     /// <summary>Checks the warden's signature over <paramref name="message"/>, the permits, and that only the keys change.</summary>
     internal static Rejection? Verify(DomainDescription present, SignedText decision, DomainNode core, byte[] message)
     {

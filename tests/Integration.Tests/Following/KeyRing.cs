@@ -28,12 +28,14 @@ internal sealed class KeyRing(LiveDomain domain) : IDisposable
     {
         var fresh = NodeKeys.Create();
         _made[fresh.Public.Signature] = fresh;
-        var permits = Current.Replicas.Take(2).Select(one => (one.Id, KeyOf(one)));
-        var text = Renewal.SignWithKeys(Current, core, fresh, In($"wardens/{core}"), permits, DateTimeOffset.UtcNow);
+        var deadline = DateTimeOffset.UtcNow.AddHours(1);
+        var permits = Current.Replicas.Take(2)
+            .Select(one => new Approval(one.Id, Convert.ToBase64String(Sign(one, Renewal.PermitStatement(core, deadline)))));
+        var next = Renewal.Next(Current, core, fresh.Tls.ExportSubjectPublicKeyInfo(), fresh.Public);
+        var text = Renewal.Sign(Current, next, core, In($"wardens/{core}"), DateTimeOffset.UtcNow, deadline, permits);
         var end = OrderStatements.OfEnd(Current.Epoch, text.Digest);
-        EndSignature[] ends =
-            [.. Current.Replicas.Select(one => new EndSignature(one.Id, new StatementSigner(Current, one.Index, KeyOf(one)).Sign(end)))];
-        Current = Renewal.Next(Current, core, fresh.Tls.ExportSubjectPublicKeyInfo(), fresh.Public);
+        EndSignature[] ends = [.. Current.Replicas.Select(one => new EndSignature(one.Id, Sign(one, end)))];
+        Current = next;
         return text with { Ends = ends };
     }
 
@@ -54,6 +56,8 @@ internal sealed class KeyRing(LiveDomain domain) : IDisposable
     {
         foreach (var key in _read.Values.Concat<IDisposable>(_made.Values)) key.Dispose();
     }
+
+    private byte[] Sign(DomainNode core, byte[] statement) => new StatementSigner(Current, core.Index, KeyOf(core)).Sign(statement);
 
     private Key KeyOf(DomainNode core) => _made.GetValueOrDefault(core.EndToEndKeys.Signature)?.Signature ?? In($"nodes/{core.Id}");
 }
