@@ -65,7 +65,7 @@ internal static class RecoveryPlan
             LossBudget = 0,
             CorrectEdges = 1,
             ByzantineEdges = 0,
-            LinesPerEdge = attack switch { RecoveryCase.FailingLeader => 100, RecoveryCase.DifferentState => 4, _ => 40 * attack.Rounds() },
+            LinesPerEdge = attack == RecoveryCase.FailingLeader ? 100 : 40 * attack.Rounds(),
             PaddingBytes = 64,
             Trouble = attack.Rounds() * Schedule(settings.Replicas).Every.Ticks * 100,
             MeanPause = VirtualTime.Second,

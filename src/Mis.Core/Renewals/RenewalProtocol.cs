@@ -14,7 +14,6 @@ namespace Massif.Mis.Core.Renewals;
 /// <remarks>It runs only in a domain whose cores have wardens. Add it after the order, so that it sees the cuts of the same turn.</remarks>
 internal sealed class RenewalProtocol : IProtocol
 {
-    private const int DigestsSent = 4;
     private const int EntryLength = 2 * Digest.Length;
 
     private readonly IKernel _kernel;
@@ -23,7 +22,8 @@ internal sealed class RenewalProtocol : IProtocol
     private readonly AgreedRenewals _renewals;
     private readonly PeerWatch[] _peers;
     private readonly int _timeoutMs;
-    private IReadOnlyList<StateDigest> _digests = [];
+    private readonly StateSamples _samples;
+    private long _wall;
     private (ulong Height, ReplicaId Leader) _nextCut;
     private (long Version, long Evidence) _evaluated;
     private Instant _nextComparison;
@@ -33,6 +33,7 @@ internal sealed class RenewalProtocol : IProtocol
         (_kernel, _order, _voters, _renewals) = (kernel, order, voters, renewals);
         _timeoutMs = (int)Math.Min(60_000, renewals.Rules.Settings.Slot.TotalMilliseconds);
         _peers = [.. kernel.Parts.Domain.Replicas.Select(_ => new PeerWatch(_timeoutMs))];
+        _samples = new(_timeoutMs * 1_000_000L);
     }
 
     public string Name => "renewals";
@@ -41,16 +42,20 @@ internal sealed class RenewalProtocol : IProtocol
 
     public Instant? NextDeadline { get; private set; }
 
-    public void Start(in ClockReading now) => (NextDeadline, _nextComparison) = (now.Now, now.Now.PlusMilliseconds(_timeoutMs));
+    public void Start(in ClockReading now)
+    {
+        (NextDeadline, _nextComparison, _wall) = (now.Now, now.Now.PlusMilliseconds(_timeoutMs), now.WallNanoseconds);
+        _order.CutApplied = time => _samples.OnCut(time, _wall, () => _order.HashState(out _));
+    }
 
     public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
     {
         var body = Frames.BodyOf(frame.Span);
-        if (body.Length % EntryLength != 0 || body.Length > DigestsSent * EntryLength) return false;
+        if (body.Length % EntryLength != 0 || body.Length > StateSamples.MaxCount * EntryLength) return false;
         for (; !body.IsEmpty; body = body[EntryLength..])
         {
             var chain = Convert.ToHexStringLower(body[..Digest.Length]);
-            if (_digests.LastOrDefault(own => own.Chain == chain) is { } same)
+            if (_samples.All.LastOrDefault(own => own.Chain == chain) is { } same)
                 _peers[from.Index].Differs = same.Digest != Convert.ToHexStringLower(body[Digest.Length..EntryLength]);
         }
 
@@ -59,6 +64,7 @@ internal sealed class RenewalProtocol : IProtocol
 
     public void EndTurn(in ClockReading now)
     {
+        _wall = now.WallNanoseconds;
         var agreed = _order.Core.Agreed;
         if (agreed.Height == _nextCut.Height) _peers[_nextCut.Leader.Index].OnLed(agreed.HasJustFailed(_nextCut.Leader));
         _nextCut = (agreed.Height + 1, agreed.LeaderOf(0));
@@ -74,8 +80,9 @@ internal sealed class RenewalProtocol : IProtocol
 
     private void SendDigests(Instant now)
     {
-        (_digests, _nextComparison) = (_order.RecentDigests(now), now.PlusMilliseconds(_timeoutMs));
-        var body = Convert.FromHexString(string.Concat(_digests.TakeLast(DigestsSent).Select(one => one.Chain + one.Digest)));
+        _samples.Latest = _order.RecentDigests(now) is [.., var latest] ? latest : null;
+        _nextComparison = now.PlusMilliseconds(_timeoutMs);
+        var body = Convert.FromHexString(string.Concat(_samples.All.Select(one => one.Chain + one.Digest)));
         var frame = Frames.Make((byte)FrameType.StateDigests, body);
         for (byte peer = 0; peer < _peers.Length; peer++)
             if (peer != _kernel.Self.Index) _kernel.Send(new(peer), frame);

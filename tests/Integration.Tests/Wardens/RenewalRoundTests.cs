@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Integration.Tests.BadDays;
 using Massif.Integration.Tests.Upgrade;
 using Xunit.Abstractions;
@@ -72,6 +73,34 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
         Assert.True(File.Exists(domain.At("export/manifest.sig")));
 
         Task AttackAsync() => Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.BruteForce($"192.0.2.{++attacks}"));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_lying_or_frozen_core_is_renewed_without_an_administrator(bool isFrozen)
+    {
+        await using var domain = new LiveDomain(options =>
+            options with { Replicas = 6, Recovering = 1, Relays = 0, Recovery = new(TimeSpan.FromDays(365), TimeSpan.FromMinutes(3)) });
+        await using var wardens = new WardedDomain(domain);
+        foreach (var core in domain.Cores) wardens.Start(core);
+        await domain.StartHereAsync("edge1");
+        await domain.ReadyAsync(domain.Cores);
+        await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.BruteForce("192.0.2.1"));
+        await domain.AgreeAsync(alarms: 1);
+        await using var load = new SteadyLoad(wardens.Client);
+        await load.SendToAsync(domain.Listener("syslog-tcp"));
+        if (isFrozen) Assert.Equal(0, (await Shell.RunAsync("sh", ["-c", $"kill -STOP {wardens.ChildOf(Liar)}"], domain.Home)).Code);
+        else await CompromiseAsync(domain, wardens);
+
+        var renewed = await wardens.UntilAsync(Liar, state => state.Renewals == 1);
+        Assert.Equal(RenewalReason.Suspected, renewed.Last!.Reason);
+        await load.StopSendingAsync();
+        await load.CatchUpAsync();
+        Assert.Equal(Enumerable.Range(1, load.Sent), load.Received);
+        await wardens.RunAsync("domain", "show");
+        domain.ReadDescription();
+        await domain.AgreeAsync(alarms: 1);
     }
 
     // With its real keys, the core then hides the attacks, so its alarms, feed, ledger and state are false. A renewal undoes this.

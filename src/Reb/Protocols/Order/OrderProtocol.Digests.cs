@@ -17,6 +17,9 @@ public sealed partial class OrderProtocol
     private ulong? _hashedHeight;
     private Instant _nextHash;
 
+    /// <summary>Gets or sets what is called with the time of each applied cut, except the last of the epoch.</summary>
+    public Action<long>? CutApplied { get; set; }
+
     /// <summary>Returns the digests of the latest checkpoints and of the latest idle states that were requested, oldest first.</summary>
     /// <remarks>Checkpoints are rare in a quiet domain, so an idle core also hashes its current state.</remarks>
     public IReadOnlyList<StateDigest> RecentDigests(Instant now)

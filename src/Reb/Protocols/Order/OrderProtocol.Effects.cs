@@ -89,6 +89,7 @@ public sealed partial class OrderProtocol : IOrderEffects
         _kernel.Applications.EndCut();
         if (state.HasEnded) EndEpoch(state);
         else if (_demand?.OnCut(cut.Time) == true) MakeCheckpoint(RestKey, CheckpointNumber.AtRest(state.Batches), state);
+        if (!state.HasEnded) CutApplied?.Invoke(cut.Time);
         var number = state.Batches / _interval;
         if (number == _lastCheckpoint) return;
         _lastCheckpoint = number;
