@@ -179,6 +179,7 @@ public sealed partial class EdgeNode : INode
             _runtime.Counters)
         {
             Signer = new(config.Domain, config.Index, config.Keys.Signature),
+            RestoredUpTo = RestoreMark.Read(config.Options.File) ?? 0,
         };
     }
 

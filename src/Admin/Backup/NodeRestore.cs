@@ -1,10 +1,13 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
+using Massif.Domain;
 
 namespace Massif.Admin;
 
 /// <summary>Checks a backup completely, and then writes its files.</summary>
-internal static class NodeRestore
+internal static partial class NodeRestore
 {
     private const int FilesMax = 1_000_000; // 16 TiB of spool.
 
@@ -62,7 +65,16 @@ internal static class NodeRestore
             using var file = OwnerOnly.CreateFile(path);
             file.Write(contents);
         }
+
+        var spools = manifest.Files.Select(file => SpoolName().Match(file.Name)).Where(match => match.Success);
+        var incarnation = spools.Select(match => Convert.ToUInt64(match.Groups[1].Value, 16)).DefaultIfEmpty().Max();
+        if (manifest.Role is not ("core" or "edge")) return;
+        using var mark = OwnerOnly.CreateFile(RestoreMark.PathOf(Path.Combine(directory, manifest.NodeFile)));
+        mark.Write(Encoding.ASCII.GetBytes(FormattableString.Invariant($"{incarnation}\n")));
     }
+
+    [GeneratedRegex("(?:^|/)spool_[a-z]+_([0-9a-f]{16})")]
+    private static partial Regex SpoolName();
 
     private static IEnumerable<(string Name, byte[] Contents)> Read(Stream backup)
     {

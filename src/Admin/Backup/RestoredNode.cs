@@ -27,6 +27,7 @@ internal static class RestoredNode
         [
             "A backup has no journal, so a restored core has lost its votes. It catches up from the other cores, but does not vote until " +
             $"the next epoch, which you start with: massif domain replace {backup.Node}, or massif domain rotate",
+            "If all cores were lost, run neither. Start them all, and run: massif domain restore DIR",
         ],
         ("edge", true) =>
         [

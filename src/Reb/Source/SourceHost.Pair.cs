@@ -25,6 +25,8 @@ public sealed partial class SourceHost
     /// <summary>Gets the highest seq that the other machine may get: one that keeps its number.</summary>
     public ulong Shareable => HoldsNew ? Math.Min(Durable, _newestAtOpen) : Durable;
 
+    private bool IsRestored => !_isCopy && _spool.Newest > 0 && _spool.Incarnation <= _parts.RestoredUpTo;
+
     private bool HoldsNew => _waitsForPartner || _isLeaving || _endOfHold is not null;
 
     /// <summary>Gets the seq of the first batch of this spool that may not be at the replicas, less one: all have those below.</summary>
@@ -61,7 +63,7 @@ public sealed partial class SourceHost
         var isOldCopy = _newestAtOpen > 0 && kept > (_waitsForPartner ? _newestAtOpen : Durable);
         if (!_waitsForPartner && !isOldCopy) return;
         (_waitsForPartner, _isOldCopy) = (false, isOldCopy);
-        _isLeaving &= !IsOfThisMachine(Incarnation.Number); // The other machine knows no later batch than this one.
+        _isLeaving &= IsRestored || !IsOfThisMachine(Incarnation.Number); // The other machine knows no later batch than this one.
         if (isOldCopy || _isLeaving) return; // A new incarnation begins at the end of a turn.
         if (_spool.HeldAfter == ulong.MaxValue)
         {

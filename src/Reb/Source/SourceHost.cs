@@ -74,8 +74,9 @@ public sealed partial class SourceHost
         _spool = copy?.Spool ?? OpenSpool(above: 0, moved: 0, now);
         _waitsForPartner &= _spool.Newest > 0; // A new spool is no old copy.
         _isLeaving = _waitsForPartner && !IsOfThisMachine(_spool.Incarnation);
+        _isLeaving |= IsRestored;
         // An edge that has one machine now need not hold back anything.
-        _newestAtOpen = _waitsForPartner ? Math.Min(_spool.Newest, _spool.HeldAfter) : _spool.Newest;
+        _newestAtOpen = _waitsForPartner || IsRestored ? Math.Min(_spool.Newest, _spool.HeldAfter) : _spool.Newest;
         _core = NewCore(_spool.Oldest, _spool.Newest);
         _batches = parts.Counters.Of("massif_batches_published_total");
         _synced = parts.Counters.Of("massif_batches_synced_total");

@@ -37,6 +37,9 @@ public sealed record SourceParts(
     /// <summary>Gets which machine of a paired edge this is, 1 or 2; null if the edge has one machine.</summary>
     public byte? Machine { get; init; }
 
+    /// <summary>Gets the highest incarnation that came from a backup. The lost disk may have used its later numbers (R0).</summary>
+    public ulong RestoredUpTo { get; init; }
+
     /// <summary>Gets what signs for this node; null if nothing has to be signed.</summary>
     public StatementSigner? Signer { get; init; }
 
