@@ -175,13 +175,26 @@ internal sealed class ReplicaConnection : IDisposable
     }
 
     /// <summary>Gets a response that is not JSON. On failure the bytes are null, and the error says why.</summary>
-    public async Task<BinaryResponse> GetBytesAsync(string path, CancellationToken cancel)
+    public Task<BinaryResponse> GetBytesAsync(string path, CancellationToken cancel) =>
+        SendAsync(path, default, _options.LongestTimeout, cancel);
+
+    /// <summary>Sends a body, and returns the response as <see cref="GetBytesAsync"/> does.</summary>
+    public Task<BinaryResponse> PostBytesAsync(string path, ReadOnlyMemory<byte> body, TimeSpan limit, CancellationToken cancel) =>
+        SendAsync(path, body, limit, cancel);
+
+    private async Task<BinaryResponse> SendAsync(string path, ReadOnlyMemory<byte>? body, TimeSpan limit, CancellationToken cancel)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        timeout.CancelAfter(_options.LongestTimeout);
+        timeout.CancelAfter(limit);
         try
         {
             using var request = CreateGet(path);
+            if (body is { } bytes)
+            {
+                (request.Method, request.Content) = (HttpMethod.Post, new ReadOnlyMemoryContent(bytes));
+                request.Headers.ExpectContinue = true; // Otherwise an early rejection closes the connection, and its reason is lost.
+            }
+
             using var response = await _http.SendAsync(request, timeout.Token);
             return response.IsSuccessStatusCode
                 ? new(await response.Content.ReadAsByteArrayAsync(timeout.Token), null)

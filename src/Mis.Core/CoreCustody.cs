@@ -14,6 +14,7 @@ internal sealed partial class CoreCustody(NodeConfig config, ILogger logger)
         Channel.CreateBounded<CustodyState>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
 
     private volatile CustodyState _published = CustodyState.None;
+    private volatile Custodian? _custodian;
 
     /// <summary>Gets the service, which sleeps until the domain needs a key.</summary>
     public Service Service => new("custodian", RunAsync) { ShowsInHealth = false };
@@ -24,12 +25,20 @@ internal sealed partial class CoreCustody(NodeConfig config, ILogger logger)
         if (!ReferenceEquals(state, _published)) _changes.Writer.TryWrite(_published = state);
     }
 
+    /// <inheritdoc cref="Custodian.Transfer"/>
+    public byte[] Transfer(ShareTransfer request)
+    {
+        var response = _custodian?.Transfer(request) ?? [];
+        if (request.IsImport) _published = CustodyState.None; // The next turn wakes the custodian.
+        return response;
+    }
+
     private async Task RunAsync(CancellationToken cancel)
     {
         _published = CustodyState.None; // A restarted service needs the current state again.
         await _changes.Reader.WaitToReadAsync(cancel);
         using var client = new VotingClient(ClientOptions.For(config.Domain, config.Identity.Certificate));
-        var custodian = new Custodian(config.Options.DataDirectory, config.Domain, config.Self.Id, config.Keys, client)
+        var custodian = _custodian = new Custodian(config.Options.DataDirectory, config.Domain, config.Self.Id, config.Keys, client)
         {
             Changes = _changes.Reader,
             Warn = warning => LogWarning(logger, warning),

@@ -17,7 +17,7 @@ internal sealed class CoreEvidence : IDisposable
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), RoundPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan PostWait = TimeSpan.FromSeconds(1), PostTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim _changed = new(0);
+    private readonly SemaphoreSlim _changed = new(0), _keeping = new(1);
     private readonly ICoreReadModel _model;
     private readonly VotingClient _client;
     private readonly Poster _poster;
@@ -53,6 +53,23 @@ internal sealed class CoreEvidence : IDisposable
         }
     }
 
+    /// <summary>Stores this core's piece of a record from a backup.</summary>
+    public async Task ImportAsync(string id, ReadOnlyMemory<byte> ciphertext, CancellationToken cancel)
+    {
+        var table = await _model.QueryAsync(state => state.Evidence!.Table, cancel);
+        await _keeping.WaitAsync(cancel);
+        try
+        {
+            _keeper.Import(table, id, ciphertext.Span);
+        }
+        finally
+        {
+            _keeping.Release();
+        }
+
+        if (_changed.CurrentCount == 0) _changed.Release();
+    }
+
     public IEnumerable<Metric> Metrics()
     {
         var status = _table.Status();
@@ -76,6 +93,7 @@ internal sealed class CoreEvidence : IDisposable
     {
         _client.Dispose();
         _changed.Dispose();
+        _keeping.Dispose();
     }
 
     /// <summary>Returns whether work remains even if the state does not change.</summary>
@@ -93,7 +111,7 @@ internal sealed class CoreEvidence : IDisposable
             if (!key.AsSpan().SequenceEqual(_source.PublicKey)) _keeper.ForgetBuilt();
             _source.PublicKey = key;
             _source.Waits.Retain(table.Drafts.ContainsKey);
-            if (await _keeper.RunRoundAsync(table, cancel) is not { } post)
+            if (await KeepAsync(table, cancel) is not { } post)
                 return _keeper.Missing > 0 || table.Drafts.Count > table.Settling.Count;
             // The next round repeats what was not applied, so it need not wait for a core that hangs.
             await Task.WhenAny(PostAsync(post, cancel), Task.Delay(PostWait, cancel));
@@ -102,6 +120,19 @@ internal sealed class CoreEvidence : IDisposable
         catch (StateMissingException)
         {
             return true;
+        }
+    }
+
+    private async Task<EvidencePost?> KeepAsync(EvidenceTable table, CancellationToken cancel)
+    {
+        await _keeping.WaitAsync(cancel);
+        try
+        {
+            return await _keeper.RunRoundAsync(table, cancel);
+        }
+        finally
+        {
+            _keeping.Release();
         }
     }
 

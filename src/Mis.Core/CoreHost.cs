@@ -53,6 +53,8 @@ public sealed class CoreHost
     // Clients show a warning only if f + 1 cores report it.
     private const string ArchivesLag = "the archives of several cores are behind, so the edges hold back bulk events in their spools";
 
+    private const string RestoreHint = ". If all cores have lost their data, run: massif domain restore DIR";
+
     private readonly DomainDescription _domain;
     private readonly ReplicaParts _parts;
     private readonly Replica _replica;
@@ -124,6 +126,12 @@ public sealed class CoreHost
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => _replica.Kernel.NextDeadline;
 
+    /// <summary>Gets whether this core has not got the domain's state, so that it cannot respond to queries about it.</summary>
+    public bool LacksState => _replica.Order.LacksStart || (_replica.Start.IsHeld && _replica.Order.Core.Agreed.Height == 0);
+
+    /// <summary>Gets whether this core has no state, and the cores have no quorum.</summary>
+    internal bool AwaitsRestore => LacksState && _replica.Voters.Health.Trouble is not null;
+
     /// <summary>Gets the time of the latest input.</summary>
     internal Instant Now { get; private set; }
 
@@ -166,6 +174,7 @@ public sealed class CoreHost
         }
 
         if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
+        if (text.Kind == DecisionKind.Domain) _replica.Start.IsHeld = false; // An administrator goes on without a backup.
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
         return State.Decisions.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100) ?? State.Custody.Admit(text)
             ?? _replica.Order.Submit(decision);
@@ -183,6 +192,12 @@ public sealed class CoreHost
         // No cut has a restart, so nothing ends one that was given up. A faulty core could keep it, and give it to others in an outage.
         if (request.Sender != request.Decision.Operator) return "a restart must be sent by the operator who signed it";
         if (Replica.Voters.Health.Trouble is null) return "the cores have a quorum, so no restart is needed";
+        if (DomainDescription.Parse(request.Decision.Text).Domain is { } next && StateAttestation.IsRestore(next)
+            && _replica.Order.Core.Agreed.Height > 0)
+        {
+            return "this core has a state, which a restore would roll back";
+        }
+
         return _replica.Order.Restart(request.Decision, request.State, request.Seen);
     }
 
@@ -195,7 +210,7 @@ public sealed class CoreHost
     public RestartPoint RestartPoint()
     {
         var (point, lost) = (_replica.Order.StateForRestart(), _replica.Start.EchoForbidden);
-        return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost);
+        return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost, _domain.Epoch);
     }
 
     /// <summary>Returns the status of this replica.</summary>
@@ -220,7 +235,7 @@ public sealed class CoreHost
             JournalBytes = _replica.Kernel.Journal.TotalBytes,
             DiskTrouble = _replica.Kernel.Journal.Trouble,
             OrderTrouble = _replica.Order.Trouble,
-            AgreementTrouble = _replica.Voters.Health.Trouble,
+            AgreementTrouble = _replica.Voters.Health.Trouble + (AwaitsRestore ? RestoreHint : null) is [_, ..] trouble ? trouble : null,
             StreamTroubles = _replica.Voters.Health.Trouble is null ? [.. _replica.Broadcast.Missing.Select(TroubleOf)] : [],
             Warnings =
             [

@@ -54,7 +54,10 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             options.JournalLimitBytes,
             options.StopAtFreePercent,
             Nonces.Next,
-            _runtime.Counters);
+            _runtime.Counters)
+        {
+            IsRestored = RestoreMark.Read(config.Options.File) is not null,
+        };
         var staging = config.Domain.FeatureLevel >= FeatureLevels.Level2 ? new LedgerStaging(parts.Disk) : null;
         _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null, staging);
         _ledger = staging is null ? null : new(config, staging, logger);
@@ -133,6 +136,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                     operators: node._operators,
                     audit: node._audit?.Queue,
                     pieces: evidence is null ? null : evidence.Store.Serve,
+                    backup: evidence is null ? null : new CoreBackup(config, model, node._custody, evidence, node._runtime.Adopt),
                     archive: node._archive is { } keeper ? () => keeper.Archive : null,
                     ledger: node._ledger)));
             return node;

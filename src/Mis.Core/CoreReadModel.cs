@@ -67,7 +67,7 @@ public sealed class CoreReadModel(
     /// <inheritdoc />
     public async Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel)
     {
-        while (await AskAnyTimeAsync(host => host.Replica.Order.LacksStart, cancel)) await Task.Delay(StatePause, cancel);
+        while (await AskAnyTimeAsync(host => host.LacksState, cancel)) await Task.Delay(StatePause, cancel);
         return await AskAsync(host => host.Feed.LastRestart, cancel);
     }
 
@@ -137,14 +137,14 @@ public sealed class CoreReadModel(
     /// would replace the real rules, outputs or people.
     /// </summary>
     /// <exception cref="StateMissingException">The replica lacks the state with which the epoch began.</exception>
-    private async Task<T> AskAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
+    internal async Task<T> AskAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
     {
-        var (lacksStart, answer) = await AskAnyTimeAsync(host => (host.Replica.Order.LacksStart, question(host)), cancel);
+        var (lacksStart, answer) = await AskAnyTimeAsync(host => (host.LacksState, question(host)), cancel);
         return lacksStart ? throw new StateMissingException() : answer;
     }
 
     /// <summary>Asks about the replica itself, or reads its feed from a known position, which waits for what is not there yet.</summary>
-    private async Task<T> AskAnyTimeAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
+    internal async Task<T> AskAnyTimeAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
     {
         var request = new Question<T>(question);
         if (!await post(HostInput.OfRequest(request), cancel)) throw new InvalidOperationException("The replica has stopped.");

@@ -117,6 +117,7 @@ internal sealed class WardenService
                 cancel => _renewer.RunAsync(_keeper, client, domain, cancel),
                 cancel => RestartWithoutOrderAsync(client, domain, cancel),
                 custodian.RunAsync,
+                custodian.PollTransfersAsync,
             ],
             stop);
     }

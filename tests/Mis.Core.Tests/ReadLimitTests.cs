@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
@@ -99,6 +100,22 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     }
 
     [Fact]
+    public async Task Only_an_administrator_may_get_the_state_or_restore()
+    {
+        var guarded = core.Endpoints.Where(one => Regex.IsMatch(one.Path, "^/v1/(backup/|restore/|restart$|restart-state)")).ToList();
+        Assert.Contains(RestartApi.State, guarded);
+        foreach (var endpoint in guarded)
+        {
+            foreach (var client in new[] { core.Analyst, core.Admin })
+            {
+                using var request = new HttpRequestMessage(new(endpoint.Method), endpoint.Path);
+                using var response = await client.SendAsync(request);
+                Assert.True(response.StatusCode == HttpStatusCode.Forbidden == (client == core.Analyst), $"{endpoint.Path}: {response}");
+            }
+        }
+    }
+
+    [Fact]
     public async Task Naming_a_user_never_widens_the_scope()
     {
         Assert.Equal(HttpStatusCode.Forbidden, (await GetAsync(core.Admin, "/v1/alarms", "nobody")).Status);
@@ -138,6 +155,8 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
 
         internal HttpClient Auditor { get; private set; } = null!;
 
+        internal HttpClient Analyst { get; private set; } = null!;
+
         internal HttpClient Holder { get; private set; } = null!;
 
         internal IReadOnlyList<ApiEndpoint> Endpoints => _api.Endpoints;
@@ -146,7 +165,7 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
         {
             var domain = _certificates.With(
                 new("operator", OperatorRole.Admin, null!), new("auditor", OperatorRole.Analyst, null!) { Channels = ["payments"] },
-                new("holder", OperatorRole.Holder, null!));
+                new("holder", OperatorRole.Holder, null!), new("analyst", OperatorRole.Analyst, null!));
             const string Users = """
                 people:
                   - {name: ann, role: administrator}
@@ -169,6 +188,7 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
                 archive: () => _archive.Archive);
             Admin = TestHttp.Client(_api.Endpoint, _certificates.Operator());
             Auditor = TestHttp.Client(_api.Endpoint, _certificates.Certificate("operator", "auditor"));
+            Analyst = TestHttp.Client(_api.Endpoint, _certificates.Certificate("operator", "analyst"));
             Holder = TestHttp.Client(_api.Endpoint, _certificates.Certificate("operator", "holder"));
         }
 
@@ -182,6 +202,7 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
         {
             Admin.Dispose();
             Auditor.Dispose();
+            Analyst.Dispose();
             Holder.Dispose();
             _certificates.Dispose();
         }

@@ -84,7 +84,7 @@ internal sealed class CoreStates
     {
         if (_states.Count == 0)
         {
-            yield return "No core has a state to restart from.";
+            yield return "No core has a state to restart from. To restore the domain from its backup, run: massif domain restore DIR";
             yield break;
         }
 

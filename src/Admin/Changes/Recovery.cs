@@ -99,7 +99,7 @@ internal static class Recovery
     {
         var note = replaced.Length == 0 ? "" : $"Now start the new {string.Join(" and ", replaced)} from the directories under nodes.";
         if (delivery.IsFollowed) return note;
-        var alone = string.Join(" and ", delivery.Staying);
+        var alone = string.Join(" and ", delivery.Staying.DefaultIfEmpty("the new cores"));
         return $"{note} The other nodes do not follow {alone} alone: copy domain.yaml from the directory of each under nodes to " +
             "its machine, and restart it.";
     }
@@ -161,7 +161,7 @@ internal sealed record CoreAnswer(string Core, RestartPoint? Point, string? Trou
     public ulong Most { get; init; }
 
     /// <summary>Gets whether it answers and has nothing, while others have something: its disk is lost.</summary>
-    public bool IsEmpty => Point is { State: null } || (Point is { Batches: 0 } && Most > 0);
+    public bool IsEmpty => Point is { State: null } or { Height: 0, VotesLost: true } || (Point is { Batches: 0 } && Most > 0);
 
     /// <summary>Gets whether it could vote with others.</summary>
     public bool HasVotes => Point is { VotesLost: false } && !IsEmpty && !IsExcluded;

@@ -40,6 +40,13 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
     public ArchiveCopy From(ulong position) =>
         position <= First ? this : this with { First = position, Batches = [.. Batches.Where(batch => batch.Position >= position)] };
 
+    /// <summary>Returns its events in a span, whose last position it must cover.</summary>
+    public ArchiveCopy Select(ArchiveSpan span)
+    {
+        var batches = Batches.Where(batch => batch.Position >= span.First && batch.Position <= span.Last);
+        return new(Math.Max(First, span.First), span.Channels.IsAll ? [.. batches] : new CopyReader(span).Narrow(batches));
+    }
+
     /// <summary>Encodes it.</summary>
     public void Write(IBufferWriter<byte> destination)
     {

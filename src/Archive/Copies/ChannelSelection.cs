@@ -18,6 +18,9 @@ public sealed record ChannelSelection(string? Only, IReadOnlyList<string> Except
 
     /// <summary>Returns whether it includes a channel.</summary>
     public bool Has(string channel) => Only is null ? !Except.Contains(channel) : channel == Only;
+
+    /// <summary>Returns whether it includes all channels of another selection.</summary>
+    public bool Includes(ChannelSelection other) => other.Only is { } one ? Has(one) : Only is null && !Except.Any(other.Has);
 }
 
 /// <summary>The events of some channels at consecutive positions of the feed.</summary>

@@ -64,6 +64,10 @@ internal sealed class CopyReader(ArchiveSpan span)
         return new(first, batches);
     }
 
+    /// <summary>Returns the events of the selected channels among batches that are in order.</summary>
+    public List<PlacedBatch> Narrow(IEnumerable<PlacedBatch> batches) =>
+        [.. batches.GroupBy(part => part.Position).SelectMany(parts => Join([.. parts.Select(part => (part, true))])).Select(Compress)];
+
     private static PlacedBatch Compress(PlacedBatch part)
     {
         var (bytes, length) = part.Batch;

@@ -3,6 +3,7 @@ using System.Threading.Channels;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Vault.Custody;
+using Massif.Vault.Sharing;
 using Massif.Vault.Signing;
 
 namespace Massif.Client;
@@ -22,6 +23,9 @@ public sealed class Custodian(string directory, DomainDescription domain, string
         client, domain, domain.Find(core)?.EndToEndKeys == keys.Public ? Claim.NameOfCore(core) : Claim.NameOfWarden(core),
         keys.Signature);
 
+    private readonly Lock _gate = new(); // For the secrets, which a transfer changes on another thread.
+    private volatile SharedKey? _key;
+    private int _imports;
     private CustodianMachine? _machine;
     private CustodianSecrets? _stored;
     private string? _lastWarning;
@@ -40,10 +44,55 @@ public sealed class Custodian(string directory, DomainDescription domain, string
         {
             cancel.ThrowIfCancellationRequested();
             if (await ReadAsync(cancel) is { } latest && latest.Version > state.Version) (state, pause) = (latest, ShortPause);
+            _key = state.Key;
+            if (Interlocked.Exchange(ref _imports, 0) > 0) done = 0;
             if (state.Version > done && await TryStepAsync(state, cancel)) done = state.Version;
             await WaitAsync(Changes is not null && state.Version == done ? Timeout.InfiniteTimeSpan : pause, cancel);
             pause = pause * 2 < LongPause ? pause * 2 : LongPause;
         }
+    }
+
+    /// <summary>Sends or stores its share of the current key for an administrator (S15). Returns no bytes if it does not.</summary>
+    /// <exception cref="IOException">The share cannot be stored.</exception>
+    public byte[] Transfer(ShareTransfer request)
+    {
+        if (_key is not { } key || ShareTransfers.Verify(domain, core, request) is not { } value) return [];
+        lock (_gate)
+        {
+            _machine ??= Load();
+            if (!request.IsImport)
+                return _machine.ShareOf(key) is { } own && SealedBox.IsRecipient(value) ? ShareTransfers.Seal(value, core, own.Secret) : [];
+            if (ShareTransfers.Open(key, core, keys.Agreement, value) is not { } share) return [];
+            _machine.Import(share);
+            Save();
+        }
+
+        Interlocked.Increment(ref _imports);
+        return ShareTransfers.Stored;
+    }
+
+    /// <summary>Responds to the requests that wait at its core, until it is canceled. Only a warden needs this.</summary>
+    public async Task PollTransfersAsync(CancellationToken cancel)
+    {
+        for (var cores = new BackupClient(client); ; await Task.Delay(LongPause, cancel))
+        {
+            if (_key is null || (await cores.GetAsync(core, BackupApi.Transfer.Path, cancel)).As<ShareTransfer>() is not { } request)
+                continue;
+            try
+            {
+                await cores.PostAsync(core, BackupApi.Reply.PathFor(new(request.Signature)), Transfer(request), cancel);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                Report($"cannot use the key share in {_file.Location}: {error.Message}");
+            }
+        }
+    }
+
+    private void Save()
+    {
+        if (_machine!.Secrets != _stored) _file.Save(_machine.Secrets);
+        _stored = _machine.Secrets;
     }
 
     private async Task<CustodyState?> ReadAsync(CancellationToken cancel) =>
@@ -63,10 +112,10 @@ public sealed class Custodian(string directory, DomainDescription domain, string
         CustodyPost? post;
         try
         {
+            using var scope = _gate.EnterScope();
             _machine ??= Load();
             post = _machine.Step(state, (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100, Seed());
-            if (_machine.Secrets != _stored) _file.Save(_machine.Secrets);
-            _stored = _machine.Secrets;
+            Save();
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -27,6 +27,9 @@ public abstract record ApiEndpoint(string Id, string Path, string Summary)
     /// <summary>Gets whether an operator with the role <c>holder</c> may call it.</summary>
     public bool AllowsHolders { get; init; }
 
+    /// <summary>Gets whether only an operator with the role admin may use it.</summary>
+    public bool RequiresAdmin { get; init; }
+
     /// <summary>Gets the HTTP method.</summary>
     public string Method => Body is null ? "GET" : "POST";
 

@@ -12,6 +12,7 @@ public static class RestartApi
         new("getRestartState", "/v1/restart-state", "Download the state for a restart")
         {
             MediaType = "application/octet-stream",
+            RequiresAdmin = true,
         };
 
     /// <summary>Gets <c>POST /v1/restart</c>.</summary>
@@ -24,6 +25,7 @@ public static class RestartApi
                 + "description refers to.",
             MediaType = null,
             Errors = [400, 409, 413],
+            RequiresAdmin = true,
         };
 }
 
@@ -33,4 +35,5 @@ public static class RestartApi
 /// <param name="Batches">Number of ordered batches that the core has.</param>
 /// <param name="Waits">Whether the total order includes further batches that the core lacks.</param>
 /// <param name="VotesLost">Whether this core lost its votes.</param>
-public sealed record RestartPoint(string? State, ulong Height, ulong Batches, bool Waits, bool VotesLost);
+/// <param name="Epoch">The epoch of the core. Absent before release 0.3.0.</param>
+public sealed record RestartPoint(string? State, ulong Height, ulong Batches, bool Waits, bool VotesLost, uint? Epoch = null);

@@ -59,7 +59,7 @@ public static class NextDomain
 
         // The new epoch begins with the state of the old one, and f + 1 correct cores must have it even while f others are down.
         var staying = next.Replicas.Count(core => core.Since < next.Epoch);
-        var needed = next.RestartState is null ? present.Quorums.CorrectMajority : 1;
+        var needed = next.RestartState is null ? present.Quorums.CorrectMajority : StateAttestation.IsRestore(next) ? 0 : 1;
         if (staying < needed)
         {
             yield return ("nodes", Text(

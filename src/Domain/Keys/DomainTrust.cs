@@ -61,6 +61,9 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>Returns whether an operator is a holder, who may read only the ledger.</summary>
     public bool IsHolder(string? id) => domain.Operators.Any(known => known.Id == id && known.Role == Domain.OperatorRole.Holder);
 
+    /// <summary>Returns whether an operator is an administrator.</summary>
+    public bool IsAdmin(string? id) => domain.Operators.Any(known => known.Id == id && known.Role == Domain.OperatorRole.Admin);
+
     /// <summary>Returns the channels that an operator may read; empty for all.</summary>
     public IReadOnlyList<string> ChannelsOf(string id) => domain.Operators.FirstOrDefault(known => known.Id == id)?.Channels ?? [];
 

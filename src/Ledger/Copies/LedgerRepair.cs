@@ -25,6 +25,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <summary>Gets the function that says whether the copy keeps the body of a leaf. Other bodies are deleted.</summary>
     public Func<Leaf, bool> Keeps { get; init; } = static _ => true;
 
+    /// <summary>Returns whether a body is known to be erased. The caller must hold the lock of the files.</summary>
+    internal bool IsErased(long index) => _erased.Contains(index);
+
     /// <summary>Returns a tile from the copy if it is valid, and otherwise repairs it.</summary>
     /// <inheritdoc cref="TileFetch"/>
     public Task<byte[]?> FetchAsync(Tile tile, Func<byte[], bool> isValid, CancellationToken cancel) =>

@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Mis.Core.Backups;
 using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -15,7 +16,9 @@ internal static class ApiRoutes
     /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
     /// <param name="ledger">The ledger; null at feature level 1.</param>
     /// <param name="pieces">Reads the pieces of kept records; null at feature level 1.</param>
-    public static void Map(WebApplication web, ApiRouter api, Func<EventArchive?>? archive, CoreLedger? ledger, PieceReader? pieces)
+    /// <param name="backup">Serves backups and restores; null at feature level 1.</param>
+    public static void Map(
+        WebApplication web, ApiRouter api, Func<EventArchive?>? archive, CoreLedger? ledger, PieceReader? pieces, IBackupHost? backup)
     {
         web.Use((context, next) => ReportFailures(context, next, api.CountRejection));
         api.Map(FeedApi.Page, new FeedPages(api.Model, api.Responses).AnswerAsync);
@@ -34,6 +37,7 @@ internal static class ApiRoutes
         CommandRoutes.Map(api);
         DecisionRoutes.Map(api);
         new RestartRoutes(api.Model, api.Responses, api.Limits, api.CountRejection).Map(api);
+        new BackupRoutes(api, backup, ledger).Map();
         web.MapFallback("{*path}", context => ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "no such path"));
     }
 

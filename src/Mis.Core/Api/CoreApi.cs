@@ -9,6 +9,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Mis.Core.Backups;
 using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -72,6 +73,7 @@ public sealed class CoreApi : IAsyncDisposable
     /// <param name="ledger">The ledger; null at feature level 1.</param>
     /// <param name="audit">Takes the records of reads; null at feature level 1.</param>
     /// <param name="pieces">Reads the pieces of kept records; null at feature level 1.</param>
+    /// <param name="backup">Serves backups and restores; null at feature level 1.</param>
     /// <param name="cancel">Ends the attempt.</param>
     /// <exception cref="IOException">The address cannot be used, for example because another program uses the port.</exception>
     public static async Task<CoreApi> StartAsync(
@@ -85,6 +87,7 @@ public sealed class CoreApi : IAsyncDisposable
         CoreLedger? ledger = null,
         AuditQueue? audit = null,
         PieceReader? pieces = null,
+        IBackupHost? backup = null,
         CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(identity);
@@ -112,7 +115,7 @@ public sealed class CoreApi : IAsyncDisposable
         {
             Audit = audit is null ? null : new(audit, TimeProvider.System),
         };
-        ApiRoutes.Map(api._web, router, archive, ledger, pieces);
+        ApiRoutes.Map(api._web, router, archive, ledger, pieces, backup);
         api.Endpoints = router.Endpoints;
         try
         {

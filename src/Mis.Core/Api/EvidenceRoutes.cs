@@ -18,7 +18,8 @@ internal sealed class EvidenceRoutes(ApiRouter api, PieceReader? pieces)
         api.MapJson(EvidenceApi.Status, async call => (await GetTableAsync(call.Cancel)).Status());
         api.MapJson(EvidenceApi.Get, call => ReadAsync((table, custody) => table.Describe(call.Request.Id, custody), call.Cancel));
         api.MapJson(EvidenceApi.Risk, async call => (await GetTableAsync(call.Cancel)).RiskWithout(call.Request.Without.Split(',')));
-        api.Map(EvidenceApi.Piece, ServePieceAsync);
+        api.Map(EvidenceApi.Piece, call => ServePieceAsync(call, needsRead: true));
+        api.Map(BackupApi.Piece, call => ServePieceAsync(call, needsRead: false));
     }
 
     private Task<EvidenceTable> GetTableAsync(CancellationToken cancel) =>
@@ -31,13 +32,13 @@ internal sealed class EvidenceRoutes(ApiRouter api, PieceReader? pieces)
         return read(table, custody);
     }
 
-    private async Task ServePieceAsync(ApiCall<RecordRequest> call)
+    private async Task ServePieceAsync(ApiCall<RecordRequest> call, bool needsRead)
     {
         var (context, id, table) = (call.Context, call.Request.Id, await GetTableAsync(call.Cancel));
         var client = ApiClients.Of(context);
         var reader = client.Operator + (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var user) ? $"/{user}" : "");
         var header = table.Find(id)?.Info.Header;
-        if (header is not null && !client.IsCore && !table.MayRead(reader, id, TimeProvider.System.GetUtcNow()))
+        if (needsRead && header is not null && !client.IsCore && !table.MayRead(reader, id, TimeProvider.System.GetUtcNow()))
         {
             api.CountRejection("read_limit");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, "no read of this record by this client is on record");

@@ -15,7 +15,7 @@ internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
     private static readonly ApiEndpoint[] Individual =
     [
         SearchApi.Search, FeedApi.Page, FeedApi.Follow, FeedApi.Event, FeedApi.Batches, AlarmApi.Get, AlarmApi.Events, LedgerApi.Proof,
-        LedgerApi.Entries, RestartApi.State, SearchApi.Copy, EvidenceApi.Piece,
+        LedgerApi.Entries, RestartApi.State, SearchApi.Copy, EvidenceApi.Piece, BackupApi.State, BackupApi.Piece, BackupApi.Share,
     ];
 
     private readonly ConcurrentDictionary<string, string> _lastPage = new(StringComparer.Ordinal); // By client.

@@ -15,6 +15,12 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2); // For a state, on its way to or from an operator.
 
+    private const int PauseFactor = 9;
+
+    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
+
+    private readonly Lock _gate = new();
+    private Task _turn = Task.CompletedTask;
     private int _states; // On their way now; one at a time, because each may be long.
 
     public void Map(ApiRouter api)
@@ -27,8 +33,31 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
     private async Task PointAsync(HttpContext context, CancellationToken cancel)
     {
         if (await OperatorOfAsync(context) is null) return;
-        var point = await model.GetRestartPointAsync(cancel);
+        var point = await InTurnAsync(model.GetRestartPointAsync, cancel);
         await responses.AnswerAsync(context, json => JsonSerializer.Serialize(json, point, ApiJson.Options), cancel);
+    }
+
+    /// <summary>Runs a query that writes the whole state. A pause follows, so that these take little of the consensus thread.</summary>
+    private async Task<T> InTurnAsync<T>(Func<CancellationToken, Task<T>> query, CancellationToken cancel)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        for (var other = Task.CompletedTask; other != done.Task;)
+        {
+            await other.WaitAsync(cancel);
+            lock (_gate) other = _turn = _turn.IsCompleted ? done.Task : _turn;
+        }
+
+        var began = TimeProvider.System.GetTimestamp();
+        try
+        {
+            return await query(CancellationToken.None); // A client that hangs up must not shorten the pause.
+        }
+        finally
+        {
+            var pause = TimeProvider.System.GetElapsedTime(began) * PauseFactor;
+            _ = Task.Delay(pause < LongestPause ? pause : LongestPause, CancellationToken.None)
+                .ContinueWith(_ => done.SetResult(), TaskScheduler.Default);
+        }
     }
 
     private async Task AloneAsync(HttpContext context, Func<HttpContext, string, CancellationToken, Task> answer)
@@ -63,7 +92,7 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
 
     private async Task SendStateAsync(HttpContext context, string who, CancellationToken cancel)
     {
-        var state = await model.GetRestartStateAsync(cancel);
+        var state = await InTurnAsync(model.GetRestartStateAsync, cancel);
         context.Response.ContentType = "application/octet-stream";
         context.Response.ContentLength = state.Length;
         await SlowClient.WriteAsync(context.Response, state, limits.ReadTimeout);

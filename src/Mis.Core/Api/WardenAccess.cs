@@ -16,6 +16,8 @@ internal static class WardenAccess
         DecisionApi.NextDescription,
         DecisionApi.Chain,
         CustodyApi.State,
+        BackupApi.Transfer,
+        BackupApi.Reply,
         SigningApi.Get,
         EvidenceApi.Status,
     ];

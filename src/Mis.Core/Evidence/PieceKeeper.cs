@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Massif.Contracts;
 using Massif.Replicated.Evidence;
 using Massif.Vault;
@@ -35,6 +36,17 @@ internal sealed class PieceKeeper(string self, PieceStore store, IRecordSource s
 
     /// <summary>Has the drafts built again, because the domain's key has changed.</summary>
     public void ForgetBuilt() => _built.Clear();
+
+    /// <summary>Stores this core's piece of a record from a backup. The next round reports it.</summary>
+    /// <exception cref="InvalidDataException">The bytes are not those of a sealed record.</exception>
+    public void Import(EvidenceTable table, string id, ReadOnlySpan<byte> ciphertext)
+    {
+        if (table.Released.Contains(id)) return;
+        if (table.Find(id)?.Info.Header is not { } header || Convert.ToHexStringLower(SHA256.HashData(ciphertext)) != header.Sha256)
+            throw new InvalidDataException("this is not the ciphertext of a record of this domain");
+        store.Write(id, Piece.Of(header, ciphertext, table.Head.Needed, table.Head.Cores.Find(core => core.Id == self)!.Row));
+        _verified.Add(id);
+    }
 
     /// <summary>Does a bounded amount of work. Returns what the core must post; null if the agreed state says it all.</summary>
     public async Task<EvidencePost?> RunRoundAsync(EvidenceTable table, CancellationToken cancel)

@@ -57,7 +57,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var isWhole = loss is null || (!archive.View.HasGaps && has.First <= manifest.First && has.Events >= manifest.Events);
         var expected = isWhole ? has.Events : manifest.Events + has.Events - before;
         (manifest with { Events = expected, First = Math.Min(manifest.First, has.First) }).Write(directory);
-        var isComplete = isWhole && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
+        var isComplete = isWhole && !archive.View.HasGaps && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
             && has.First <= Offered(range => range.First)
             && manifest.Channels.All(name => has.Channels.GetValueOrDefault(name, has.First)
                 <= Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));

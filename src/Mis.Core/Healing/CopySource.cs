@@ -50,7 +50,8 @@ internal sealed record CopySource(string Name, Func<ArchiveSpan, CancellationTok
         new(new(request.Only, request.Except?.Split(',', StringSplitOptions.RemoveEmptyEntries) ?? []),
             (ulong)request.First, (ulong)request.Last);
 
-    private static CopyRequest RequestOf(ArchiveSpan span) =>
+    /// <summary>Returns the request for a span.</summary>
+    public static CopyRequest RequestOf(ArchiveSpan span) =>
         new((long)span.First, (long)span.Last, span.Channels.Only,
             span.Channels.Except is [] ? null : string.Join(',', span.Channels.Except));
 }

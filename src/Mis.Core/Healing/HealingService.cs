@@ -17,19 +17,24 @@ internal sealed partial class HealingService(
     DomainDescription domain, IReadOnlyList<CopySource> peers, Func<LedgerReader> ledger, string? backup, ILogger logger)
 {
     private const int ScrubPauseFactor = 100; // Verification takes 1 % of one processor.
+    private const int UploadWaitMs = 600_000, UploadPauseMs = 15_000; // For the first upload of a restore, and for each further one.
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), LongestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan UploadTick = TimeSpan.FromMilliseconds(10), UploadIdle = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ScrubPause = TimeSpan.FromMinutes(10), ScrubBurst = TimeSpan.FromSeconds(1);
 
     private readonly TimeProvider _time = TimeProvider.System;
     private volatile bool _isSettled;
     private volatile int _damaged;
-    private long _events, _rejected, _found;
+    private long _events, _rejected, _found, _expectsUploadsUntil;
     private string? _lastFailure;
 
     /// <summary>Gets whether the archive may lack something that another core or the backup can still provide.</summary>
-    public bool IsBackfilling => !_isSettled;
+    public bool IsBackfilling => !_isSettled || Environment.TickCount64 < Volatile.Read(ref _expectsUploadsUntil);
+
+    /// <summary>Gets the events that a restore sends.</summary>
+    public ArchiveUploads Uploads { get; } = new();
 
     /// <summary>Gets the number of damaged blocks and lost files that have not been replaced.</summary>
     public int Damaged => _damaged;
@@ -60,12 +65,17 @@ internal sealed partial class HealingService(
         var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
         var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);
         var (scrubbed, credit, credited, changed) = (default(long?), ScrubBurst, healed, healed);
+        var uploaded = default(long?);
+        // Records that were being built at the time of a backup must wait for their events.
+        if (StateAttestation.IsRestore(domain) && archive.Range.Events == 0) _expectsUploadsUntil = Environment.TickCount64 + UploadWaitMs;
         try
         {
             do
             {
                 try
                 {
+                    StoreUpload();
+                    if (IsReceiving()) continue;
                     Heal();
                     Scrub();
                 }
@@ -78,12 +88,27 @@ internal sealed partial class HealingService(
                     if (_lastFailure != failure.Message) LogFailure(logger, _lastFailure = failure.Message);
                 }
             }
-            while (!cancel.WaitHandle.WaitOne(Tick));
+            while (!cancel.WaitHandle.WaitOne(IsReceiving() ? UploadTick : Tick));
         }
         finally
         {
             _isSettled = false;
         }
+
+        // Copying from the other cores meanwhile would do the same work twice.
+        bool IsReceiving() => uploaded is { } last && _time.GetElapsedTime(last) < UploadIdle;
+
+        void StoreUpload()
+        {
+            if (Uploads.Store(archive, HealFrom) is not { } result) return;
+            uploaded = result.Missing > 0 ? _time.GetTimestamp() : null;
+            Volatile.Write(ref _expectsUploadsUntil, result.Missing > 0 ? Environment.TickCount64 + UploadPauseMs : 0);
+            onProgress();
+        }
+
+        void HealFrom(CopySource source, Action<string, string> onRejected) =>
+            new ArchiveHealer(archive, new([source], domain.Quorums.Faults, seals, onRejected), tidy, _time) { OnStored = healer.OnStored }
+                .Heal(cancel);
 
         void Heal()
         {

@@ -56,6 +56,14 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         lock (_gate) _tree = tree;
     }
 
+    /// <summary>Returns what adds uploaded parts to the copy.</summary>
+    /// <exception cref="LedgerGapException">This core has no tree yet.</exception>
+    public LedgerImport BeginImport()
+    {
+        RequestPass();
+        lock (_gate) return new(files, _tree ?? throw new LedgerGapException("the ledger is still empty on this core"), _repair!);
+    }
+
     /// <summary>Requests a pass, because a reader has found something missing or corrupt.</summary>
     public void RequestPass() => _isNeeded = true;
 

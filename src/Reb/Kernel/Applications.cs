@@ -141,8 +141,19 @@ public sealed class Applications
         }
     }
 
+    /// <summary>Restores some applications from the state of all, outside a replica. False if it is of other ones or versions.</summary>
+    /// <param name="all">All ordered applications, in their order.</param>
+    /// <param name="checkpoint">Their state.</param>
+    /// <param name="wanted">Those to restore.</param>
+    public static bool TryInspect(IEnumerable<IOrderedApplication> all, ReadOnlySpan<byte> checkpoint, IOrderedApplication[] wanted)
+    {
+        var applications = new Applications();
+        applications._ordered.AddRange(all);
+        return applications.TryRestoreOrdered(checkpoint, wanted);
+    }
+
     /// <summary>Takes what another replica wrote. False when it is of other applications or versions; nothing is changed then.</summary>
-    internal bool TryRestoreOrdered(ReadOnlySpan<byte> checkpoint)
+    internal bool TryRestoreOrdered(ReadOnlySpan<byte> checkpoint, IOrderedApplication[]? only = null)
     {
         var states = new List<Range>();
         var rest = checkpoint;
@@ -168,7 +179,8 @@ public sealed class Applications
         }
 
         if (!rest.IsEmpty) return false;
-        for (var i = 0; i < states.Count; i++) _ordered[i].Restore(checkpoint[states[i]]);
+        for (var i = 0; i < states.Count; i++)
+            if (only?.Contains(_ordered[i]) != false) _ordered[i].Restore(checkpoint[states[i]]);
         return true;
     }
 

@@ -28,4 +28,8 @@ public sealed record ReplicaParts(
     long JournalLimitBytes,
     int StopAtFreePercent,
     Func<ulong> NextNonce,
-    Counters Counters);
+    Counters Counters)
+{
+    /// <summary>Gets whether the node was restored from a backup, which has no journal.</summary>
+    public bool IsRestored { get; init; }
+}

@@ -25,6 +25,12 @@ public sealed class CustodianMachine(CustodianId self, CustodianSecrets secrets)
     public CustodyPost? Step(CustodyState state, long time, byte[] seed) =>
         Settle(state) ?? Restore(state) ?? Report(state, time) ?? TakePart(state, time, seed) ?? Toss(state);
 
+    /// <summary>Takes a share from a backup, unless it has one of that sharing (S15).</summary>
+    public void Import(KeyShare share)
+    {
+        if (ShareOf(share.Key) is null) Secrets = Secrets with { Shares = [.. Secrets.Shares, share] };
+    }
+
     /// <summary>Returns the read to answer after <see cref="Step"/> on the same state. Readers take turns (S9).</summary>
     public CustodyRequest? NextRead(CustodyState state)
     {
@@ -132,7 +138,8 @@ public sealed class CustodianMachine(CustodianId self, CustodianSecrets secrets)
         return (Polynomial.InterpolateScalars(parts), null);
     }
 
-    private KeyShare? ShareOf(SharedKey key) =>
+    /// <summary>Returns its share of a sharing; null if it has none.</summary>
+    public KeyShare? ShareOf(SharedKey key) =>
         Secrets.Shares.FirstOrDefault(share => share.Key.Round.Id == key.Round.Id && Same(share.Key.Commitments[^1], key.Commitments[^1]));
 
     private byte[]? InboxOf(SharingRound round) => round.InboxOf(round.IndexOf(self)) is { } posted

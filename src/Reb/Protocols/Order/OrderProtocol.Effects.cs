@@ -90,6 +90,7 @@ public sealed partial class OrderProtocol : IOrderEffects
         if (state.HasEnded) EndEpoch(state);
         else if (_demand?.OnCut(cut.Time) == true) MakeCheckpoint(RestKey, CheckpointNumber.AtRest(state.Batches), state);
         if (!state.HasEnded) CutApplied?.Invoke(cut.Time);
+        if (!state.HasEnded) Capture.OnCut(state);
         var number = state.Batches / _interval;
         if (number == _lastCheckpoint) return;
         _lastCheckpoint = number;

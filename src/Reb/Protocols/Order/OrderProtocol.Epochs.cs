@@ -94,6 +94,10 @@ public sealed partial class OrderProtocol
         if (Core.Agreed.HasEnded) RestoreEnd();
     }
 
+    /// <summary>Begins the epoch with the state that its description names, if this replica lacks it. False for any other state.</summary>
+    public bool BeginWith(ReadOnlyMemory<byte> state) =>
+        !LacksStart || (Digest.Of(state.Span) == _kernel.Parts.Domain.RestartState && Begin(state));
+
     /// <summary>Takes the first state of the epoch. False if it is of other applications or versions.</summary>
     private bool Begin(ReadOnlyMemory<byte> state)
     {

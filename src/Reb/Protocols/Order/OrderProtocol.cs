@@ -55,6 +55,11 @@ public sealed partial class OrderProtocol : IProtocol
         var options = new OrderOptions { Epoch = domain.Epoch, Nodes = domain.Nodes.Count, HasStatements = HasStatements };
         if (domain.FeatureLevel == FeatureLevels.Level1) options = Level1OrderOptions.Of(options);
         Core = new(kernel.Self, domain.Quorums, options, _signatures);
+        Capture = new((state, destination) =>
+        {
+            state.NextEpoch(domain.Quorums).Write(destination);
+            kernel.Applications.CheckpointOrdered(destination);
+        });
         if (HasStatements) _onNotice = kernel.VerdictsOn("order_notice");
         _transfer = new(kernel.Self, domain.Quorums) { IsTrue = IsTrue };
         if (domain.FeatureLevel >= FeatureLevels.Level2) _demand = new(domain.Replicas.Count);
@@ -90,6 +95,9 @@ public sealed partial class OrderProtocol : IProtocol
 
     /// <summary>Gets the core, to be looked at between turns.</summary>
     public TotalOrder Core { get; }
+
+    /// <summary>Gets what takes the state for a backup.</summary>
+    public StateCapture Capture { get; }
 
     /// <summary>Gets why no batch was handed to correlation for five seconds, although some are delivered; null if all is well.</summary>
     /// <remarks>Safe on any thread.</remarks>

@@ -23,6 +23,7 @@ public sealed class StartProtocol : IProtocol, IStartEffects
         ArgumentNullException.ThrowIfNull(kernel);
         var domain = kernel.Parts.Domain;
         _kernel = kernel;
+        IsHeld = kernel.Parts.IsRestored && domain.Epoch == 1;
         _core = new(kernel.Self, domain.Quorums, domain.Protocol.RtoMinMilliseconds, domain.Protocol.RtoMaxMilliseconds);
         _proofs = [.. domain.Replicas.Select(_ => new SignedStart[2])];
         _announcements = kernel.VerdictsOn("start");
@@ -45,7 +46,11 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     public bool IsSettled => _core.IsSettled;
 
     /// <summary>Gets whether this replica has lost its vote log and sends no ECHO in this epoch (R13).</summary>
-    public bool EchoForbidden => _core.EchoForbidden;
+    public bool EchoForbidden => _core.EchoForbidden || IsHeld;
+
+    /// <summary>Gets or sets whether its votes count as lost although no peer says so.</summary>
+    /// <remarks>If all replicas are restored, none remembers another's start. In epoch 1 they would found an empty domain.</remarks>
+    public bool IsHeld { get; set; }
 
     /// <summary>Gets the counter of this start.</summary>
     public ulong Counter => _core.Mark.Counter;

@@ -1,0 +1,47 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Backups;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Connects backups and restores to the parts of a running core.</summary>
+internal sealed class CoreBackup(
+    NodeConfig config, CoreReadModel model, CoreCustody custody, CoreEvidence evidence, Action<IReadOnlyList<SignedText>> adopt)
+    : IBackupHost
+{
+    public Snapshots Snapshots { get; } =
+        new(config.Domain, config.Keys.Signature, (query, cancel) => model.AskAsync(host => query(host.Replica.Order), cancel));
+
+    public ShareMailbox? Mailbox { get; } = config.Self.Warden is null ? null : new($"{DomainTrust.WardenRole}/{config.Self.Id}");
+
+    public async Task<byte[]> TransferShareAsync(ShareTransfer transfer, CancellationToken cancel) =>
+        (Mailbox is null ? custody.Transfer(transfer) : await Mailbox.SendAsync(transfer, cancel)) is { Length: > 0 } response
+            ? response
+            : throw new IOException(transfer.IsImport
+                ? "the custodian did not accept the share"
+                : "the custodian has no share of the current key, or does not accept the request");
+
+    public async Task AdoptAsync(IReadOnlyList<SignedText> descriptions, CancellationToken cancel)
+    {
+        // The signers of these descriptions could as well restart such a core, so it need not wait for its peers to show them.
+        if (!await model.AskAnyTimeAsync(host => host.AwaitsRestore, cancel))
+            throw new InvalidDataException("this core has a state, or its domain is running");
+        var present = config.Domain;
+        foreach (var next in descriptions)
+        {
+            present = DescriptionChain.Read(present, next)?.Domain
+                ?? throw new InvalidDataException(FormattableString.Invariant($"no valid description follows epoch {present.Epoch}"));
+        }
+
+        if (descriptions.Count > 0) adopt(descriptions);
+    }
+
+    public async Task BeginAsync(ReadOnlyMemory<byte> state, CancellationToken cancel)
+    {
+        if (!await model.AskAnyTimeAsync(host => host.Replica.Order.BeginWith(state), cancel))
+            throw new InvalidDataException("the description of this core names another state, or this version cannot read it");
+    }
+
+    public Task AddRecordAsync(string id, ReadOnlyMemory<byte> ciphertext, CancellationToken cancel) =>
+        evidence.ImportAsync(id, ciphertext, cancel);
+}

@@ -1,0 +1,69 @@
+using System.Buffers;
+using Massif.Archive;
+using Massif.Archive.Copies;
+using Massif.Contracts;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>Passes the events of a restore to the thread that repairs the archive, one upload at a time.</summary>
+internal sealed class ArchiveUploads
+{
+    private Upload? _waiting;
+
+    /// <summary>Waits until the archive has taken what it lacks of a copy.</summary>
+    /// <exception cref="InvalidDataException">The copy contradicts the ledger.</exception>
+    /// <exception cref="IOException">The archive cannot take it yet.</exception>
+    public async Task<RestoredEvents> AddAsync(ArchiveSpan span, ArchiveCopy copy, CancellationToken cancel)
+    {
+        var upload = new Upload(span, copy, new(TaskCreationOptions.RunContinuationsAsynchronously));
+        Volatile.Write(ref _waiting, upload);
+        try
+        {
+            return await upload.Result.Task.WaitAsync(cancel);
+        }
+        finally
+        {
+            Interlocked.CompareExchange(ref _waiting, null, upload);
+        }
+    }
+
+    /// <summary>Stores the waiting upload. Returns its result; null if there is none, or if it failed.</summary>
+    /// <param name="archive">The archive.</param>
+    /// <param name="heal">Fills the gaps from one source, and reports rejected copies to a callback.</param>
+    public RestoredEvents? Store(EventArchive archive, Action<CopySource, Action<string, string>> heal)
+    {
+        if (Interlocked.Exchange(ref _waiting, null) is not var (span, copy, result)) return null;
+        try
+        {
+            if (archive.Range.Last < span.Last) throw new IOException("the archive has not reached this position");
+            var rejection = default(string);
+            heal(SourceOf(span, copy), (_, reason) => rejection = reason);
+            if (rejection is not null) throw new InvalidDataException(rejection);
+            var gaps = archive.Repair.FindGaps();
+            var unfilled = gaps.Where(gap => gap.Last >= span.First && span.Channels.Includes(gap.Channels));
+            var restored = new RestoredEvents(
+                unfilled.Select(gap => gap.Last).DefaultIfEmpty().Max(), gaps.Select(gap => gap.Last).DefaultIfEmpty().Max());
+            result.TrySetResult(restored);
+            return restored;
+        }
+        catch (Exception failure) when (failure is IOException or InvalidDataException or OperationCanceledException)
+        {
+            result.TrySetException(failure);
+            return null;
+        }
+    }
+
+    // What no seal confirms rests on one administrator's word, and is marked like the events of a single core.
+    private static CopySource SourceOf(ArchiveSpan has, ArchiveCopy copy) => new("the backup", (wanted, _) =>
+    {
+        if (wanted.Last < has.First || wanted.Last > has.Last || !has.Channels.Includes(wanted.Channels)) return new(null, IsAbsent: true);
+        var bytes = new ArrayBufferWriter<byte>();
+        (copy.Select(wanted) with { SingleCoreUntil = wanted.Last }).Write(bytes);
+        return new(bytes.WrittenSpan.ToArray());
+    })
+    {
+        IsTrusted = true,
+    };
+
+    private sealed record Upload(ArchiveSpan Span, ArchiveCopy Copy, TaskCompletionSource<RestoredEvents> Result);
+}
