@@ -3,6 +3,8 @@ using System.Globalization;
 using System.Text;
 using Massif.Admin;
 using Massif.Archive;
+using Massif.Archive.Search;
+using Massif.Backup;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
@@ -60,7 +62,7 @@ internal static class ArchiveCommand
                 $"Copied {result.Copied:N0} events. {directory} has {result.Events:N0} events in {result.Bytes / 1048576.0:N1} MiB.");
             await session.Output.WriteLineAsync(json ? ApiJson.Write(result) : summary);
             if (result.Complete) return ExitCodes.Ok;
-            session.Say("The backup is incomplete: some events could not be fetched or verified. See massif status, and run this again.");
+            session.Say("The backup is incomplete: some events are gone, or could not be fetched or verified. See: massif status");
             return ExitCodes.Failed;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or LedgerGapException)
@@ -77,7 +79,8 @@ internal static class ArchiveCommand
 
     private static Command CreateExport()
     {
-        var directory = new Argument<string>("DIR") { Description = "A backup of the archive." };
+        var directory = new Argument<string>("DIR") { Description = "A backup of the domain or of the archive." };
+        var identity = DomainBackupCommands.IdentityOption();
         var where = new Argument<string?>("CONDITION")
         {
             Description = "As for massif search. Default: all events.",
@@ -96,7 +99,7 @@ internal static class ArchiveCommand
             "Print the events of a backup as JSON, one per line, oldest first. It needs no domain, and checks only the checksums.\n\n" +
             "Exit status:\n0: All matching events were printed.\n1: The backup is damaged or unreadable.\n2: Invalid arguments.")
         {
-            directory, where, since, until,
+            directory, where, since, until, identity,
         };
         command.SetAction((parse, cancel) =>
         {
@@ -109,23 +112,30 @@ internal static class ArchiveCommand
 
             if (filter?.Lists.Any() == true) throw new ArgumentException("listed_in needs the lists of a domain; use massif search.");
             var path = parse.GetValue(directory)!;
-            var manifest = BackupDirectory.Read(path);
-            var (archive, output) = (ArchiveView.Open(path), PipeOutput.Of(parse));
+            var output = PipeOutput.Of(parse);
+            var question = new SearchQuestion(1, long.MaxValue)
+            {
+                Where = filter,
+                Since = NanosecondsOf(parse.GetValue(since)) ?? long.MinValue,
+                Until = NanosecondsOf(parse.GetValue(until)) ?? long.MaxValue,
+            };
+            if (EventExport.IsDomainBackup(path))
+            {
+                foreach (var gap in EventExport.Run(path, parse.GetValue(identity), question, Write, cancel))
+                    parse.InvocationConfiguration.Error.WriteLine($"WARNING: The backup has a gap. {gap}");
+                return Task.FromResult(ExitCodes.Ok);
+            }
+
+            var (manifest, archive) = (BackupDirectory.Read(path), ArchiveView.Open(path));
             if (archive.HasGaps)
                 parse.InvocationConfiguration.Error.WriteLine("WARNING: The backup has gaps between its oldest and newest events.");
             if (archive.SingleCoreUntil > 0) parse.InvocationConfiguration.Error.WriteLine(new SingleCoreEvents(null).Sentence(_ => ""));
-            archive.Export(
-                new(1, archive.Range.Last)
-                {
-                    Where = filter,
-                    Since = NanosecondsOf(parse.GetValue(since)) ?? long.MinValue,
-                    Until = NanosecondsOf(parse.GetValue(until)) ?? long.MaxValue,
-                },
-                json => output.WriteLine(Output.Json(parse, Encoding.UTF8.GetString(json))),
-                cancel);
+            archive.Export(question with { Last = archive.Range.Last }, Write, cancel);
             if (manifest.CheckEvents(archive.Range) is not { } loss) return Task.FromResult(ExitCodes.Ok);
             parse.InvocationConfiguration.Error.WriteLine($"The backup is damaged: {loss}.");
             return Task.FromResult(ExitCodes.Failed);
+
+            void Write(byte[] json) => output.WriteLine(Output.Json(parse, Encoding.UTF8.GetString(json)));
         });
         return command.WithExamples("massif archive export /mnt/backup/massif \"source.ip == 10.0.0.5\" --since 400d");
     }

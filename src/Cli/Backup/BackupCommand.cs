@@ -23,22 +23,7 @@ internal static class BackupCommand
             Required = true,
         };
         var spool = new Option<bool>("--spool") { Description = "Include the spool of an edge. The edge can keep running." };
-        var recipients = new Option<string[]>("--encrypt-to")
-        {
-            Description = "Encrypt the backup to this age public key (age1...). Repeat it for several keys.",
-            HelpName = "RECIPIENT",
-        };
-        recipients.Validators.Add(result =>
-        {
-            try
-            {
-                foreach (var token in result.Tokens) Age.ParseRecipient(token.Value);
-            }
-            catch (AgeException error)
-            {
-                result.AddError($"--encrypt-to: {error.Message}.");
-            }
-        });
+        var recipients = RecipientOption.Create("--encrypt-to");
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var file = new Argument<string>("FILE")
         {

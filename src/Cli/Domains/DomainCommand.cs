@@ -20,6 +20,7 @@ internal static class DomainCommand
         {
             Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
             DomainUpgradeCommand.Create(Yes()), DomainDrainCommand.Create(Yes()), DomainInviteCommand.Create(),
+            DomainBackupCommands.CreateBackup(), DomainBackupCommands.CreateRestore(Yes()),
         };
         return command.WithExamples(
             "massif domain show --domain /root/massif",

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Backup;
 using Massif.Domain;
 
 namespace Massif.Cli;
@@ -55,9 +56,10 @@ internal static class ProposalCommand
         {
             force,
         };
-        return Bind(
-            command,
-            (parse, session, _, proposal, cancel) => ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel));
+        return Bind(command, async (parse, session, _, proposal, cancel) =>
+            await ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel) is var code and not ExitCodes.Ok ? code
+            : DomainRestore.FindBegun(session, proposal) is { } restore ? await DomainBackupCommands.RestoreAsync(session, restore, cancel)
+            : ExitCodes.Ok);
     }
 
     private static async Task<bool> ReviewAsync(DomainSession session, SignedText proposal, CancellationToken cancel)

@@ -134,7 +134,20 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
 
         // The state of a recovery includes the rules, users and outputs, so a made-up one would change them all.
         using var client = new RestartClient(session.Client);
-        var holders = (await client.GetPointsAsync(cancel)).Where(one => one.Point?.State == state).Select(one => one.Replica).ToList();
+        var points = await client.GetPointsAsync(cancel);
+        if (StateAttestation.FromNotes(next.RestartNotes) is { } attestation)
+        {
+            var signers = attestation.State == state ? attestation.SignersIn(before) : [];
+            if (points.Count(one => one.Point?.Height > 0) > before.Quorums.Faults)
+                _errors.Add("proposal", 0, "restart_state", "would roll back a domain that is alive");
+            var restore = FormattableString.Invariant($"RESTORE from the backup of {attestation.Time:u}");
+            lines.Add(restore + (signers.Count > before.Quorums.Faults
+                ? $", whose state {string.Join(", ", signers)} signed"
+                : ". Fewer than f + 1 of the current core keys signed this state, so you must trust the proposer"));
+            return lines;
+        }
+
+        var holders = points.Where(one => one.Point?.State == state).Select(one => one.Replica).ToList();
         if (holders.Count == 0) _errors.Add("proposal", 0, "restart_state", "is not the state of any core that responds");
         lines.Add($"RECOVERY from the state of {string.Join(", ", holders)}"
             + (holders.Count > before.Quorums.Faults ? "" : ". Fewer than f + 1 cores confirm it, so you must trust their owners"));

@@ -1,0 +1,77 @@
+using Massif.Archive.Copies;
+using Massif.Domain;
+
+namespace Massif.Backup;
+
+/// <summary>Lists the contents of a domain's backup (docs/internals/backup.md). An administrator signs it.</summary>
+/// <param name="Format">The version of the layout.</param>
+/// <param name="FeatureLevel">The level of the state.</param>
+/// <param name="Domain">The name of the domain.</param>
+/// <param name="Description">The description of the state's epoch.</param>
+/// <param name="Attestation">The cores' signatures on the state.</param>
+/// <param name="Point">How far the state has got.</param>
+/// <param name="Recipients">The age keys to which all parts are encrypted; empty for none.</param>
+/// <param name="Parts">The files.</param>
+internal sealed record Manifest(
+    int Format, int FeatureLevel, string Domain, string Description, StateAttestation Attestation, BackupPoint Point,
+    IReadOnlyList<string> Recipients, IReadOnlyList<Part> Parts)
+{
+    public const int CurrentFormat = 1;
+
+    /// <summary>Gets the lowest position of the feed that the backup has ever had, or should have.</summary>
+    public long FirstPosition { get; init; } = long.MaxValue;
+
+    /// <summary>Gets the indexes of the leaves that an erasure names.</summary>
+    public IReadOnlyList<long> Erased { get; init; } = [];
+
+    /// <summary>Gets what the run could not fetch, one sentence each.</summary>
+    public IReadOnlyList<string> Shortfalls { get; init; } = [];
+
+    /// <summary>Returns the parts of one kind, in ascending order.</summary>
+    public IEnumerable<Part> PartsOf(string kind) => Parts.Where(part => part.Kind == kind).OrderBy(part => part.First);
+
+    /// <summary>Returns everything that the backup lacks, one sentence each.</summary>
+    public IReadOnlyList<string> Gaps() => [.. Coverage.DescribeGaps(this), .. Shortfalls];
+}
+
+/// <summary>How far a state has got.</summary>
+/// <param name="Epoch">Its epoch.</param>
+/// <param name="Position">The last position of the feed.</param>
+/// <param name="Origin">The origin of the ledger.</param>
+/// <param name="LedgerSize">The number of leaves.</param>
+/// <param name="LedgerRoot">The root at that size, in base64.</param>
+internal sealed record BackupPoint(uint Epoch, long Position, string Origin, long LedgerSize, string LedgerRoot);
+
+/// <summary>One file of a backup.</summary>
+/// <param name="Kind">One of the constants.</param>
+/// <param name="First">The first epoch, leaf or position that it covers.</param>
+/// <param name="Last">The last one.</param>
+internal sealed record Part(string Kind, long First = 0, long Last = 0)
+{
+    public const string State = "state", Chain = "chain", Leaves = "leaves", Bodies = "bodies", Seals = "seals", Events = "events";
+    public const string Record = "record", Shares = "shares";
+
+    /// <summary>The length at which a part is closed. Its last item may exceed it.</summary>
+    public const int TargetBytes = 8 * 1024 * 1024;
+
+    /// <summary>Gets the SHA-256 of the file in hex, which is also its name.</summary>
+    public string Sha256 { get; init; } = "";
+
+    /// <summary>Gets the length of the file.</summary>
+    public long Bytes { get; init; }
+
+    /// <summary>Gets the ID of its record or of its sharing of the evidence key, or how many of its bodies are erased.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>Gets the number of its events, or of the bodies that it lacks.</summary>
+    public long? Count { get; init; }
+
+    /// <summary>Gets the only channel of its events.</summary>
+    public string? Only { get; init; }
+
+    /// <summary>Gets the channels whose events it lacks.</summary>
+    public IReadOnlyList<string>? Except { get; init; }
+
+    /// <summary>Returns the channels and positions of its events.</summary>
+    public ArchiveSpan ToSpan() => new(new(Only, Except ?? []), (ulong)First, (ulong)Last);
+}

@@ -1,0 +1,127 @@
+using System.IO.Compression;
+using System.Security.Cryptography;
+using Massif.Admin;
+using Massif.Storage;
+using Massif.Vault;
+using NSec.Cryptography;
+
+namespace Massif.Backup;
+
+/// <summary>The files of a backup. A part is written once, compressed and encrypted as a whole, and named after its hash.</summary>
+/// <param name="directory">The directory of the backup.</param>
+internal sealed class PartFiles(string directory)
+{
+    private const string Folder = "parts";
+
+    private readonly HashSet<string> _unsynced = [];
+
+    /// <summary>Gets the path of the manifest of the last run that finished.</summary>
+    public string ManifestPath { get; } = Path.Combine(directory, "manifest");
+
+    /// <summary>Gets the path of the manifest of a later run that did not finish. Only the next run reads it.</summary>
+    public string ProgressPath { get; } = Path.Combine(directory, "progress");
+
+    /// <summary>Gets the keys to encrypt to; empty for none.</summary>
+    public IReadOnlyList<PublicKey> Recipients { get; init; } = [];
+
+    /// <summary>Gets the keys to decrypt with; null if the parts are not encrypted.</summary>
+    public IReadOnlyList<Key>? Identities { get; init; }
+
+    /// <summary>Returns whether the directory has nothing that a backup would not write.</summary>
+    public bool HasOnlyOwnFiles() => !Directory.Exists(directory) || Directory.EnumerateFileSystemEntries(directory).All(path =>
+        Path.GetFileName(path) is Folder or "manifest" or "manifest.new" or "progress" or "progress.new" or "lock" or "lost+found");
+
+    /// <summary>Returns whether the directory has any part.</summary>
+    public bool HasParts() => All().Any();
+
+    /// <summary>Stores a part, and returns it with the hash and length of its file.</summary>
+    public Part Write(Part part, ReadOnlySpan<byte> content)
+    {
+        using var stored = new MemoryStream();
+        using (var encrypted = Recipients.Count == 0 ? null : Age.Encrypt(stored, Recipients))
+        using (var compressed = IsCompressed(part) ? new ZLibStream(encrypted ?? stored, CompressionLevel.Fastest, leaveOpen: true) : null)
+        {
+            (compressed ?? encrypted ?? stored).Write(content);
+        }
+
+        var bytes = stored.GetBuffer().AsSpan(0, (int)stored.Length);
+        part = part with { Sha256 = Convert.ToHexStringLower(SHA256.HashData(bytes)), Bytes = bytes.Length };
+        var (path, temporary) = (PathOf(part), Path.Combine(directory, Folder, "new"));
+        OwnerOnly.CreateDirectory(Path.Combine(directory, Folder));
+        OwnerOnly.CreateDirectory(Path.GetDirectoryName(path)!);
+        try
+        {
+            File.Delete(temporary);
+            using (var file = OwnerOnly.CreateFile(temporary))
+            {
+                file.Write(bytes);
+                file.Flush(flushToDisk: true);
+            }
+
+            File.Move(temporary, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(temporary);
+        }
+
+        _unsynced.Add(Path.GetDirectoryName(path)!);
+        return part;
+    }
+
+    /// <summary>Makes the names of the written parts durable. A manifest may list them after that.</summary>
+    public void Sync()
+    {
+        if (_unsynced.Count == 0) return;
+        foreach (var folder in _unsynced.Append(Path.Combine(directory, Folder))) DirectoryEntries.Sync(folder);
+        _unsynced.Clear();
+    }
+
+    /// <summary>Returns what is wrong with the file of a part; null if nothing is.</summary>
+    /// <param name="part">The part.</param>
+    /// <param name="readsContent">Whether to compare its hash. Otherwise only its length counts.</param>
+    public string? Check(Part part, bool readsContent)
+    {
+        var file = new FileInfo(PathOf(part));
+        if (!file.Exists) return $"{file.FullName} ({part.Kind}) is missing";
+        if (file.Length != part.Bytes) return $"{file.FullName} ({part.Kind}) is {(file.Length < part.Bytes ? "truncated" : "too long")}";
+        if (!readsContent) return null;
+        using var content = file.OpenRead();
+        return Convert.ToHexStringLower(SHA256.HashData(content)) == part.Sha256 ? null : Altered(part);
+    }
+
+    /// <summary>Returns the verified content of a part.</summary>
+    /// <exception cref="IOException">It is damaged, or no identity opens it.</exception>
+    public ReadOnlyMemory<byte> Read(Part part)
+    {
+        if (Check(part, readsContent: false) is { } error) throw new BackupException(error);
+        var bytes = File.ReadAllBytes(PathOf(part));
+        if (Convert.ToHexStringLower(SHA256.HashData(bytes)) != part.Sha256) throw new BackupException(Altered(part));
+        if (Identities is null && !IsCompressed(part)) return bytes;
+        using var stored = new MemoryStream(bytes);
+        using var decrypted = Identities is null ? null : Age.Decrypt(stored, Identities);
+        using var expanded = IsCompressed(part) ? new ZLibStream(decrypted ?? stored, CompressionMode.Decompress) : null;
+        using var content = new MemoryStream(bytes.Length);
+        (expanded ?? decrypted)!.CopyTo(content);
+        return content.GetBuffer().AsMemory(0, (int)content.Length);
+    }
+
+    /// <summary>Deletes the files that are none of some parts.</summary>
+    public void DeleteOthers(IEnumerable<Part> parts)
+    {
+        var listed = parts.Select(PathOf).ToHashSet();
+        foreach (var path in All().Where(path => !listed.Contains(path)).ToList()) File.Delete(path);
+    }
+
+    private static bool IsCompressed(Part part) => part.Kind is not (Part.Events or Part.Record);
+
+    private IEnumerable<string> All() => Path.Combine(directory, Folder) is var folder && Directory.Exists(folder)
+        ? Directory.EnumerateFiles(folder, new string('?', 64), SearchOption.AllDirectories).Where(IsPart)
+        : [];
+
+    private static bool IsPart(string path) => Path.GetFileName(path) is { Length: 64 } name && name.All(char.IsAsciiHexDigitLower);
+
+    private string Altered(Part part) => $"{PathOf(part)} ({part.Kind}) was altered or is damaged: its SHA-256 does not match the manifest";
+
+    private string PathOf(Part part) => Path.Combine(directory, Folder, part.Sha256[..2], part.Sha256);
+}

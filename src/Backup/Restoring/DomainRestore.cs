@@ -1,0 +1,119 @@
+using Massif.Admin;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Provisioning;
+using Massif.Reb.Protocol;
+using static System.FormattableString;
+
+namespace Massif.Backup;
+
+/// <summary>The options of <c>massif domain restore</c>.</summary>
+/// <param name="Directory">The full path of the backup.</param>
+/// <param name="Identity">The full path of the identity file; null for none.</param>
+/// <param name="SkipsDamaged">Whether to restore what is intact of a damaged backup.</param>
+internal sealed record RestoreOptions(string Directory, string? Identity, bool SkipsDamaged)
+{
+    /// <summary>Gets the nodes that get new keys.</summary>
+    public IReadOnlyCollection<string> Lost { get; init; } = [];
+
+    /// <summary>Gets whether all nodes get new keys.</summary>
+    public bool NewKeys { get; init; }
+
+    /// <summary>Gets whether to skip the confirmation.</summary>
+    public bool Yes { get; init; }
+}
+
+/// <summary>Restores a domain whose cores have no state: a recovery from the backup's state, and then the upload of the rest.</summary>
+/// <remarks>Every step can be repeated, so the same command continues an interrupted restore.</remarks>
+internal sealed class DomainRestore(DomainSession session, OpenBackup backup, RestoreOptions options)
+{
+    /// <summary>Returns the options of the restore that a proposal has just begun; null if it was no restore.</summary>
+    public static RestoreOptions? FindBegun(DomainSession session, SignedText proposal) =>
+        PendingRestore.Read(session) is { } pending && proposal.Kind == DecisionKind.Domain && proposal.Epoch == pending.Epoch
+        && DomainDescription.Parse(proposal.Text).Domain?.RestartState?.ToString() == pending.State
+            ? new(pending.Directory, pending.Identity, pending.SkipsDamaged)
+            : null;
+
+    /// <summary>Runs the restore. Returns the exit code.</summary>
+    /// <exception cref="IOException">It cannot begin or continue.</exception>
+    public async Task<int> RunAsync(CancellationToken cancel)
+    {
+        foreach (var step in backup.Later.Where(step => step.Domain.Epoch > session.Domain.Epoch)) session.Take(step.Text);
+        if (options.Lost.FirstOrDefault(id => session.Domain.Members.All(node => node.Id != id)) is { } unknown)
+        {
+            session.Say($"The domain has no node {unknown}.");
+            return ExitCodes.Usage;
+        }
+
+        using (var client = new RestartClient(session.Client))
+            if (await RestartDelivery.ResumeAsync(session, client, options.Lost, cancel) == false) return ExitCodes.Failed;
+        if (PendingRestore.Read(session) is { } pending && await pending.HasBegunAsync(session, cancel))
+            session.Output.WriteLine(Invariant($"Continuing the restore that began epoch {pending.Epoch + 1}."));
+        else if (await BeginAsync(cancel) is var code and not ExitCodes.Ok)
+            return code;
+        await new RestoreUpload(session, backup).RunAsync(cancel);
+        PendingRestore.Delete(session);
+        foreach (var line in backup.Manifest.Gaps()) session.Say(line);
+        var isWhole = backup.Manifest.Gaps().Count == 0;
+        session.Output.WriteLine(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
+        session.Output.WriteLine(
+            "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");
+        return isWhole ? ExitCodes.Ok : ExitCodes.Failed;
+    }
+
+    private async Task<int> BeginAsync(CancellationToken cancel)
+    {
+        string[] replaced = [.. options.NewKeys ? session.Domain.Members.Select(node => node.Id) : options.Lost.Distinct()];
+        await new EmptyCores(session, backup, replaced).RequireAsync(cancel);
+        if (session.ReadKey() is not var (id, key)) return ExitCodes.Usage;
+        key.Dispose();
+        var made = new List<NewNode>();
+        try
+        {
+            foreach (var node in replaced)
+            {
+                made.Add(NewNode.InPlaceOf(session.Domain.Find(node)!, session.Directory.NodeText(node)
+                    ?? throw new BackupException($"nodes/{node}/node.yaml is missing in {session.Home}, so {node} cannot get new keys")));
+            }
+
+            var (present, state) = (session.Domain, backup.State.For(session.Domain.Quorums));
+            var nodes = made.Aggregate(present.Nodes, (all, one) => DomainEdit.Add(all, one.Node with { Since = present.Epoch + 1 }));
+            var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, backup.Manifest.Attestation.ToNotes());
+            ListKeys(next);
+            new PendingRestore(present.Epoch, $"{next.RestartState}", options.Directory, options.Identity, options.SkipsDamaged)
+                .Write(session);
+            using var client = new RestartClient(session.Client);
+            var delivery = new RestartDelivery(session, client, next, state, new Dictionary<string, string>());
+            var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync, OnProposed = delivery.Keep };
+            var code = await change.RunAsync(next, made, "", cancel);
+            if (code != ExitCodes.Ok) return code;
+            if (replaced.Length > 0) session.Say($"Start {string.Join(", ", replaced)} from {Path.Combine(session.Home, "nodes")}.");
+            if (!delivery.IsFollowed && next.Members.Any(node => node.Since < next.Epoch && node.Role != NodeRole.Core))
+                session.Say($"Copy {session.DescriptionFile} into the directory of each node that keeps its keys, and restart it.");
+            if (delivery.Staying.Count >= next.Quorums.Available) return ExitCodes.Ok;
+            session.Say("The restore is not finished. When the new cores are running, run this command again.");
+            return ExitCodes.Failed;
+        }
+        finally
+        {
+            foreach (var node in made) node.Dispose();
+        }
+    }
+
+    private void ListKeys(DomainDescription next)
+    {
+        var kept = next.Members.Where(node => node.Since < next.Epoch).ToList();
+        IEnumerable<string> keys =
+        [
+            .. next.Operators.Select(one => $"operator {one.Id} ({YamlMap.Word(one.Role)}): {KeyFingerprint.Of(one)}"),
+            .. kept.Select(node => $"{YamlMap.Word(node.Role)} {node.Id}{(node.Warden is null ? "" : " and its warden")}: "
+                + $"{KeyFingerprint.Of(node)}"),
+            .. backup.State.Users.Select(user => $"user {user.Name} ({YamlMap.Word(user.Role)})"),
+            .. backup.State.MqttClients.Select(name => $"MQTT client {name}"),
+        ];
+        session.Output.WriteLine($"The backup has {BackupSummary.Of(backup.Manifest).Contents()}.");
+        session.Output.WriteLine("The restore reinstates these keys and accounts. Remove any that were revoked after the backup:");
+        foreach (var line in keys) session.Output.WriteLine($"  {line}");
+    }
+}

@@ -1,0 +1,43 @@
+using Massif.Archive;
+using Massif.Archive.Copies;
+using Massif.Archive.Search;
+
+namespace Massif.Backup;
+
+/// <summary>Reads the events of a domain's backup without a domain. It checks the hashes, but not who signed the manifest.</summary>
+internal static class EventExport
+{
+    private const int Days = 36_500;
+
+    /// <summary>Returns whether a directory is the backup of a domain.</summary>
+    public static bool IsDomainBackup(string directory) => File.Exists(new PartFiles(directory).ManifestPath);
+
+    /// <summary>Writes the matching events as JSON, part by part. Returns the gaps of the backup.</summary>
+    /// <exception cref="IOException">The backup is damaged, or the identity does not fit.</exception>
+    public static IReadOnlyList<string> Run(
+        string directory, string? identityFile, SearchQuestion question, Action<byte[]> write, CancellationToken cancel)
+    {
+        var ((manifest, _, _), files) = OpenBackup.Read(directory, identityFile);
+        foreach (var part in manifest.PartsOf(Part.Events))
+        {
+            var span = part.ToSpan();
+            var copy = ArchiveCopy.Read(files.Read(part), span) ?? throw new BackupException($"the part {part.Sha256} is malformed");
+            if (copy.Batches.Count == 0) continue;
+            var scratch = Directory.CreateTempSubdirectory("massif-export-"); // Only its owner can enter it.
+            try
+            {
+                using var archive = new EventArchive(new(scratch.FullName, Days) { FeatureLevel = manifest.FeatureLevel });
+                archive.SkipTo(span.First);
+                foreach (var batch in copy.Batches) archive.Add(batch);
+                archive.Commit(span.Last + 1);
+                archive.View.Export(question, write, cancel);
+            }
+            finally
+            {
+                scratch.Delete(recursive: true);
+            }
+        }
+
+        return [.. Coverage.DescribeGaps(manifest)];
+    }
+}

@@ -1,0 +1,33 @@
+using System.Text;
+using Massif.Admin;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Backup;
+
+/// <summary>A file in the domain directory that says that a restore has not finished. Without it, a running domain is left alone.</summary>
+/// <param name="Epoch">The epoch that the restore ends.</param>
+/// <param name="State">The hash of the state with which the next one begins.</param>
+/// <param name="Directory">The full path of the backup.</param>
+/// <param name="Identity">The full path of the identity file; null for none.</param>
+/// <param name="SkipsDamaged">Whether damaged files are skipped.</param>
+internal sealed record PendingRestore(uint Epoch, string State, string Directory, string? Identity = null, bool SkipsDamaged = false)
+{
+    public static PendingRestore? Read(DomainSession session) =>
+        File.Exists(PathIn(session)) ? ApiJson.TryRead<PendingRestore>(File.ReadAllBytes(PathIn(session))) : null;
+
+    public static void Delete(DomainSession session) => File.Delete(PathIn(session));
+
+    public void Write(DomainSession session) => DescriptionFiles.Replace(PathIn(session), Encoding.UTF8.GetBytes(ApiJson.Write(this)));
+
+    /// <summary>Returns whether the domain has begun the epoch of this restore.</summary>
+    public async Task<bool> HasBegunAsync(DomainSession session, CancellationToken cancel)
+    {
+        if (session.Domain.Epoch <= Epoch + 1) return session.Domain.Epoch > Epoch && session.Domain.RestartState?.ToString() == State;
+        using var client = session.Connect();
+        return await client.GetDescriptionAfterAsync(Epoch, cancel) is { } text
+            && DomainDescription.Parse(text).Domain?.RestartState?.ToString() == State;
+    }
+
+    private static string PathIn(DomainSession session) => Path.Combine(session.Home, "restore.pending");
+}

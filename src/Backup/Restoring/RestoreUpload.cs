@@ -1,0 +1,179 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+using System.Net;
+using System.Text;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Ledger;
+using Massif.Mis.Core.Healing;
+using Massif.Reb.Protocol;
+using static System.FormattableString;
+
+namespace Massif.Backup;
+
+/// <summary>Gives the cores of a restored epoch their ledger, evidence and events. They verify all of it against the state.</summary>
+internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
+{
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2), Pause = TimeSpan.FromMilliseconds(100);
+
+    private Manifest Manifest => backup.Manifest;
+
+    /// <summary>Uploads the backup.</summary>
+    /// <exception cref="BackupException">Too few cores take it. The restore can be continued.</exception>
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        var cores = new CoreUploads(session, client);
+        await SendStateAsync(cores, client, cancel);
+        await SendLedgerAsync(cores, cancel);
+        session.Output.WriteLine(
+            $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
+        await SendEvidenceAsync(cores, cancel);
+        await SendEventsAsync(cores, client, cancel);
+        await ConfirmEvidenceAsync(client, cancel);
+        await new LedgerClient(client, session.Domain).GetCheckpointAsync(cancel);
+        foreach (var failure in cores.Failures())
+            session.Say($"WARNING: {failure}. Once it runs, it copies the rest from the other cores.");
+    }
+
+    // The cores that stay have it from the restart. If all are new, none does.
+    private Task SendStateAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
+    {
+        var state = backup.State.For(session.Domain.Quorums);
+        if (session.Domain.RestartState != Digest.Of(state.Span)) return Task.CompletedTask;
+        return cores.EachAsync(
+            async (core, end) =>
+            {
+                var response = await new BackupClient(client).GetAsync(core, RestartApi.Point.Path, end);
+                if (response.As<RestartPoint>() is not { } point) return response;
+                if (point.Epoch < session.Domain.Epoch) return new(null, "it has not begun the new epoch", null);
+                return point.Height > 0 ? null
+                    : await cores.PostAsync(core, BackupApi.RestoreState.Path, state, end) is { Bytes: null } failed ? failed
+                    : null;
+            },
+            cancel);
+    }
+
+    private async Task SendLedgerAsync(CoreUploads cores, CancellationToken cancel)
+    {
+        var list = new ArrayBufferWriter<byte>();
+        foreach (var (tile, bytes) in backup.UpperTiles.Concat(backup.ReadTiles(new()).Where(one => one.Tile.Level == Tile.Entries)))
+        {
+            TileList.Write(list, tile, bytes);
+            if (list.WrittenCount < Part.TargetBytes) continue;
+            await cores.SendAsync(BackupApi.RestoreTiles.Path, list.WrittenMemory, cancel);
+            list.ResetWrittenCount();
+        }
+
+        await cores.SendAsync(BackupApi.RestoreTiles.Path, list.WrittenMemory, cancel);
+        foreach (var part in Manifest.PartsOf(Part.Bodies).Concat(Manifest.PartsOf(Part.Seals)))
+            await cores.SendAsync(BackupApi.RestoreBodies.Path, backup.Read(part), cancel);
+    }
+
+    private async Task SendEvidenceAsync(CoreUploads cores, CancellationToken cancel)
+    {
+        foreach (var part in Manifest.PartsOf(Part.Record))
+            await cores.SendAsync(BackupApi.RestoreRecord.PathFor(new(part.Id!)), backup.Read(part), cancel);
+        if (SharesPart() is not { } saved) return;
+        var shares = ApiJson.TryRead<SavedShares>(backup.Read(saved).Span)!.Secrets;
+        using var admin = session.FindKey()!;
+        using var client = session.Connect();
+        var accepted = new HashSet<string>();
+        // Any f + 1 custodians can give the others new shares. From then on, the saved ones are obsolete.
+        for (var began = TimeProvider.System.GetTimestamp(); ; await Task.Delay(Pause, cancel))
+        {
+            var key = (await new CustodyClient(client).GetStateAsync(cancel))?.Key;
+            if (key is not null && SavedShares.IdOf(key) != saved.Id) return;
+            var errors = await Task.WhenAll(session.Domain.Replicas
+                .Where(core => shares.ContainsKey(core.Id) && !accepted.Contains(core.Id))
+                .Select(async core =>
+                {
+                    var request = ShareTransfers.RequestImport(session.Domain, core, admin, shares[core.Id]);
+                    var body = Encoding.UTF8.GetBytes(ApiJson.Write(request));
+                    return (core.Id, (await cores.PostAsync(core.Id, BackupApi.RestoreShare.Path, body, cancel)).Error);
+                }));
+            accepted.UnionWith(errors.Where(one => one.Error is null).Select(one => one.Id));
+            if (accepted.Count > backup.State.Key!.Round.Faults) return;
+            if (TimeProvider.System.GetElapsedTime(began) > Longest)
+            {
+                throw new BackupException("fewer than f + 1 custodians took their shares of the evidence key ("
+                    + $"{string.Join("; ", errors.Select(one => $"{one.Id}: {one.Error}"))}). {CoreUploads.Again}");
+            }
+
+            await session.CatchUpAsync(cancel);
+        }
+    }
+
+    private async Task SendEventsAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
+    {
+        var missing = new ConcurrentDictionary<string, ulong>();
+        var parts = Manifest.PartsOf(Part.Events).OrderByDescending(part => part.Last).ToList();
+        if (parts.Count == 0) return;
+        foreach (var part in parts)
+        {
+            var (span, content) = (part.ToSpan(), new Lazy<ReadOnlyMemory<byte>>(() => backup.Read(part)));
+            var path = BackupApi.RestoreEvents.PathFor(CopySource.RequestOf(span));
+            await cores.EachAsync(
+                async (core, end) =>
+                {
+                    if (missing.GetValueOrDefault(core, ulong.MaxValue) < span.First) return null;
+                    var response = await cores.PostAsync(core, path, content.Value, end);
+                    if (response.Status == HttpStatusCode.NotFound) missing[core] = 0; // It keeps no archive.
+                    if (response.As<RestoredEvents>() is not { } result)
+                        return response.Status == HttpStatusCode.NotFound ? null : response;
+                    missing[core] = result.Missing;
+                    // A position above the part is a gap of the backup, which hides the part.
+                    return result.Unfilled == 0 || result.Unfilled > span.Last ? null
+                        : new(null, "its archive does not take the events", null);
+                },
+                cancel);
+        }
+
+        ReportEvents(parts, await new ArchiveClient(client).GetRangesAsync(cancel));
+    }
+
+    /// <summary>Reports what f + 1 cores can search.</summary>
+    private void ReportEvents(List<Part> parts, IReadOnlyList<ArchiveResponse> ranges)
+    {
+        var total = parts.Sum(part => part.Count ?? 0);
+        var searchable = parts.Where(part => (ulong)part.First >= ranges
+            .Select(range => part.Only is { } only ? range.Channels?.GetValueOrDefault(only, range.First) ?? range.First : range.First)
+            .Order().ElementAt(session.Domain.Quorums.Faults)).Sum(part => part.Count ?? 0);
+        session.Output.WriteLine(searchable == total
+            ? $"Restored {BackupSummary.Count(total, "event", "events")}."
+            : Invariant($"Restored at least {searchable:N0} of {total:N0} events. The older ones precede a gap, or exceed the cores' ")
+                + "retention. To read them, run: massif archive export");
+    }
+
+    private async Task ConfirmEvidenceAsync(VotingClient client, CancellationToken cancel)
+    {
+        var saved = SharesPart() is null ? [] : Manifest.PartsOf(Part.Record).Select(part => part.Id).ToHashSet();
+        if (backup.State.Key is not null && SharesPart() is null)
+        {
+            var records = BackupSummary.Count(backup.State.Records.Count, "kept record is", "kept records are");
+            session.Say($"WARNING: the backup has no evidence key, so {records} "
+                + "unreadable. To keep new evidence, run: massif evidence replace-key");
+        }
+
+        if (saved.Count == 0) return;
+        var readable = backup.State.Records.Where(backup.State.IsReadable).Select(record => record.Id).Where(saved.Contains).ToHashSet();
+        for (var began = TimeProvider.System.GetTimestamp(); ; await Task.Delay(Pause, cancel))
+        {
+            var waiting = (await new EvidenceClient(client).ListAsync(null, cancel))
+                .Count(record => readable.Contains(record.Id) && record.State != RecordState.Safe);
+            if (waiting == 0 && await new CustodyClient(client).GetStateAsync(cancel) is { Key: { } key } && !key.IsLostIn(session.Domain))
+            {
+                session.Output.WriteLine($"Restored {BackupSummary.Count(readable.Count, "kept record", "kept records")}.");
+                return;
+            }
+
+            if (TimeProvider.System.GetElapsedTime(began) <= Longest) continue;
+            throw new BackupException(Invariant($"the cores have not confirmed the evidence key or {waiting:N0} kept records. See: massif ")
+                + $"check. {CoreUploads.Again}");
+        }
+    }
+
+    private Part? SharesPart() =>
+        backup.State.Key is { } key ? Manifest.PartsOf(Part.Shares).FirstOrDefault(part => part.Id == SavedShares.IdOf(key)) : null;
+}

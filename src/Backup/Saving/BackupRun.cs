@@ -1,0 +1,66 @@
+using Massif.Storage;
+using NSec.Cryptography;
+
+namespace Massif.Backup;
+
+/// <summary>The manifest that one run builds. The previous one stays valid until <see cref="Commit"/>.</summary>
+/// <param name="files">The directory.</param>
+/// <param name="key">The administrator's signature key.</param>
+/// <param name="start">The new state's manifest, with the parts of earlier runs.</param>
+internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
+{
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(30);
+
+    private readonly List<Part> _parts = [.. start.Parts];
+    private readonly List<string> _shortfalls = [];
+    private long _saved = TimeProvider.System.GetTimestamp();
+
+    public BackupPoint Point => start.Point;
+
+    public IReadOnlyList<Part> Parts => _parts;
+
+    public SortedSet<long> Erased { get; } = [.. start.Erased];
+
+    public long FirstPosition { get; set; } = start.FirstPosition;
+
+    public long CopiedEvents { get; private set; }
+
+    private Manifest Current =>
+        start with { Parts = _parts, Erased = [.. Erased], FirstPosition = FirstPosition, Shortfalls = _shortfalls };
+
+    public IEnumerable<Part> PartsOf(string kind) => _parts.Where(part => part.Kind == kind);
+
+    /// <summary>Stores a part.</summary>
+    public void Add(Part part, ReadOnlySpan<byte> content)
+    {
+        _parts.Add(files.Write(part, content));
+        if (part.Kind == Part.Events) CopiedEvents += part.Count ?? 0;
+        if (TimeProvider.System.GetElapsedTime(_saved) >= ProgressInterval) SaveProgress();
+    }
+
+    /// <summary>Removes parts from the manifest. Their files stay until the commit.</summary>
+    public void Remove(Predicate<Part> isObsolete) => _parts.RemoveAll(isObsolete);
+
+    /// <summary>Records something that could not be fetched.</summary>
+    public void AddShortfall(string sentence) => _shortfalls.Add(sentence);
+
+    /// <summary>Lets the next run continue from here.</summary>
+    public void SaveProgress()
+    {
+        files.Sync();
+        SignedManifest.Write(files.ProgressPath, Current, key);
+        _saved = TimeProvider.System.GetTimestamp();
+    }
+
+    /// <summary>Replaces the manifest, and deletes the files that only earlier ones listed.</summary>
+    public Manifest Commit()
+    {
+        var manifest = Current;
+        files.Sync();
+        SignedManifest.Write(files.ManifestPath, manifest, key);
+        File.Delete(files.ProgressPath);
+        DirectoryEntries.Sync(Path.GetDirectoryName(files.ProgressPath)!);
+        files.DeleteOthers(_parts);
+        return manifest;
+    }
+}

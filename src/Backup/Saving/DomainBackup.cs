@@ -1,0 +1,171 @@
+using Massif.Admin;
+using Massif.Client;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Vault;
+using NSec.Cryptography;
+
+namespace Massif.Backup;
+
+/// <summary>The options of <c>massif domain backup</c>.</summary>
+/// <param name="Directory">The full path of the backup.</param>
+/// <param name="Recipients">The age keys to encrypt to. If there are none, those of the existing backup are used.</param>
+/// <param name="Verifies">Whether to read the existing files, to replace damaged ones.</param>
+internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Recipients, bool Verifies);
+
+/// <summary>Creates or extends the backup of a running domain.</summary>
+/// <param name="session">The domain.</param>
+/// <param name="admin">The signature key of one of its administrators.</param>
+/// <param name="options">The options.</param>
+internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptions options)
+{
+    /// <summary>Runs the backup. If it throws, the previous one is still whole.</summary>
+    /// <exception cref="IOException">The directory cannot be used, or the cores do not provide what is needed.</exception>
+    public async Task<BackupSummary> RunAsync(CancellationToken cancel)
+    {
+        var files = new PartFiles(options.Directory);
+        if (!files.HasOnlyOwnFiles()) throw new BackupException($"{options.Directory} is not empty, and is not a backup of a domain");
+        OwnerOnly.CreateDirectory(options.Directory);
+        using var exclusive = Lock();
+        var (committed, progress) = (ReadTrusted(files.ManifestPath), ReadProgress(files.ProgressPath));
+        if (committed is null && progress is null && files.HasParts())
+            throw new BackupException($"{files.ManifestPath} is missing, so the other files cannot be used; use a new directory");
+        var recipients = ChooseRecipients(committed ?? progress);
+        files = new(options.Directory) { Recipients = [.. recipients.Select(Age.ParseRecipient)] };
+
+        var attested = await StateFetcher.FetchAsync(session, cancel);
+        var (domain, state) = (session.Domain, new SavedState(session.Domain, attested.Bytes));
+        using var client = session.Connect();
+        var ledger = await OpenLedgerAsync(client, state.Point, cancel);
+        if (committed is not null && !await ContinuesAsync(committed))
+        {
+            throw new BackupException($"the cores' history does not continue that of {options.Directory}, so it has been rolled back or "
+                + "rewritten, for example by a recovery. Keep that directory, and use a new one");
+        }
+
+        var isLater = progress?.Point.LedgerSize >= (committed?.Point.LedgerSize ?? 0);
+        var earlier = isLater && await ContinuesAsync(progress!) ? progress : committed;
+        var run = new BackupRun(files, admin, new(
+            Manifest.CurrentFormat, domain.FeatureLevel, domain.Name, attested.Description, attested.Attestation, state.Point, recipients,
+            [.. IntactParts(files, earlier)])
+        {
+            FirstPosition = earlier?.FirstPosition ?? long.MaxValue,
+            Erased = earlier?.Erased ?? [],
+        });
+        try
+        {
+            if (earlier is null) run.SaveProgress(); // Parts without any manifest would look like a damaged backup.
+            await SaveAsync(run, state, client, ledger, isEncrypted: recipients.Count > 0, cancel);
+            run.Add(new(Part.State), attested.Bytes);
+            return BackupSummary.Of(run.Commit()) with { Copied = run.CopiedEvents };
+        }
+        catch (Exception failure) when (failure is IOException or OperationCanceledException)
+        {
+            TrySaveProgress(run);
+            throw;
+        }
+
+        async Task<bool> ContinuesAsync(Manifest manifest) => manifest.Point.LedgerSize <= state.Point.LedgerSize
+            && manifest.Point.Position <= state.Point.Position && await LedgerSaver.ExtendsAsync(ledger, manifest.Point, cancel);
+    }
+
+    private static void TrySaveProgress(BackupRun run)
+    {
+        try
+        {
+            run.SaveProgress();
+        }
+        catch (IOException)
+        {
+            // The disk is full. The caller reports the first error, and the next run repeats some work.
+        }
+    }
+
+    private async Task SaveAsync(
+        BackupRun run, SavedState state, VotingClient client, LedgerReader ledger, bool isEncrypted, CancellationToken cancel)
+    {
+        var evidence = new EvidenceSaver(run, state, new(client), session.Domain, session.Say);
+        if (isEncrypted) await evidence.SaveSharesAsync(admin, cancel); // First, because the custodians keep only the current sharing.
+        var saver = new LedgerSaver(run, ledger);
+        await saver.SaveChainAsync(client, session.Domain, cancel);
+        await saver.SaveAsync(cancel);
+        await new EventSaver(run, client, session.Domain, ledger, session.Say).SaveAsync(cancel);
+        if (isEncrypted)
+        {
+            await evidence.SaveRecordsAsync(cancel);
+            return;
+        }
+
+        var records = BackupSummary.Count(state.Records.Count, "record", "records");
+        session.Say($"WARNING: the backup is not encrypted, so kept evidence ({records}) and its key are left out. "
+            + "To include them, use a new directory with --recipient.");
+    }
+
+    private async Task<LedgerReader> OpenLedgerAsync(VotingClient client, BackupPoint point, CancellationToken cancel)
+    {
+        var cores = new LedgerClient(client, session.Domain)
+        {
+            OnFalseData = (core, what) => session.Say($"WARNING: {core} returned false data, which was ignored: {what}."),
+        };
+        var ledger = await cores.OpenAsync(await cores.GetCheckpointAsync(cancel), cancel);
+        return await LedgerSaver.ExtendsAsync(ledger, point, cancel)
+            ? ledger
+            : throw new BackupException("the cores' ledger does not extend the state that they signed. See: massif ledger status");
+    }
+
+    private IEnumerable<Part> IntactParts(PartFiles files, Manifest? earlier)
+    {
+        foreach (var part in earlier?.Parts.Where(part => part.Kind != Part.State) ?? [])
+        {
+            if (files.Check(part, options.Verifies) is not { } damage) yield return part;
+            else session.Say($"WARNING: {damage}. It is fetched again if the cores still have its content.");
+        }
+    }
+
+    private IReadOnlyList<string> ChooseRecipients(Manifest? earlier)
+    {
+        if (earlier is null) return [.. options.Recipients.Distinct()];
+        if (options.Recipients.Count == 0 || earlier.Recipients.ToHashSet().SetEquals(options.Recipients)) return earlier.Recipients;
+        var has = earlier.Recipients.Count == 0 ? "is not encrypted" : $"is encrypted to {string.Join(", ", earlier.Recipients)}";
+        throw new BackupException($"{options.Directory} {has}; for other recipients, use a new directory");
+    }
+
+    private Manifest? ReadTrusted(string path)
+    {
+        var signed = SignedManifest.Read(path);
+        try
+        {
+            signed?.RequireTrust(session.Domain);
+            return signed?.Content;
+        }
+        catch (BackupException foreign)
+        {
+            throw new BackupException($"{options.Directory} cannot be extended, because {foreign.Message}. Use a new directory");
+        }
+    }
+
+    private Manifest? ReadProgress(string path)
+    {
+        try
+        {
+            return ReadTrusted(path);
+        }
+        catch (BackupException)
+        {
+            return null; // It only saves work.
+        }
+    }
+
+    private FileStream Lock()
+    {
+        var path = Path.Combine(options.Directory, "lock");
+        try
+        {
+            return new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+        }
+        catch (IOException busy) when (File.Exists(path))
+        {
+            throw new BackupException($"{options.Directory} cannot be locked; another backup may be running ({busy.Message})");
+        }
+    }
+}

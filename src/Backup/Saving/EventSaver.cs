@@ -1,0 +1,125 @@
+using System.Buffers;
+using Massif.Archive.Blocks;
+using Massif.Archive.Copies;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using Massif.Mis.Core.Healing;
+
+namespace Massif.Backup;
+
+/// <summary>Copies the archived events up to the state's position that a backup lacks, and verifies them as a core would.</summary>
+internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescription domain, LedgerReader ledger, Action<string> warn)
+{
+    private const int Passes = 3, MaxChannels = 64;
+
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2), Pause = TimeSpan.FromMilliseconds(100);
+
+    private int Faults => domain.Quorums.Faults;
+
+    /// <summary>Copies the events. What the cores have and cannot deliver becomes a gap.</summary>
+    public async Task SaveAsync(CancellationToken cancel)
+    {
+        var fetcher = new CopyFetcher(
+            [.. CopySource.OfCores(client, domain)], Faults, new(() => ledger),
+            (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
+        // Retention can overtake a long run, so the plan is made again.
+        for (var pass = 0; await WaitForArchivesAsync(cancel) is { } ranges; pass++)
+        {
+            var (first, spans) = Plan(ranges);
+            if (spans.Count == 0 || pass == Passes)
+            {
+                var saved = Coverage.EventsOf(run.Parts, null).Select(part => part.First);
+                run.FirstPosition = saved.Append(first).Append(run.FirstPosition).Min();
+                foreach (var channel in spans.Select(span => span.Channels.Only).OfType<string>().Distinct())
+                    run.AddShortfall($"Events of the channel {channel} could not be fetched or verified.");
+                return;
+            }
+
+            if (Faults > 0 && pass == 0) await Task.Run(() => fetcher.ReadHistory(cancel), cancel);
+            foreach (var span in spans) await Task.Run(() => Save(fetcher, span, cancel), cancel);
+        }
+
+        warn("WARNING: the cores have no archive, so the backup has no events.");
+    }
+
+    /// <summary>Returns the ranges of the archives once f + 1 have reached the state; null if the cores keep none.</summary>
+    private async Task<IReadOnlyList<ArchiveResponse>?> WaitForArchivesAsync(CancellationToken cancel)
+    {
+        var cores = new BackupClient(client);
+        for (var began = TimeProvider.System.GetTimestamp(); ; await Task.Delay(Pause, cancel))
+        {
+            var responses = await Task.WhenAll(domain.Replicas.Select(core => cores.GetAsync(core.Id, SearchApi.Archive.Path, cancel)));
+            if (responses.Count(one => one.Status == System.Net.HttpStatusCode.NotFound) >= domain.Replicas.Count - Faults) return null;
+            var ranges = responses.Select(one => one.As<ArchiveResponse>()).OfType<ArchiveResponse>().ToList();
+            if (ranges.Count(range => range.Last >= (ulong)run.Point.Position) > Faults) return ranges;
+            if (TimeProvider.System.GetElapsedTime(began) > Longest)
+                throw new BackupException("fewer than f + 1 cores have archived the newest events. See: massif status");
+        }
+    }
+
+    /// <summary>Returns the first position that f + 1 cores have, and the spans that the backup lacks from there, newest first.</summary>
+    private (long First, List<ArchiveSpan> Spans) Plan(IReadOnlyList<ArchiveResponse> ranges)
+    {
+        var (first, last, spans) = (Offered(range => range.First), run.Point.Position, new List<ArchiveSpan>());
+        // A channel with a retention of its own begins at another position.
+        var starts = ranges.SelectMany(range => range.Channels?.Keys.Where(Person.IsChannel) ?? []).CountBy(name => name)
+            .Where(named => named.Value > Faults).Take(MaxChannels).Select(named => named.Key)
+            .ToDictionary(name => name, name => Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
+        foreach (var (low, high) in Coverage.Holes(Coverage.EventsOf(run.Parts, null), first, last).AsEnumerable().Reverse())
+        {
+            for (var end = high; end >= low;)
+            {
+                var start = starts.Values.Where(position => position <= end).Append(low).Max();
+                string[] expired = [.. starts.Where(one => one.Value > end).Select(one => one.Key).Order(StringComparer.Ordinal)];
+                spans.Add(new(new(null, expired), (ulong)start, (ulong)end));
+                end = start - 1;
+            }
+        }
+
+        foreach (var (channel, start) in starts)
+        {
+            var planned = spans.Where(span => span.Channels.Has(channel))
+                .Select(span => new Part(Part.Events, (long)span.First, (long)span.Last));
+            spans.AddRange(Coverage.Holes(Coverage.EventsOf(run.Parts, channel).Concat(planned), start, last)
+                .Select(hole => new ArchiveSpan(new(channel, []), (ulong)hole.First, (ulong)hole.Last)));
+        }
+
+        return (first, spans);
+
+        long Offered(Func<ArchiveResponse, ulong> start) =>
+            Math.Max(1, long.CreateSaturating(ranges.Select(start).Order().ElementAt(Faults)));
+    }
+
+    private void Save(CopyFetcher fetcher, ArchiveSpan span, CancellationToken cancel)
+    {
+        var (batches, first, last) = (new List<PlacedBatch>(), span.Last + 1, span.Last);
+        var (bytes, unpacked, singleCore) = (0L, 0L, 0UL);
+        while (first > span.First && fetcher.Fetch(span with { Last = first - 1 }, cancel) is { } copy)
+        {
+            var size = copy.Batches.Sum(batch => (long)batch.Batch.UnpackedLength);
+            if (bytes >= Part.TargetBytes || unpacked + size > ArchiveCopy.UnpackedBytesMax) Close();
+            batches.InsertRange(0, copy.Batches);
+            bytes += copy.Batches.Sum(batch => 64L + batch.Batch.Bytes.Length + (2 * batch.Numbers.Length));
+            (first, unpacked, singleCore) = (copy.First, unpacked + size, Math.Max(singleCore, copy.SingleCoreUntil));
+        }
+
+        Close();
+
+        void Close()
+        {
+            if (first > last) return;
+            var content = new ArrayBufferWriter<byte>((int)bytes + 16);
+            new ArchiveCopy(first, batches) { SingleCoreUntil = singleCore }.Write(content);
+            var part = new Part(Part.Events, (long)first, (long)last)
+            {
+                Count = batches.Sum(batch => (long)batch.Batch.Count),
+                Only = span.Channels.Only,
+                Except = span.Channels.Except is [] ? null : span.Channels.Except,
+            };
+            run.Add(part, content.WrittenSpan);
+            (batches, last, bytes, unpacked, singleCore) = ([], first - 1, 0, 0, 0);
+        }
+    }
+}

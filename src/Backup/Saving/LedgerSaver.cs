@@ -1,0 +1,124 @@
+using System.Buffers;
+using System.Runtime.CompilerServices;
+using System.Text;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using static System.FormattableString;
+
+namespace Massif.Backup;
+
+/// <summary>Copies the leaves and bodies of the ledger, and the signed descriptions, that a backup lacks.</summary>
+/// <param name="run">The backup.</param>
+/// <param name="ledger">The cores' ledger, which extends that of the state.</param>
+internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger)
+{
+    private long Last => run.Point.LedgerSize - 1;
+
+    /// <summary>Returns whether the cores' history continues from a point.</summary>
+    public static async Task<bool> ExtendsAsync(LedgerReader ledger, BackupPoint point, CancellationToken cancel)
+    {
+        var tree = ledger.Tree;
+        if (point.LedgerSize > tree.Head.Size || Base64Text.Of(await tree.HashAsync(new(0, point.LedgerSize), cancel)) != point.LedgerRoot)
+            return false;
+        // A recovery can also drop batches of the open block, which have no leaf yet.
+        return point.LedgerSize == tree.Head.Size
+            || (long)(await ledger.ReadLeafAsync(point.LedgerSize, cancel)).Position >= point.Position;
+    }
+
+    /// <summary>Copies the descriptions that follow the epochs before that of the state, as far as the cores have them.</summary>
+    public async Task SaveChainAsync(VotingClient client, DomainDescription domain, CancellationToken cancel)
+    {
+        foreach (var (first, last) in Coverage.Holes(run.PartsOf(Part.Chain), 1, run.Point.Epoch - 1))
+        {
+            var (texts, pages, start) = (new List<string>(), (IReadOnlyList<ChainPage>)[], first);
+            for (var epoch = (uint)first; epoch <= last; epoch++)
+            {
+                if (pages.Count(page => page.After(epoch) is not null) <= 2 * domain.Quorums.Faults)
+                    pages = await ChainClient.ReadAsync(client, domain, epoch, cancel);
+                if (pages.Count <= domain.Quorums.Faults)
+                    throw new BackupException("fewer than f + 1 cores sent the domain's descriptions");
+                if (ChainCopy.Merge(pages, domain.Quorums.Faults, epoch, null) is { } next)
+                    texts.Add(Encoding.UTF8.GetString(next.ToFile()));
+                if (epoch < last && texts.Count < ChainPage.CountMax) continue;
+                run.Add(new(Part.Chain, start, epoch), Encoding.UTF8.GetBytes(ApiJson.Write(new ChainResponse(texts))));
+                (texts, start) = ([], epoch + 1);
+            }
+        }
+    }
+
+    /// <summary>Copies the ledger. Bodies that have been erased since an earlier run are removed from the backup.</summary>
+    public async Task SaveAsync(CancellationToken cancel)
+    {
+        foreach (var (first, last) in Coverage.Holes(run.PartsOf(Part.Leaves), 0, Last)) await SaveLeavesAsync(first, last, cancel);
+        run.Erased.UnionWith(await ledger.ReadErasedAsync(run.Point.LedgerSize, cancel)); // The cores no longer have those either.
+        var outdated = run.PartsOf(Part.Bodies).Where(part => part.Count > 0 || part.Id != ErasuresIn(part.First, part.Last));
+        foreach (var part in outdated.ToList()) await ReplaceAsync(part, cancel);
+        foreach (var kind in new[] { Part.Bodies, Part.Seals })
+        {
+            foreach (var (first, last) in Coverage.Holes(run.PartsOf(kind), 0, Last))
+                await foreach (var (part, content) in FetchBodiesAsync(kind, first, last, cancel)) run.Add(part, content.Span);
+        }
+
+        if (run.PartsOf(Part.Bodies).Sum(part => part.Count) is > 0 and var missing)
+            run.AddShortfall(Invariant($"The bodies of {missing:N0} ledger entries are missing, because no core has them."));
+    }
+
+    private async Task SaveLeavesAsync(long first, long last, CancellationToken cancel)
+    {
+        var content = new ArrayBufferWriter<byte>();
+        for (var index = first; index <= last;)
+        {
+            var bundle = await ledger.Tree.ReadBundleAsync(index / Tile.FullWidth, cancel);
+            foreach (var leaf in bundle.Skip((int)(index % Tile.FullWidth)).TakeWhile(_ => index <= last))
+            {
+                content.Write(leaf);
+                if (Leaf.IsOf(leaf, LeafKind.Erase)) run.Erased.UnionWith(Leaf.Parse(leaf).Erases);
+                index++;
+            }
+
+            if (index <= last && content.WrittenCount < Part.TargetBytes) continue;
+            run.Add(new(Part.Leaves, first, index - 1), content.WrittenSpan);
+            content.ResetWrittenCount();
+            first = index;
+        }
+    }
+
+    // The backup may be encrypted, so the bodies that stay come from the cores again. If those lack some, the old part is worth more.
+    private async Task ReplaceAsync(Part old, CancellationToken cancel)
+    {
+        var fetched = await FetchBodiesAsync(Part.Bodies, old.First, old.Last, cancel).ToListAsync(cancel);
+        if (fetched.Sum(one => one.Part.Count) > old.Count)
+        {
+            run.AddShortfall(Invariant($"Erased bodies among the ledger entries {old.First} to {old.Last} are still in the backup."));
+            return;
+        }
+
+        run.Remove(part => ReferenceEquals(part, old));
+        foreach (var (part, content) in fetched) run.Add(part, content.Span);
+    }
+
+    private async IAsyncEnumerable<(Part Part, ReadOnlyMemory<byte> Content)> FetchBodiesAsync(
+        string kind, long first, long last, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var (content, missing, ofSeals) = (new ArrayBufferWriter<byte>(), 0L, kind == Part.Seals);
+        await foreach (var (index, leaf, body) in ledger.ReadAsync(first, leaf => leaf.Kind == LeafKind.Seal == ofSeals, cancel))
+        {
+            if (index > last) break;
+            if (leaf.Commitment is null || (leaf.IsErasable && run.Erased.Contains(index))) continue;
+            if (body is { } present) present.Write(content);
+            else if (!ofSeals) missing++; // Those of seals expire with their events.
+            if (content.WrittenCount < Part.TargetBytes || index == last) continue;
+            yield return Close(index);
+            (content, missing, first) = (new(), 0, index + 1);
+        }
+
+        yield return Close(last);
+
+        (Part, ReadOnlyMemory<byte>) Close(long end) =>
+            (new(kind, first, end) { Count = missing, Id = ofSeals ? null : ErasuresIn(first, end) }, content.WrittenMemory);
+    }
+
+    private string ErasuresIn(long first, long last) => Invariant($"{run.Erased.GetViewBetween(first, last).Count} erased");
+}

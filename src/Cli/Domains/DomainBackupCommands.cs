@@ -1,0 +1,152 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Backup;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif domain backup</c> and <c>massif domain restore</c>.</summary>
+internal static class DomainBackupCommands
+{
+    public static Command CreateBackup()
+    {
+        var directory = new Argument<string>("DIR") { Description = "A new or empty directory, or an earlier backup of this domain." };
+        var recipients = RecipientOption.Create("--recipient");
+        var verify = new Option<bool>("--verify") { Description = "Also read the existing files, and replace damaged ones." };
+        var (json, domain) = (new Option<bool>("--json") { Description = "Print one JSON object." }, OperatorAccess.DomainOption());
+        var command = new Command(
+            "backup",
+            "Back up the replicated state, the events, the ledger and kept evidence of a running domain. A later run copies only what " +
+            "is new. Kept evidence is included only with --recipient. This requires the role admin.\n\n" +
+            "Exit status:\n0: The backup is complete.\n1: It has a gap, or the run failed and left the previous backup as it was.\n" +
+            "2: Invalid arguments or configuration.")
+        {
+            directory, recipients, verify, json, domain,
+        };
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            var options = new BackupOptions(FullPath(parse.GetValue(directory)!), parse.GetValue(recipients)!, parse.GetValue(verify));
+            return await GuardAsync(session, "The backup failed", async () =>
+            {
+                RequireAdmin(session);
+                using var key = session.FindKey()!;
+                var summary = await new DomainBackup(session, key, options).RunAsync(cancel);
+                var copied = BackupSummary.Count(summary.Copied ?? 0, "event", "events");
+                return Print(session, summary, parse.GetValue(json), $"Copied {copied}. {options.Directory} has {summary.Contents()}.");
+            });
+        });
+        return command.WithExamples(
+            "massif domain backup /mnt/backup/massif --recipient \"$(age-keygen -y backup.key)\"",
+            "massif domain backup /mnt/backup/massif --verify");
+    }
+
+    public static Command CreateRestore(Option<bool> yes)
+    {
+        var directory = new Argument<string>("DIR") { Description = "A directory that \"massif domain backup\" wrote." };
+        var identity = IdentityOption();
+        var verify = new Option<bool>("--verify") { Description = "Only check the backup. This needs no running node." };
+        var json = new Option<bool>("--json") { Description = "With --verify, print one JSON object." };
+        var lost = new Option<string[]>("--lost") { Description = "A node that gets new keys. Repeatable.", HelpName = "ID" };
+        var newKeys = new Option<bool>("--new-keys") { Description = "Give all nodes new keys." };
+        var skip = new Option<bool>("--skip-damaged") { Description = "Restore what is intact of a damaged backup." };
+        var domain = OperatorAccess.DomainOption();
+        var command = new Command(
+            "restore",
+            "Restore a domain whose cores have all lost their data. First restore the nodes with \"massif restore\" and start them, or " +
+            "give them new keys. The whole backup is verified before anything changes, and a domain that is alive is never rolled back. " +
+            "If the command is interrupted, run it again.\n\n" +
+            "Exit status:\n0: The domain is restored, or the backup is complete.\n1: The backup is invalid or has a gap, or the restore " +
+            "is not finished.\n2: Invalid arguments or configuration.\n6: A proposal was written, which needs approval.")
+        {
+            directory, identity, verify, json, lost, newKeys, skip, domain, yes,
+        };
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(json) && !result.GetValue(verify)) result.AddError("--json applies only with --verify.");
+        });
+        command.SetAction(async (parse, cancel) =>
+        {
+            if (OperatorAccess.OpenSession(parse, parse.GetValue(domain)!) is not { } session) return ExitCodes.Usage;
+            var options = new RestoreOptions(
+                FullPath(parse.GetValue(directory)!), parse.GetValue(identity) is { } file ? FullPath(file) : null, parse.GetValue(skip))
+            {
+                Lost = parse.GetValue(lost) ?? [],
+                NewKeys = parse.GetValue(newKeys),
+                Yes = parse.GetValue(yes),
+            };
+            if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);
+            return Open(session, options) is { } backup && BackupSummary.Of(backup.Manifest) is var summary
+                ? Print(session, summary, parse.GetValue(json), $"Verified {options.Directory}. It has {summary.Contents()}.")
+                : ExitCodes.Failed;
+        });
+        return command.WithExamples(
+            "massif domain restore /mnt/backup/massif --identity backup.key --verify",
+            "massif domain restore /mnt/backup/massif --identity backup.key",
+            "massif domain restore /mnt/backup/massif --identity backup.key --new-keys  # the nodes' own backups are lost or stolen");
+    }
+
+    /// <summary>Creates the option for the key of an encrypted backup.</summary>
+    public static Option<string?> IdentityOption() => new("--identity")
+    {
+        Description = "Decrypt the backup with a private key from this file, as written by age-keygen.",
+        HelpName = "FILE",
+    };
+
+    /// <summary>Begins or continues a restore. Returns the exit code.</summary>
+    public static async Task<int> RestoreAsync(DomainSession session, RestoreOptions options, CancellationToken cancel)
+    {
+        if (Open(session, options) is not { } backup) return ExitCodes.Failed;
+        await session.CatchUpAsync(cancel);
+        return await GuardAsync(session, "The restore failed", () =>
+        {
+            RequireAdmin(session, backup.Later is [.., var last] && last.Domain.Epoch > session.Domain.Epoch ? last.Domain : null);
+            return new DomainRestore(session, backup, options).RunAsync(cancel);
+        });
+    }
+
+    private static OpenBackup? Open(DomainSession session, RestoreOptions options)
+    {
+        try
+        {
+            return new(options.Directory, options.Identity, session.Domain, options.SkipsDamaged);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            session.Say($"{options.Directory} cannot be restored: {failure.Message.TrimEnd('.')}. Nothing was changed.");
+            return null;
+        }
+    }
+
+    private static void RequireAdmin(DomainSession session, DomainDescription? later = null)
+    {
+        var domain = later ?? session.Domain;
+        if (domain.FeatureLevel < FeatureLevels.Level2) throw new BackupException(LedgerApi.NeedsUpgrade);
+        using var key = session.FindKey();
+        if (!domain.Operators.Any(one => one.Role == OperatorRole.Admin && one.Key.Equals(key?.PublicKey)))
+            throw new BackupException("this requires an operator with the role admin");
+    }
+
+    private static int Print(DomainSession session, BackupSummary summary, bool json, string line)
+    {
+        session.Output.WriteLine(json ? ApiJson.Write(summary) : line);
+        foreach (var gap in summary.Gaps) session.Say($"The backup has a gap. {gap}");
+        return summary.Complete ? ExitCodes.Ok : ExitCodes.Failed;
+    }
+
+    private static async Task<int> GuardAsync(DomainSession session, string what, Func<Task<int>> run)
+    {
+        try
+        {
+            return await run();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            session.Say($"{what}: {failure.Message.TrimEnd('.')}.");
+            return ExitCodes.Failed;
+        }
+    }
+
+    private static string FullPath(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+}

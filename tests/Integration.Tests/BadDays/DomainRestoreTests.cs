@@ -1,0 +1,201 @@
+using System.Text;
+using System.Text.Json;
+using Massif.Backup;
+using Massif.Domain;
+using Massif.Integration.Tests.Cli;
+using Massif.Integration.Tests.Wardens;
+
+namespace Massif.Integration.Tests.BadDays;
+
+/// <summary>A domain loses every machine, and comes back from its backup.</summary>
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+public sealed class DomainRestoreTests
+{
+    [ToolFact("age-keygen")]
+    public async Task Four_cores_come_back_with_events_alarms_proofs_and_evidence_and_reuse_no_event_id()
+    {
+        await using var rig = new RestoreRig(options => options);
+        var (it, recipient) = (rig.It, await rig.CreateRecipientAsync());
+        await rig.StartAsync();
+        var early = await rig.SendAsync("plaintext", 2_000);
+        var (alarm, record) = await rig.KeepAlarmAsync();
+        await rig.RunAsync("alarm", "close", alarm);
+        await rig.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
+        var first = rig.Manifest.Parts.Where(part => part.Kind != Part.State).Select(part => part.Sha256).ToHashSet();
+        var later = await rig.SendAsync("second", 100);
+        var again = JsonElement.Parse(await rig.RunAsync("domain", "backup", rig.Backup, "--json"));
+        Assert.InRange(again.GetProperty("copied").GetInt32(), 100, 1_999);
+        Assert.Subset(rig.Manifest.Parts.Select(part => part.Sha256).ToHashSet(), first);
+        Assert.All(
+            rig.Manifest.Parts, part => Assert.StartsWith("age-encryption", File.ReadAllText(rig.FileOf(part)), StringComparison.Ordinal));
+        var alarms = await rig.RunAsync("alarm", "show", alarm, "--json");
+        await rig.BackUpNodesAsync();
+        var lost = await rig.SendAsync("lost", 50);
+        string[] restore = ["domain", "restore", rig.Backup, "--identity", rig.Identity, "--yes"];
+        await rig.FailsAsync("the domain is alive", restore);
+
+        await rig.LoseAsync(rig.Nodes);
+        await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.Numbered("spooled", 50));
+        await rig.FailsAsync("add --identity", "domain", "restore", rig.Backup, "--yes");
+        Assert.Contains(
+            $"operator operator (admin): {KeyFingerprint.Of(it.Description.Operators[0])}", await rig.RunAsync(restore), StringComparison.Ordinal);
+        it.ReadDescription();
+        await it.ReadyAsync(rig.Nodes);
+
+        Assert.Equal(early, await rig.SearchAsync("plaintext"));
+        Assert.Equal(later, await rig.SearchAsync("second"));
+        Assert.Equal(alarms, await rig.RunAsync("alarm", "show", alarm, "--json"));
+        var fresh = await rig.SendAsync("fresh", 50);
+        string[] spooled = [];
+        await Wait.UntilAsync(async () => (spooled = await rig.SearchAsync("spooled")).Length == 50);
+        Assert.Empty(fresh.Concat(spooled).Select(RestoreRig.IdOf).Intersect(lost.Select(RestoreRig.IdOf)));
+        await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("event.proof"));
+        await rig.RunAsync("evidence", "export", record, "--out", it.At("export"));
+        await rig.FailsAsync("the domain is alive", restore);
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        var exported = await CommandLineTests.Run("archive", "export", rig.Backup, "plaintext", "--identity", rig.Identity);
+        Assert.Equal(early, exported.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    [ToolFact("age-keygen")]
+    public async Task A_single_core_rejects_bad_backups_and_is_restored_with_new_keys()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        var recipient = await rig.CreateRecipientAsync();
+        await rig.StartAsync();
+        var events = await rig.SendAsync("earlier", 300);
+        var (_, record) = await rig.KeepAlarmAsync();
+        await rig.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
+        var plain = await rig.TryAsync("domain", "backup", rig.It.At("plain"));
+        Assert.True(plain.Code == 0 && plain.Error.Contains("kept evidence (1 record)", StringComparison.Ordinal), plain.Error);
+        await rig.FailsAsync("is not encrypted", "domain", "backup", rig.It.At("plain"), "--recipient", recipient);
+        await rig.StopAsync(rig.Nodes);
+
+        string[] restore = ["domain", "restore", rig.Backup, "--identity", rig.Identity, "--yes", "--new-keys"];
+        await rig.RunAsync([.. restore, "--verify"]);
+        var manifest = Path.Combine(rig.Backup, "manifest");
+        foreach (var file in rig.Manifest.Parts.Select(rig.FileOf).Append(manifest).ToList())
+        {
+            await RejectsAsync(file, "truncated", bytes => bytes[..^9]);
+            await RejectsAsync(file, "damaged", bytes => [.. bytes[..^9], (byte)(bytes[^9] ^ 1), .. bytes[^8..]]);
+        }
+
+        await RejectsAsync(manifest, "altered", bytes => Replace(bytes, "\"first_position\":1", "\"first_position\":2"));
+        await RejectsAsync(manifest, "use a newer version", bytes => Replace(bytes, "\"feature_level\":2", "\"feature_level\":99"));
+        await using var other = new RestoreRig(options => options with { Replicas = 1 });
+        await other.FailsAsync("another domain", restore);
+
+        await rig.FailsAsync("run this command again", restore);
+        rig.It.ReadDescription();
+        await rig.It.StartHereAsync(rig.Nodes);
+        await rig.RunAsync(restore);
+        Assert.Equal(events, await rig.SearchAsync("earlier"));
+        await rig.SendAsync("fresh", 10);
+        await rig.RunAsync("evidence", "export", record, "--out", rig.It.At("export"));
+
+        async Task RejectsAsync(string file, string reason, Func<byte[], byte[]> damage)
+        {
+            var bytes = await File.ReadAllBytesAsync(file);
+            await File.WriteAllBytesAsync(file, damage(bytes));
+            await rig.FailsAsync(reason, restore);
+            await File.WriteAllBytesAsync(file, bytes);
+        }
+
+        static byte[] Replace(byte[] bytes, string old, string next) =>
+            Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(bytes).Replace(old, next, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_backup_forgets_erased_entries_replaces_damaged_parts_and_reports_a_gap()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        await rig.StartAsync();
+        await Senders.SendAsync(rig.It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9").Take(5));
+        await rig.SendAsync("earlier", 100);
+        await rig.It.AgreeAsync(alarms: 1);
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        Assert.Contains("203.0.113.9", Bodies(), StringComparison.Ordinal);
+        await rig.RunAsync("ledger", "erase", (await rig.It.Client.GetAlarmsAsync(default)).Alarms[0].Id, "--yes");
+        File.Delete(rig.FileOf(rig.Manifest.PartsOf(Part.Events).First()));
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        Assert.DoesNotContain("203.0.113.9", Bodies(), StringComparison.Ordinal);
+        await rig.RunAsync("domain", "restore", rig.Backup, "--verify");
+
+        await rig.SendAsync("unsaved", 100);
+        await rig.RunAsync("domain", "rotate", "--yes"); // A restart then does not replay these events.
+        rig.It.ReadDescription();
+        await rig.It.InEpochAsync();
+        await rig.It.StopHereAsync("core1");
+        Directory.Delete(Path.Combine(rig.It.DataOf("core1"), "archive"), recursive: true);
+        foreach (var file in Directory.GetFiles(rig.It.DataOf("core1"), "feed-*")) File.Delete(file);
+        await rig.It.StartHereAsync("core1");
+        await rig.SendAsync("newest", 10);
+        await rig.FailsAsync("The backup has a gap", "domain", "backup", rig.Backup);
+        await rig.FailsAsync("The backup has a gap", "domain", "restore", rig.Backup, "--verify");
+
+        string Bodies() =>
+            string.Concat(rig.Manifest.PartsOf(Part.Bodies)
+                .Select(part => Encoding.Latin1.GetString(new PartFiles(rig.Backup).Read(part).Span)));
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
+    public async Task Cores_from_old_backups_are_restored_only_with_approval_and_a_surviving_edge_continues()
+    {
+        await using var rig = new RestoreRig(
+            options => options, it => it.Edit("core1", "\ncore:\n", "\ncore:\n  archive: {channels: [{name: events, days: 90}]}\n"));
+        var it = rig.It;
+        await rig.StartAsync();
+        await rig.BackUpNodesAsync();
+        await rig.RunAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
+        await File.WriteAllTextAsync(
+            it.At("new.yaml"), await rig.RunAsync("domain", "show", "--yaml") + "approvals:\n  domain: {admins: 2}\n");
+        await rig.RunAsync("domain", "apply", it.At("new.yaml"), "--yes");
+        it.ReadDescription();
+        await it.InEpochAsync();
+        var events = await rig.SendAsync("earlier", 500);
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.SendAsync("lost", 10);
+        await rig.LoseAsync([.. it.Cores]);
+
+        var proposed = await rig.TryAsync("domain", "restore", rig.Backup, "--yes");
+        Assert.True(proposed.Code == 6, proposed.Output + proposed.Error);
+        var proposal = System.Text.RegularExpressions.Regex.Match(proposed.Output + proposed.Error, @"\S+\.proposal").Value;
+        Assert.Equal(6, (await rig.TryAsync("proposal", "submit", proposal)).Code);
+        var signed = await CommandLineTests.Run("proposal", "sign", proposal, "--yes", "--domain", Path.Combine(it.Home, "clients", "bob"));
+        Assert.True(signed.Code == 0 && signed.Output.Contains("whose state core", StringComparison.Ordinal), signed.Output + signed.Error);
+        await rig.RunAsync("proposal", "submit", proposal);
+        File.Delete(proposal);
+        it.ReadDescription();
+        Assert.Equal(events, await rig.SearchAsync("earlier"));
+        await it.MetricAsync("core1", all => all.Sum("massif_archive_events") >= 500, "its channel is not restored");
+        await rig.SendAsync("fresh", 10);
+    }
+
+    [ToolFact("age-keygen")]
+    [Trait(Tier.Name, Tier.Deep)]
+    public async Task A_warden_gives_its_key_share_to_the_backup_and_a_new_warden_takes_it_back()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        await using var wardens = new WardedDomain(rig.It);
+        var recipient = await rig.CreateRecipientAsync();
+        await rig.StartAsync();
+        await rig.RunAsync("domain", "add", "warden", "core1", "--yes");
+        rig.It.ReadDescription();
+        await rig.It.InEpochAsync();
+        await rig.It.StopHereAsync("core1");
+        wardens.Start("core1");
+        await rig.It.ReadyAsync("core1");
+        var (_, record) = await rig.KeepAlarmAsync();
+        await rig.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
+        await wardens["core1"].TerminateAsync();
+        await rig.It.StopHereAsync("edge1");
+
+        string[] restore = ["domain", "restore", rig.Backup, "--identity", rig.Identity, "--yes", "--new-keys"];
+        await rig.FailsAsync("run this command again", restore);
+        wardens.Start("core1");
+        await rig.RunAsync(restore);
+        await rig.RunAsync("evidence", "export", record, "--out", rig.It.At("export"));
+    }
+}
