@@ -36,6 +36,7 @@ public static class Bench
         (ExposureBenchmark.Name, ExposureBenchmark.RunAsync),
         (EvidenceBenchmark.Name, EvidenceBenchmark.RunAsync),
         (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),
+        (RestoreBenchmark.Name, RestoreBenchmark.RunAsync),
         (LedgerBenchmark.Name, LedgerBenchmark.RunAsync),
         ("correlate", CorrelateBenchmark.RunAsync),
         (ProcessBenchmark.Name, ProcessBenchmark.RunAsync),

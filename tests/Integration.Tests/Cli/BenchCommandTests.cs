@@ -58,6 +58,7 @@ public sealed class BenchCommandTests
     [InlineData("urgent", 6, "urgent: full bulk load compared with idle, p99")]
     [InlineData("forwarding", 5, "forwarding: 7 cores, sent by the busiest core")]
     [InlineData("backfill", 1, "backfill")]
+    [InlineData("restore", 3, "restore")]
     [InlineData("ledger", 2, "ledger: line to verified proof, slowest")]
     public async Task A_benchmark_of_the_bus_reports_all_its_rows(string name, int rows, string row)
     {
