@@ -37,6 +37,7 @@ public sealed class SystemdTests(Packages packages)
             mkdir /etc/systemd/system/timer.d
             printf '[Timer]\nOnCalendar=\nOnCalendar=2199-01-01\n' >/etc/systemd/system/timer.d/late.conf
             systemctl enable --now massif-report@overview.timer
+            systemctl daemon-reload && systemctl restart massif-backup@main.timer
             """);
         await StartAgentAsync(machine);
         var units = await machine.RunAsync(Active);
@@ -52,6 +53,7 @@ public sealed class SystemdTests(Packages packages)
             systemctl show -P SystemCallFilter massif-core@core1 | grep -qw clock_adjtime
             test $(systemctl show -P ProtectClock massif-core@core1) = no
             """);
+        await machine.RunAsync("systemctl start massif-backup@main && massif domain restore /var/backups/massif/main --verify");
         await machine.RunAsync("grep -qz ^DOTNET_GCConserveMemory= /proc/$(systemctl show -P MainPID massif-edge@edge1)/environ");
 
         // A member can write only its data directory, and the unit creates one that is missing.
