@@ -48,7 +48,7 @@ public sealed class DomainRestoreTests
         Assert.Equal(alarms, await rig.RunAsync("alarm", "show", alarm, "--json"));
         var fresh = await rig.SendAsync("fresh", 50);
         string[] spooled = [];
-        await Wait.UntilAsync(async () => (spooled = await rig.SearchAsync("spooled")).Length == 50);
+        await Wait.UntilAsync(async () => (spooled = await rig.SearchAsync("spooled")).Length == 50, () => "spooled lines are missing");
         Assert.Empty(fresh.Concat(spooled).Select(RestoreRig.IdOf).Intersect(lost.Select(RestoreRig.IdOf)));
         await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("event.proof"));
         await rig.RunAsync("evidence", "export", record, "--out", it.At("export"));

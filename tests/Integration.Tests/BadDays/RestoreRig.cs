@@ -63,7 +63,8 @@ internal sealed class RestoreRig(Func<DomainMakerOptions, DomainMakerOptions> ch
     {
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9").Take(5));
         var alarm = "";
-        await Wait.UntilAsync(async () => (alarm = (await It.Client.GetAlarmsAsync(default)).Alarms is [var one, ..] ? one.Id : "") != "");
+        await Wait.UntilAsync(
+            async () => (alarm = (await It.Client.GetAlarmsAsync(default)).Alarms is [var one, ..] ? one.Id : "") != "", () => "no alarm");
         await RunAsync("incident", "keep", alarm);
         return (alarm, (await new Client.EvidenceClient(It.Client).ListAsync(null, default)).Single().Id);
     }
