@@ -44,6 +44,14 @@ public sealed class ArchiveView
     public bool HasGaps => _packed.Any(blocks => blocks is [var first, ..]
         && first.Head.First < Range.Channels.GetValueOrDefault(first.File.Channel, Range.First));
 
+    /// <inheritdoc cref="ArchiveUsage.Oldest"/>
+    internal DateTimeOffset? Oldest => TimeOf(_packed.Concat(_fresh)
+        .Where(blocks => blocks is [.., var last] && last.File.Channel == ChannelSplitter.Others && last.Head.Last >= Range.First)
+        .Min(blocks => blocks.Find(block => block.Head.First >= Range.First)?.Head.Ordered));
+
+    /// <inheritdoc cref="ArchiveUsage.Newest"/>
+    internal DateTimeOffset? Newest => TimeOf(_packed.Concat(_fresh).Max(blocks => blocks.IsEmpty ? null : (long?)blocks[^1].Head.Ordered));
+
     /// <summary>Gets the channels that share files.</summary>
     internal ChannelSelection Shared { get; }
 
@@ -93,6 +101,9 @@ public sealed class ArchiveView
     /// <exception cref="IOException">A block cannot be read.</exception>
     public void Export(SearchQuestion question, Action<byte[]> write, CancellationToken cancel) =>
         new SearchRun(Blocks, question).Export(write, cancel);
+
+    private static DateTimeOffset? TimeOf(long? nanoseconds) =>
+        nanoseconds is { } time ? DateTimeOffset.UnixEpoch.AddTicks(time / TimeSpan.NanosecondsPerTick) : null;
 
     /// <summary>Returns the first position from which the selected channels are complete up to the end of a span.</summary>
     private ulong CompleteFrom(ArchiveSpan span, List<ArchiveBlock> descending)

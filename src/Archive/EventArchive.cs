@@ -76,6 +76,9 @@ public sealed class EventArchive : IDisposable
     /// <summary>Gets what it has. For any thread.</summary>
     public ArchiveRange Range => _view.Range;
 
+    /// <summary>Gets its size, the time that it covers, and its evictions. For any thread.</summary>
+    public ArchiveUsage Usage => _retention.UsageOf(_view);
+
     /// <summary>Gets its current contents. For any thread.</summary>
     public ArchiveView View => _view;
 

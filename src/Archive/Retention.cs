@@ -10,11 +10,15 @@ internal sealed class Retention(ArchiveOptions options)
     private const int FilesPerAge = 10; // Files are deleted whole. So events may stay a tenth longer than the settings say.
 
     private readonly Dictionary<string, ulong> _deleted = [];
+    private volatile ArchiveUsage _usage = new(0, long.MaxValue, options.Days, null, null);
     private ulong _deletedOfAll;
     private long? _heldWhenFull; // The bytes on members when the core's disk became nearly full.
 
     /// <summary>Gets whether the core's disk is over its limit, and only giving up the files on members could change that.</summary>
     public bool IsOutOfSpace { get; private set; }
+
+    /// <summary>Returns the usage of an archive. For any thread.</summary>
+    public ArchiveUsage UsageOf(ArchiveView view) => _usage with { Bytes = view.Range.Bytes, Oldest = view.Oldest, Newest = view.Newest };
 
     /// <summary>Returns the space on the core that the files need while they wait for members.</summary>
     public static long MarginOf(ArchiveOptions options) => 4 * options.PackedFileBytes;
@@ -48,6 +52,7 @@ internal sealed class Retention(ArchiveOptions options)
         (long All, long Local) limits,
         IReadOnlyList<ArchiveMember> members)
     {
+        _usage = _usage with { LimitBytes = limits.All };
         var (expired, kept) = (new List<ArchiveFile>(), new List<ArchiveFile>());
         var excess = options.Channels.Where(channel => channel.LimitBytes is not null).ToDictionary(
             channel => channel.Name,

@@ -53,6 +53,15 @@ public sealed class Journal
     /// <summary>Gets its size in bytes.</summary>
     public long TotalBytes => _log.TotalBytes;
 
+    /// <summary>Gets its size limit in bytes, which the journals of earlier epochs share.</summary>
+    public long LimitBytes => _limitBytes;
+
+    /// <summary>Gets or sets the size of the journals of earlier epochs in bytes.</summary>
+    public long PastBytes { get; set; }
+
+    /// <summary>Gets or sets the agreed time of the oldest batch that it or an earlier epoch's journal holds; null if unknown.</summary>
+    public DateTimeOffset? OldestBatchTime { get; set; }
+
     /// <summary>Gets its epoch.</summary>
     public uint Epoch { get; }
 
