@@ -2077,6 +2077,11 @@ components:
         single_core_until:
           type: integer
           description: The position up to which only one core vouches for the events. Absent if there is none.
+        evicted:
+          type: object
+          additionalProperties:
+            type: integer
+          description: The last position that a size limit deleted, by channel. The empty name stands for all other channels.
     AssetsResponse:
       type: object
       description: The agreed assets.

@@ -33,6 +33,12 @@ public sealed record ArchiveOptions(string Directory, int Days)
 
     /// <summary>Gets the size of the cache for what searches counted in blocks, in bytes. Default 8 MiB.</summary>
     public int CacheBytes { get; init; } = BlockCache.DefaultBytes;
+
+    /// <summary>Gets the source of the monotonic time that expiry requires besides the wall clock.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>Gets the function that measures the free space. By default, space is unlimited.</summary>
+    public Func<ArchiveSpace> Space { get; init; } = static () => new(long.MaxValue, 0);
 }
 
 /// <summary>How long the events of a channel are kept.</summary>

@@ -126,9 +126,14 @@ internal sealed class ChannelStarts
         else if (_starts.TryGetValue(name, out var start)) _starts[name] = start with { Earlier = start.Earlier.Add((first, apart)) };
     }
 
-    private void Save() => AtomicFile.Write(_path, string.Concat(_starts.SelectMany(one => one.Value.Earlier
-        .Select(run => string.Create(CultureInfo.InvariantCulture, $"+{one.Key} {run.First} {run.Last}\n"))
-        .Prepend(string.Create(CultureInfo.InvariantCulture, $"{one.Key} {one.Value.First} {one.Value.Apart}\n")))));
+    // Without a change, an archive also opens on a full disk.
+    private void Save()
+    {
+        var text = string.Concat(_starts.SelectMany(one => one.Value.Earlier
+            .Select(run => string.Create(CultureInfo.InvariantCulture, $"+{one.Key} {run.First} {run.Last}\n"))
+            .Prepend(string.Create(CultureInfo.InvariantCulture, $"{one.Key} {one.Value.First} {one.Value.Apart}\n"))));
+        if (!File.Exists(_path) || File.ReadAllText(_path) != text) AtomicFile.Write(_path, text);
+    }
 
     /// <summary>Where a channel begins.</summary>
     /// <param name="First">The first position from which the archive has all its events.</param>

@@ -45,6 +45,7 @@ public sealed class EventArchive : IDisposable
     private readonly Lock _gate = new();
     private volatile ArchiveView _view;
     private volatile int _closed;
+    private long? _unnoted; // The time of the newest block at the start. The archive may be older than the file of its clock.
     private ulong _from; // The first position that the next block covers.
 
     /// <summary>Opens an archive, or makes a new one.</summary>
@@ -65,6 +66,7 @@ public sealed class EventArchive : IDisposable
         if (options is { Members: { } members, FeatureLevel: > 1 }) _offloader = new(options, members, _files, _searches);
         Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish));
         _view = Publish();
+        _unnoted = _files.All.MaxBy(file => file.Last)?.Ordered;
     }
 
     /// <inheritdoc cref="ArchiveOptions.FeatureLevel"/>
@@ -94,14 +96,21 @@ public sealed class EventArchive : IDisposable
     /// <summary>Gets whether <see cref="Tidy"/> has something to pack.</summary>
     public bool HasFullFile => Locked(() => _files.Closed > 0 && _offloader?.Takes(_files.Fresh[0]) is not true);
 
-    /// <summary>Gets whether nothing should be added until files have moved from the core's full disk to members.</summary>
-    public bool IsOutOfSpace => _retention.IsOutOfSpace;
+    /// <summary>Gets whether nothing should be added, because the core's disk is full.</summary>
+    public bool IsOutOfSpace => _options.Space().IsFull;
+
+    /// <summary>Gets the last position that a size limit has evicted, by channel. The shared files have the empty name.</summary>
+    public IReadOnlyDictionary<string, ulong> Evicted => _retention.Evictions.Current.Positions;
 
     /// <summary>Gets whether <see cref="Exchange"/> expects a reply from a member.</summary>
     public bool IsExchanging => Locked(() => _offloader?.IsBusy is true);
 
-    /// <summary>Gets whether a patch could fill the core's disk, which pauses an archive that has files on members.</summary>
-    public bool IsShortOfSpace => Locked(() => Range.MemberBytes > 0 && _offloader is { IsShortOfSpace: true });
+    /// <summary>Gets whether a patch could fill the core's disk, which would pause the core.</summary>
+    public bool IsShortOfSpace => _options.Space().Room < 2L * Copies.ArchivePatch.BytesEnough
+        || Locked(() => Range.MemberBytes > 0 && _offloader is { IsShortOfSpace: true });
+
+    /// <inheritdoc cref="Retention.Cutoff"/>
+    public DateTimeOffset Cutoff(DateTimeOffset now, int days) => _retention.Cutoff(now, days);
 
     /// <summary>
     /// Returns the bytes of the archive that depend on a member. For a leaving one, 0 means that it can be removed. For any thread.
@@ -151,22 +160,21 @@ public sealed class EventArchive : IDisposable
     /// <summary>Packs files that are full, and deletes the oldest ones as the settings say. May take some seconds.</summary>
     /// <param name="now">The present time.</param>
     /// <param name="limitBytes">How large the files may be, including those on members.</param>
-    /// <param name="localLimitBytes">How large the files on the core's own disk may be.</param>
     /// <exception cref="IOException">The disk cannot be read or written.</exception>
-    public void Tidy(DateTimeOffset now, long limitBytes, long localLimitBytes = long.MaxValue)
+    public void Tidy(DateTimeOffset now, long limitBytes)
     {
         using var scope = _gate.EnterScope();
-        var time = Retention.TimeOf(now);
-        if (_files.Open is { } open && _retention.IsLongFresh(open, time)) _files.Close();
-        while (HasFullFile)
+        if (_unnoted is { } newest) _retention.NoteNewest(newest);
+        _unnoted = null;
+        if (_files.Open is { } open && _retention.IsLongFresh(open, Retention.TimeOf(now))) _files.Close();
+        while (HasFullFile && !IsOutOfSpace)
         {
             _files.Pack(damaged => _starts.Miss(damaged.First, damaged.Last));
             Publish(); // Searches see either the fresh blocks or the packed ones.
         }
 
-        Delete(_retention.Expired(_files.Packed, _files.Fresh, time, (limitBytes, localLimitBytes), _options.Members?.Listed ?? []));
+        Delete(_retention.Expired(_files.Packed, _files.Fresh, now, limitBytes));
         Publish();
-        _offloader?.LocalRoom = localLimitBytes - (Range.Bytes - Range.MemberBytes);
     }
 
     /// <summary>Records what members have stored, and sends them more. It does not wait for them, so it should be called often.</summary>
@@ -256,6 +264,7 @@ public sealed class EventArchive : IDisposable
     private void WriteBlock(ulong last)
     {
         if (_files.Open is { } open && (IsFull(open) || _retention.IsLongFresh(open, _block.Ordered))) _files.Close();
+        _retention.NoteNewest(_block.Ordered);
         _files.Append(_from, _block.Build(_from, last, _block.Ordered));
         _from = last + 1;
         if (IsUnitFull) _files.Close();
@@ -270,6 +279,7 @@ public sealed class EventArchive : IDisposable
         foreach (var alike in files.GroupBy(file => file is BlockFile { IsPacked: false } ? null : file.Channel))
             NoteDeleted(alike.Key, alike.Max(file => file.Last));
         _files.Remove(files);
+        _retention.Evictions.Save();
     }
 
     /// <summary>Records that the files of a channel are about to be deleted up to a position. Null stands for fresh files.</summary>

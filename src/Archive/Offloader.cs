@@ -49,12 +49,9 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     /// <summary>Gets whether a reply is expected.</summary>
     public bool IsBusy => _handOvers.Count + _moves.Count > 0 || _sweepers.Values.Any(sweeper => sweeper.IsBusy);
 
-    /// <summary>Gets or sets how many more bytes the core's own disk may take.</summary>
-    public long LocalRoom { get; set; }
-
     /// <summary>Gets whether the core's disk is nearly full while a listed member holds files.</summary>
     public bool IsShortOfSpace =>
-        LocalRoom < Retention.MarginOf(options) && members.Listed.Any(member => files.Catalog.Bytes.ContainsKey(member.Id));
+        options.Space().Room < Retention.MarginOf(options) && members.Listed.Any(member => files.Catalog.Bytes.ContainsKey(member.Id));
 
     /// <summary>Returns whether a member is going to pack the oldest closed file.</summary>
     public bool Takes(BlockFile fresh) => files.Closed <= ClosedMax && (IsMoving(_handOvers, fresh) || CanHandOver(fresh));
@@ -201,9 +198,9 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
         {
             Fail(file, $"{file.Path} has a block that is too large to send", now);
         }
-        else if (LocalRoom >= _leaving.Sum(files.Catalog.Bytes.GetValueOrDefault) + Retention.MarginOf(options))
+        else if (options.Space().Room >= _leaving.Sum(files.Catalog.Bytes.GetValueOrDefault) + Retention.MarginOf(options))
         {
-            // All of it fits. A drain that filled the disk would make retention delete the oldest events.
+            // All of it fits. A drain that filled the disk would pause the core.
             _moves.Add(Transfer.ToCore(held));
         }
         else

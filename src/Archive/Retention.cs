@@ -1,24 +1,43 @@
 using Massif.Archive.Blocks;
-using Massif.Archive.Members;
+using Massif.Storage;
 
 namespace Massif.Archive;
 
-/// <summary>Decides which files an archive deletes. Not thread-safe.</summary>
+/// <summary>Decides which files an archive deletes: by age and by size limits, never for free space. Not thread-safe.</summary>
 internal sealed class Retention(ArchiveOptions options)
 {
     private const long NanosecondsPerDay = 86_400_000_000_000;
     private const int FilesPerAge = 10; // Files are deleted whole. So events may stay a tenth longer than the settings say.
 
     private readonly Dictionary<string, ulong> _deleted = [];
+    private readonly ExpiryClockFile _clock = new(Path.Combine(options.Directory, ExpiryClockFile.Name), options.Time);
     private volatile ArchiveUsage _usage = new(0, long.MaxValue, options.Days, null, null);
     private ulong _deletedOfAll;
-    private long? _heldWhenFull; // The bytes on members when the core's disk became nearly full.
+    private long _cutoff;
 
-    /// <summary>Gets whether the core's disk is over its limit, and only giving up the files on members could change that.</summary>
-    public bool IsOutOfSpace { get; private set; }
+    /// <summary>Gets what the size limits have deleted.</summary>
+    public Evictions Evictions { get; } = new(options.Directory);
 
     /// <summary>Returns the usage of an archive. For any thread.</summary>
-    public ArchiveUsage UsageOf(ArchiveView view) => _usage with { Bytes = view.Range.Bytes, Oldest = view.Oldest, Newest = view.Newest };
+    public ArchiveUsage UsageOf(ArchiveView view)
+    {
+        var (_, time, events, bytes) = Evictions.Current;
+        return _usage with
+        {
+            Bytes = view.Range.Bytes,
+            Oldest = view.Oldest,
+            Newest = view.Newest,
+            EvictedEvents = events,
+            EvictedBytes = bytes,
+            LastEviction = time,
+        };
+    }
+
+    /// <summary>Notes the agreed time of the newest events, so that they stay even if the core's clock is far ahead of it.</summary>
+    public void NoteNewest(long ordered) => _clock.Note(DateTimeOffset.UnixEpoch.AddTicks(ordered / TimeSpan.NanosecondsPerTick));
+
+    /// <summary>Returns the time before which events are older than some days. For any thread.</summary>
+    public DateTimeOffset Cutoff(DateTimeOffset now, int days) => _clock.Cutoff(now, TimeSpan.FromDays(days));
 
     /// <summary>Returns the space on the core that the files need while they wait for members.</summary>
     public static long MarginOf(ArchiveOptions options) => 4 * options.PackedFileBytes;
@@ -39,50 +58,31 @@ internal sealed class Retention(ArchiveOptions options)
     /// <summary>Returns the same for a packed file.</summary>
     public bool IsLongPacked(ArchiveFile file, long time) => IsLong(file, time, DaysOf(file.Channel));
 
-    /// <summary>Returns the files to delete.</summary>
+    /// <summary>Returns the files to delete, and records those that a size limit evicts.</summary>
     /// <param name="packed">The packed files, oldest first.</param>
     /// <param name="fresh">The files of new blocks, oldest first.</param>
-    /// <param name="time">The time in nanoseconds since 1970 UTC.</param>
-    /// <param name="limits">How large all files may be, and how large those on the core's own disk.</param>
-    /// <param name="members">The listed members.</param>
+    /// <param name="now">The reading of the wall clock.</param>
+    /// <param name="limitBytes">How large all files may be.</param>
     public List<ArchiveFile> Expired(
-        IReadOnlyList<ArchiveFile> packed,
-        IReadOnlyList<ArchiveFile> fresh,
-        long time,
-        (long All, long Local) limits,
-        IReadOnlyList<ArchiveMember> members)
+        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, DateTimeOffset now, long limitBytes)
     {
-        _usage = _usage with { LimitBytes = limits.All };
-        var (expired, kept) = (new List<ArchiveFile>(), new List<ArchiveFile>());
-        var excess = options.Channels.Where(channel => channel.LimitBytes is not null).ToDictionary(
-            channel => channel.Name,
-            channel => packed.Where(file => file.Channel == channel.Name).Sum(file => file.Length) - channel.LimitBytes!.Value);
-        foreach (var file in packed)
+        var cutoffs = options.Channels.Select(channel => channel.Days).Append(options.Days).Distinct()
+            .ToDictionary(days => days, days => TimeOf(Cutoff(now, days)));
+        var lag = TimeSpan.FromTicks((TimeOf(now) - cutoffs[options.Days]) / TimeSpan.NanosecondsPerTick) - TimeSpan.FromDays(options.Days);
+        _usage = _usage with { LimitBytes = limitBytes, ExpiryLag = lag };
+        if (cutoffs[options.Days] < _cutoff - NanosecondsPerDay) _deleted.Clear(); // The clock was wrong, so back-fill may try again.
+        _cutoff = cutoffs[options.Days];
+
+        var isOld = packed.ToLookup(file => file.Ordered < cutoffs[DaysOf(file.Channel)]);
+        var evicted = OverLimits([.. isOld[false]], fresh, limitBytes);
+        foreach (var file in evicted)
         {
-            var isExpired = file.Ordered < time - (DaysOf(file.Channel) * NanosecondsPerDay) || excess.GetValueOrDefault(file.Channel) > 0;
-            (isExpired ? expired : kept).Add(file);
-            if (isExpired && excess.ContainsKey(file.Channel)) excess[file.Channel] -= file.Length;
+            var others = file is BlockFile { IsPacked: false } ? options.Channels.Select(channel => channel.Name) : [];
+            Evictions.Add(file, others.Append(file.Channel), now);
         }
 
-        var held = kept.Where(file => file is MemberFile).Sum(file => file.Length);
-        var local = kept.Concat(fresh).Sum(file => file.Length) - held;
-        var staying = members.Where(member => !member.IsLeaving).ToList();
-        limits = WithMembers(limits, held, local, areFull: staying.Count > 0 && staying.TrueForAll(member => member.IsFull));
-        IsOutOfSpace = false;
-
-        // A channel does not lose room of its own to others.
-        var shared = kept.Where(file => !excess.ContainsKey(file.Channel));
-        foreach (var file in shared.Concat(kept.Where(file => excess.ContainsKey(file.Channel))).Concat(fresh))
-        {
-            var isTooLarge = held + local > limits.All;
-            if (!isTooLarge && local <= limits.Local) break;
-            IsOutOfSpace = !isTooLarge && file is MemberFile { Member: var holder } && members.Any(member => member.Id == holder);
-            if (IsOutOfSpace) break;
-            expired.Add(file);
-            if (file is MemberFile) held -= file.Length;
-            else local -= file.Length;
-        }
-
+        Evictions.Save();
+        List<ArchiveFile> expired = [.. isOld[true], .. evicted];
         foreach (var file in expired)
         {
             if (file is BlockFile { IsPacked: false }) _deletedOfAll = file.Last;
@@ -95,19 +95,30 @@ internal sealed class Retention(ArchiveOptions options)
     private static bool IsLong(ArchiveFile file, long time, int days) =>
         time - file.Blocks[0].Head.Ordered > days * NanosecondsPerDay / FilesPerAge;
 
-    /// <summary>Adjusts the limits of an archive that has files on members.</summary>
-    /// <remarks>
-    /// The newest files are on the core, and deleting one of them would make all older ones useless. If all members are full, the archive
-    /// stops growing instead: its oldest files make room on the members for those that wait on the core.
-    /// </remarks>
-    private (long All, long Local) WithMembers((long All, long Local) limits, long held, long local, bool areFull)
+    /// <summary>Returns the oldest files that exceed the limit of their channel, or that of the archive.</summary>
+    private List<ArchiveFile> OverLimits(List<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, long limitBytes)
     {
-        if (held == 0) return limits;
-        var margin = MarginOf(options);
-        var nearlyFull = Math.Max(limits.Local - margin, options.PackedFileBytes);
-        _heldWhenFull = local > nearlyFull ? Math.Max(_heldWhenFull ?? 0, held) : null;
-        var all = !areFull || _heldWhenFull is null ? limits.All : Math.Min(limits.All, _heldWhenFull.Value + nearlyFull);
-        return (all, nearlyFull + margin);
+        var (evicted, kept) = (new List<ArchiveFile>(), new List<ArchiveFile>());
+        var excess = options.Channels.Where(channel => channel.LimitBytes is not null).ToDictionary(
+            channel => channel.Name,
+            channel => packed.Where(file => file.Channel == channel.Name).Sum(file => file.Length) - channel.LimitBytes!.Value);
+        foreach (var file in packed)
+        {
+            var isOver = excess.GetValueOrDefault(file.Channel) > 0;
+            (isOver ? evicted : kept).Add(file);
+            if (isOver) excess[file.Channel] -= file.Length;
+        }
+
+        // A channel does not lose room of its own to others.
+        var bytes = kept.Concat(fresh).Sum(file => file.Length);
+        foreach (var file in kept.OrderBy(file => excess.ContainsKey(file.Channel)).Concat(fresh))
+        {
+            if (bytes <= limitBytes) break;
+            evicted.Add(file);
+            bytes -= file.Length;
+        }
+
+        return evicted;
     }
 
     private int DaysOf(string channel)

@@ -21,6 +21,9 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
     /// <summary>Gets whether f + 1 cores report a gap, so that retention is not why the earlier events are absent.</summary>
     public bool IsLost { get; init; }
 
+    /// <summary>Gets whether f + 1 cores report that a size limit deleted the earlier events within their retention.</summary>
+    public bool IsEvicted { get; init; }
+
     /// <summary>Returns whether the earlier events matter for a search from a time on; null for all times.</summary>
     public bool Concerns(DateTimeOffset? since) => !(since >= Time);
 
@@ -31,6 +34,7 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
         ArgumentNullException.ThrowIfNull(format);
         var events = Time is { } time ? $"{What} before {format(time)}" : "Earlier events";
         if (IsLost) return $"{events} were not searched: the archives of the cores have a gap there; see massif status.";
+        if (Have + Silent == 0 && IsEvicted) return $"{events} were deleted early: the archives reached their size limit (limit_gib).";
         if (Have + Silent == 0) return $"{events} are no longer retained.";
         var numbers = string.Create(CultureInfo.InvariantCulture, $"available on: {Have}, not responding: {Silent}, required: {Needed}");
         return $"{events} were not searched: too few cores can confirm them ({numbers}).";

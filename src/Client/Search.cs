@@ -39,6 +39,9 @@ public sealed record SearchScope(ulong First, ulong Last)
     /// <summary>Gets the position up to which a core claims that only one core vouches for the events. Equality ignores it.</summary>
     internal ulong SingleCoreUntil { get; init; }
 
+    /// <summary>Gets the positions up to which a core claims that a size limit deleted events. Equality ignores them.</summary>
+    internal IReadOnlyDictionary<string, ulong>? Evicted { get; init; }
+
     /// <summary>Gets the version of the indicator lists that the first page used, if any. Equality ignores it.</summary>
     internal long? Intel { get; init; }
 

@@ -279,7 +279,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         if (ApiJson.TryRead<ArchiveResponse>(answer) is not { } range) return null;
         var firsts = range.Channels?.Take(ChannelsMax).Where(one => Person.IsChannel(one.Key)) ?? [];
         var channels = firsts.ToImmutableSortedDictionary(one => one.Key, one => Math.Max(1, one.Value));
-        return new(range.First, range.Last) { Channels = channels, SingleCoreUntil = range.SingleCoreUntil ?? 0 };
+        return new(range.First, range.Last) { Channels = channels, SingleCoreUntil = range.SingleCoreUntil ?? 0, Evicted = range.Evicted };
     }
 
     private static ReplicaState StateOf(string? trouble) => trouble is NotCovered or NoArchive ? ReplicaState.Behind : ReplicaState.Silent;

@@ -287,7 +287,7 @@ public sealed class VotingClient : IDisposable
             var have = answer.Claims.Count(claim => claim.First <= claim.Last);
             var startLater = answer.Claims.Count(claim => claim.First > 1);
             if (have > 0 || startLater >= (answer.Silent > 0 ? 1 : _options.OneCorrect))
-                kept.Add(new(null, null, have, answer.Silent, _options.OneCorrect));
+                kept.Add(new(null, null, have, answer.Silent, _options.OneCorrect) { IsEvicted = IsEvicted("") });
             return kept;
         }
 
@@ -314,8 +314,12 @@ public sealed class VotingClient : IDisposable
         KeptSince Since(string? channel, DateTimeOffset? time, Func<SearchScope, ulong> firstOf)
         {
             var have = answer.Claims.Count(claim => firstOf(claim) < firstOf(scope) && firstOf(claim) <= claim.Last);
-            return new(channel, time, have, answer.Silent, _options.OneCorrect);
+            return new(channel, time, have, answer.Silent, _options.OneCorrect) { IsEvicted = IsEvicted(channel ?? "") };
         }
+
+        // Once expiry has passed the last evicted position, the earlier events would be gone anyway.
+        bool IsEvicted(string channel) => _options.OneCorrect <= answer.Claims.Count(claim =>
+            claim.Evicted?.GetValueOrDefault(channel) is > 0 and var last && last + 1 >= claim.FirstOf(channel));
     }
 
     /// <inheritdoc cref="SearchLagCheck.RunAsync"/>

@@ -21,6 +21,7 @@ public sealed class ArchivePacer
     private readonly bool _grantsCredit;
     private readonly long _feedFilesMax;
     private volatile Progress _progress = new(null, 0);
+    private volatile bool _isOutOfSpace;
     private long _archivedUpTo; // On the scale of Journal.AppendedBytes; negative for records from before this start.
     private (object? Files, ulong Next, long Bytes) _feedLag;
 
@@ -39,6 +40,13 @@ public sealed class ArchivePacer
 
     /// <summary>Gets whether the lag has reduced the credit of the edges. Safe on any thread.</summary>
     public bool IsLimiting => _grantsCredit && Budget.IsLimiting(_progress.LagBytes);
+
+    /// <summary>Gets or sets whether the archive waits for disk space. Safe on any thread.</summary>
+    public bool IsOutOfSpace
+    {
+        get => _isOutOfSpace;
+        set => _isOutOfSpace = value;
+    }
 
     /// <summary>The archive has made everything before a feed position durable.</summary>
     /// <param name="next">That position.</param>
@@ -68,10 +76,16 @@ public sealed class ArchivePacer
         return report with { LagEvents = events, LagSeconds = age is { } span ? Math.Max(0, (long)span.TotalSeconds) : null };
     }
 
-    /// <summary>Publishes the lag for other threads.</summary>
+    /// <summary>Publishes the lag for other threads, and to the journal.</summary>
     internal void EndTurn()
     {
         if (LagBytes() is var bytes && bytes != _progress.LagBytes) _progress = _progress with { LagBytes = bytes };
+        var journal = _replica.Kernel.Journal;
+        _feed.Log.Unarchived = _progress.Next ?? 1;
+        journal.UnarchivedBytes = _feed.Log.Unarchived > _feed.Head ? 0 : journal.AppendedBytes - _archivedUpTo;
+
+        // Credit does not hold back urgent batches, nor any at feature level 1, nor those that the other cores have room for.
+        journal.WaitsForArchive = _isOutOfSpace && bytes >= Budget.Bytes + (Budget.Bytes / 4);
     }
 
     private long BytesFrom(JournalPlace place) => _replica.Kernel.Journal.BytesFrom(place) + _replica.Past.BytesFrom(place);

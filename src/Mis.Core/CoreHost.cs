@@ -58,6 +58,7 @@ public sealed class CoreHost
     private readonly DomainDescription _domain;
     private readonly ReplicaParts _parts;
     private readonly Replica _replica;
+    private readonly JournalSpan _span;
     private readonly EdgeStatuses _edges;
     private readonly LedgerStaging? _staging;
 
@@ -77,9 +78,11 @@ public sealed class CoreHost
         Deliveries = new(parts.Domain);
         var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
         Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch);
+        if (hasArchive) Feed.Log.Unarchived = 1;
         State = new(parts.Domain, rules, Feed, parts.Counters, ledger);
         _staging = ledger as LedgerStaging;
-        _replica = new(parts, Deliveries, State, Feed, now);
+        _replica = new(parts with { HasArchive = hasArchive }, Deliveries, State, Feed, now);
+        _span = new(_replica, Feed);
         Deliveries.Delivered += _edges.Take;
         if (hasArchive) Pacer = new(_replica, Feed, feedLimit);
     }
@@ -157,6 +160,7 @@ public sealed class CoreHost
         }
 
         Pacer?.EndTurn();
+        _span.EndTurn();
     }
 
     /// <summary>Takes the signed decision of an operator. Returns why it does not count; null if it does.</summary>

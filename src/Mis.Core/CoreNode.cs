@@ -107,6 +107,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
                     Members = node._members,
                     OnProgress = model.ReportArchivedAsync,
                     IsLimiting = () => node._host.Pacer!.IsLimiting,
+                    OnOutOfSpace = isOut => node._host.Pacer!.IsOutOfSpace = isOut,
+                    StopAtFreePercent = config.Options.Core!.StopAtFreePercent,
                     Healing = node._ledger?.CreateHealing(logger),
                 };
                 node._ledger?.Archive = () => archive.Archive;

@@ -145,6 +145,7 @@ public abstract class ChannelTests(int level)
         for (var day = 0; day < days; day++)
         {
             archive.Ordered += Day;
+            archive.Time.Pass(TimeSpan.FromDays(1));
             archive.With(Lines);
             archive.Open.Tidy(At(archive), long.MaxValue);
         }

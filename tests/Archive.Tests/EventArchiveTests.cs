@@ -120,8 +120,10 @@ public abstract class EventArchiveTests(int level)
         archive.With(["a", "b"], ["c", "d"], ["e"]);
         archive.Add(Samples.Batch(1, [[0x41]])); // An edge whose clock is wrong, or that lies, cannot have the others deleted.
         archive.Open.Commit(5);
+        archive.Time.Pass(TimeSpan.FromDays(29));
         archive.Open.Tidy(Now.AddDays(29), long.MaxValue);
         Assert.Equal(1UL, archive.Open.Range.First);
+        archive.Time.Pass(TimeSpan.FromDays(2));
         archive.Open.Tidy(Now.AddDays(31), long.MaxValue);
         Assert.Equal((5UL, 4UL, 0L), (archive.Open.Range.First, archive.Open.Range.Last, archive.Open.Range.Events));
     }

@@ -11,7 +11,6 @@ public sealed class MemberTests : IDisposable
     private readonly TestArchive _plain = new();
     private readonly TestArchive _core = new(2, 64 * 1024, new KeptChannel("payments", 30, null));
     private DateTimeOffset _now = DateTimeOffset.UnixEpoch.AddTicks(TestArchive.Received / 100);
-    private long _localLimit = long.MaxValue;
     private int _lines;
 
     public MemberTests() => _core.Reopen(_members);
@@ -118,27 +117,27 @@ public sealed class MemberTests : IDisposable
     {
         FillMembers();
         foreach (var member in new[] { "m1", "m2" }) _members.Set(member, areAvailable);
-        _localLimit = 0;
+        _core.FreeBytes = 0;
         Add(20);
         Step();
-        Assert.True(_core.Open.IsOutOfSpace);
+        var local = _core.Open.Range.Bytes - _core.Open.Range.MemberBytes;
         foreach (var member in new[] { "m1", "m2" }) _members.Set(member);
         Settle();
-        Assert.False(_core.Open.IsOutOfSpace);
+        Assert.InRange(_core.Open.Range.Bytes - _core.Open.Range.MemberBytes, 0, local - 1);
         Assert.Equal((1UL, _plain.Open.Range.Events), (_core.Open.Range.First, _core.Open.Range.Events));
         Compare();
     });
 
     [Fact]
-    public Task The_oldest_events_make_room_when_the_core_and_all_members_are_full() => Task.Run(() =>
+    public Task Nothing_is_deleted_when_the_core_and_all_members_are_full() => Task.Run(() =>
     {
         FillMembers();
         foreach (var member in new[] { "m1", "m2" }) _members.States[member] = _members.States[member] with { IsFull = true };
-        (_localLimit, var held) = (0, _core.Open.Range.MemberBytes);
+        (_core.FreeBytes, var held) = (0, _core.Open.Range.MemberBytes);
         Add(4);
         Settle();
-        Assert.InRange(_core.Open.Range.MemberBytes, 1, held - 1);
-        Assert.InRange(_core.Open.Range.First, 2UL, 40UL);
+        Assert.InRange(_core.Open.Range.MemberBytes, held, long.MaxValue);
+        Assert.Equal((1UL, _plain.Open.Range.Events), (_core.Open.Range.First, _core.Open.Range.Events));
         Compare();
     });
 
@@ -147,7 +146,7 @@ public sealed class MemberTests : IDisposable
     {
         FillMembers();
         var (range, held) = (_core.Open.Range, _core.Open.BytesOn("m1"));
-        _localLimit = range.MemberBytes / 2;
+        _core.FreeBytes = ((1L << 30) / 100 * 5) + (range.MemberBytes / 2);
         Step();
         foreach (var member in new[] { "m1", "m2" }) _members.Set(member, isLeaving: true);
         Settle();
@@ -243,7 +242,7 @@ public sealed class MemberTests : IDisposable
     private void Step()
     {
         _core.Open.Exchange(_now += TimeSpan.FromSeconds(2));
-        _core.Open.Tidy(_now, long.MaxValue, _localLimit);
+        _core.Open.Tidy(_now, long.MaxValue);
     }
 
     // The catalog has recorded the transfers, but their local originals still exist.

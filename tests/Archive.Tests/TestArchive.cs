@@ -24,9 +24,22 @@ internal sealed class TestArchive : IDisposable
 
     public TestArchive(int level = 2, long fileBytes = 64 * 1024 * 1024, params KeptChannel[] channels)
     {
-        _options = new(Directory, Days: 30) { FileBytes = fileBytes, Channels = channels, FeatureLevel = level };
+        _options = new(Directory, Days: 30)
+        {
+            FileBytes = fileBytes,
+            Channels = channels,
+            FeatureLevel = level,
+            Time = Time,
+            Space = () => new(FreeBytes, 1L << 30),
+        };
         Open = new(_options);
     }
+
+    /// <summary>Gets the running time of the core.</summary>
+    public ManualTime Time { get; } = new();
+
+    /// <summary>Gets or sets the free space of a disk of 1 GiB.</summary>
+    public long FreeBytes { get; set; } = 1L << 30;
 
     /// <summary>Gets or sets when the replicas order the next batches.</summary>
     public long Ordered { get; set; } = Received;

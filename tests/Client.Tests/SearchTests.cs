@@ -83,10 +83,12 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
     public async Task Pages_go_on_with_fewer_positions_if_the_oldest_were_deleted_meanwhile()
     {
         var directory = Directory.CreateTempSubdirectory("massif-archive-").FullName;
-        using (var archive = new EventArchive(new(directory, Days: 1) { FileBytes = 1 }))
+        var time = new ManualTime();
+        using (var archive = new EventArchive(new(directory, Days: 1) { FileBytes = 1, Time = time }))
         {
             void Deliver(ulong position, int day)
             {
+                time.Elapsed = TimeSpan.FromDays(day);
                 var batch = FakeReplica.Logins(0, 2);
                 archive.Add(new(position, day * Day, "edge1", 7, position, new(batch, batch.Length)));
                 archive.Commit(position + 1);
@@ -107,6 +109,12 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
             var second = await client.SearchAsync(request with { From = next, Scope = first.Scope }, default);
             Assert.Equal(["edge1/7/2/0"], IdsOf(second));
             Assert.Equal((new(1, 3), new(2, 3)), (first.Scope, second.Scope));
+
+            async Task<string> NoteAsync() =>
+                Assert.Single(await client.KeptSinceAsync(await client.SearchAsync(request, default), default)).Sentence(_ => "then");
+            Assert.Equal("Events before then are no longer retained.", await NoteAsync());
+            archive.Tidy(DateTimeOffset.UnixEpoch.AddDays(20), archive.Range.Bytes - 1);
+            Assert.Equal("Events before then were deleted early: the archives reached their size limit (limit_gib).", await NoteAsync());
         }
 
         Directory.Delete(directory, recursive: true);

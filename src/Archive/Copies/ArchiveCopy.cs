@@ -36,6 +36,9 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
         }
     }
 
+    /// <summary>Copies the selected channels from all batches of a span, as they were agreed on.</summary>
+    public static ArchiveCopy Of(ArchiveSpan span, IEnumerable<PlacedBatch> batches) => new CopyReader(span).Read(batches);
+
     /// <summary>Returns its part from a position on.</summary>
     public ArchiveCopy From(ulong position) =>
         position <= First ? this : this with { First = position, Batches = [.. Batches.Where(batch => batch.Position >= position)] };

@@ -44,6 +44,19 @@ internal sealed class CopyReader(ArchiveSpan span)
             break;
         }
 
+        return Build(first);
+    }
+
+    /// <summary>Does the same for batches that are in no block.</summary>
+    public ArchiveCopy Read(IEnumerable<PlacedBatch> batches)
+    {
+        _parts.AddRange(batches.Where(part => (uint)part.Batch.UnpackedLength <= BatchBuilder.BytesMax)
+            .Select(part => (part, !span.Channels.IsAll)));
+        return Build(span.First);
+    }
+
+    private ArchiveCopy Build(ulong first)
+    {
         var batches = new List<PlacedBatch>();
         (_bytes, _unpacked) = (0, 0);
         foreach (var alike in _parts.Where(one => one.Part.Position >= first).GroupBy(one => one.Part.Position)

@@ -97,9 +97,10 @@ public sealed record SearchParameters(
 /// <param name="Bytes">Size on disk.</param>
 /// <param name="Channels">The first position for each channel where it differs from <c>first</c>.</param>
 /// <param name="SingleCoreUntil">The position up to which only one core vouches for the events. Absent if there is none.</param>
+/// <param name="Evicted">The last position that a size limit deleted, by channel. The empty name stands for all other channels.</param>
 public sealed record ArchiveResponse(
     ulong First, ulong Last, long Events = 0, long Bytes = 0, IReadOnlyDictionary<string, ulong>? Channels = null,
-    ulong? SingleCoreUntil = null);
+    ulong? SingleCoreUntil = null, IReadOnlyDictionary<string, ulong>? Evicted = null);
 
 /// <summary>Selects the batches to copy.</summary>
 /// <param name="First">The first position.</param>

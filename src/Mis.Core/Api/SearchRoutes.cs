@@ -28,9 +28,11 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
 
     private async Task RangeAsync(HttpContext context)
     {
-        if (await ArchiveAsync(context) is not { View: { Range: var range, SingleCoreUntil: var single } }) return;
+        if (await ArchiveAsync(context) is not { View: { Range: var range, SingleCoreUntil: var single } } archive) return;
         var channels = range.Channels.Count > 0 ? range.Channels : null;
-        var response = new ArchiveResponse(range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null);
+        var evicted = archive.Evicted is { Count: > 0 } positions ? positions : null;
+        var response = new ArchiveResponse(
+            range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null, evicted);
         await desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), context.RequestAborted);
     }
 

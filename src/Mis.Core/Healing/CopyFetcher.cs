@@ -35,7 +35,8 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
         var (candidates, absent) = (new List<Candidate>(), 0);
         // In turns, and those that have failed last, so that a slow or stingy source delays only a share of the requests.
         _turn++;
-        foreach (var source in sources.Select((_, i) => sources[(i + _turn) % sources.Count]).OrderBy(HasFailed).ToList())
+        var inTurn = sources.Where(source => !source.IsLastResort).ToList();
+        foreach (var source in inTurn.Select((_, i) => inTurn[(i + _turn) % inTurn.Count]).OrderBy(HasFailed).Union(sources).ToList())
         {
             if (TryGet(source, span, ref absent, cancel) is not (var copy, var confirmed, var items)) continue;
             if (confirmed <= span.Last) return copy.From(confirmed) with { SingleCoreUntil = 0 };

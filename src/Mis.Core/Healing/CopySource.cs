@@ -15,6 +15,9 @@ internal sealed record CopySource(string Name, Func<ArchiveSpan, CancellationTok
     /// <summary>Gets whether its copies count without confirmation where no seal decides.</summary>
     public bool IsTrusted { get; init; }
 
+    /// <summary>Gets whether it is asked only after all others, because its copies are small.</summary>
+    public bool IsLastResort { get; init; }
+
     /// <summary>Gets whether it has been a core for longer than any other, so that it alone can have the oldest events.</summary>
     public bool IsOldest { get; init; }
 

@@ -42,6 +42,9 @@ internal sealed partial class HealingService(
     /// <summary>Gets why the backup cannot be used; null if it can, or if there is none.</summary>
     public string? BackupError { get; private set; }
 
+    /// <summary>Gets or sets the core's own journal, as a source for the next <see cref="Run"/>.</summary>
+    public CopySource? Journal { get; set; }
+
     /// <summary>Returns the metrics.</summary>
     public IEnumerable<Metric> Metrics() =>
     [
@@ -60,7 +63,8 @@ internal sealed partial class HealingService(
     public void Run(EventArchive archive, Action tidy, Action onProgress, CancellationToken cancel)
     {
         var seals = new SealCheck(ledger);
-        var fetcher = new CopyFetcher([.. OpenBackup(), .. peers], domain.Quorums.Faults, seals, OnRejected);
+        CopySource[] own = Journal is null ? [] : [Journal];
+        var fetcher = new CopyFetcher([.. OpenBackup(), .. peers, .. own], domain.Quorums.Faults, seals, OnRejected);
         var healer = new ArchiveHealer(archive, fetcher, tidy, _time) { OnStored = patch => OnStored(patch, onProgress) };
         var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
         var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);

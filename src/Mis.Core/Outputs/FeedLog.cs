@@ -22,6 +22,7 @@ internal sealed class FeedLog
 
     private readonly SegmentLog _log;
     private readonly long _limitBytes;
+    private readonly long _ceiling; // After the limit was lowered, the size up to which the log waits for the archive.
     private readonly Func<ReadOnlyMemory<byte>> _memory;
     private FeedCursor? _replay = new(); // Null once this start has written a record.
     private bool _mustRoll;
@@ -34,6 +35,7 @@ internal sealed class FeedLog
     public FeedLog(IDisk disk, long limitBytes, Func<ReadOnlyMemory<byte>> memory)
     {
         (_log, _limitBytes, _memory) = (SegmentLog.Open(disk, "feed", FileBytes), limitBytes, memory);
+        _ceiling = _log.TotalBytes > limitBytes + (2 * FileBytes) ? _log.TotalBytes + limitBytes : 0;
         Index = new(_log.Reader, [], [], 1);
         for (var file = _log.OldestFile; file > 0 && file <= _log.NewestFile; file++)
         {
@@ -66,6 +68,11 @@ internal sealed class FeedLog
     /// <summary>Gets the lowest position whose entry is here; that of the next one if there is none.</summary>
     public ulong Low => Index.Low;
 
+    /// <summary>Gets or sets the first position that the archive has not stored. A lowered limit does not delete it.</summary>
+    public ulong Unarchived { get; set; } = ulong.MaxValue;
+
+    private bool IsOldestNeeded => _log.TotalBytes <= _ceiling && Index.Files[1].First > Unarchived;
+
     /// <summary>Appends entries. They replace what was written at their positions before the replica went back.</summary>
     public void Append(FeedRecord record)
     {
@@ -84,7 +91,7 @@ internal sealed class FeedLog
             if (Index.Files is [.., var last]) Index = Index with { Files = Index.Files.Replace(last, last with { End = Next }) };
             Begin(_log.NewestFile, record.First);
             _mustRoll = false;
-            while (_log.TotalBytes > _limitBytes && Index.Files.Count > 1 && _log.DropOldest())
+            while (_log.TotalBytes > _limitBytes && Index.Files.Count > 1 && !IsOldestNeeded && _log.DropOldest())
                 Index = Index with { Files = Index.Files.RemoveAll(file => file.File < _log.OldestFile) };
         }
 

@@ -21,7 +21,7 @@ namespace Massif.Mis.Core.Search;
 /// <param name="logger">The log of the node.</param>
 public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings settings, TimeProvider time, ILogger logger)
 {
-    private const string OutOfSpace = "the disk of the core is full, and its newest archive files are waiting for a member";
+    private const string OutOfSpace = "the disk of the archive is full; free up space, or lower limit_gib and restart";
 
     // A commit syncs the disk, so events are collected first. An archive that has caught up commits early enough that they are searchable
     // within a second. One that limits the edges commits often, so that their credit grows in small steps.
@@ -35,6 +35,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private static readonly TimeSpan MemberPause = TimeSpan.FromSeconds(1); // Members can be added or drained at any time.
 
     private readonly Lock _gapGate = new(); // A gap is recorded and skipped in one step, so that back-fill cannot take it for filled.
+    private readonly Lock _tidyGate = new(); // Back-fill tidies too, and each eviction is logged once.
     private volatile EventArchive? _archive;
     private volatile ArchiveGaps? _gaps;
     private long _skipped;
@@ -51,6 +52,12 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     /// <summary>Gets the function that returns whether the lag of this archive reduces the credit of the edges.</summary>
     public Func<bool> IsLimiting { get; init; } = static () => false;
+
+    /// <summary>Gets the function that tells the host whether the archive waits for disk space.</summary>
+    public Action<bool> OnOutOfSpace { get; init; } = static _ => { };
+
+    /// <summary>Gets the free space at which the journal stops, in percent.</summary>
+    public int StopAtFreePercent { get; init; } = 5;
 
     /// <summary>Gets what fills gaps and repairs damage; null at feature level 1.</summary>
     internal HealingService? Healing { get; init; }
@@ -106,6 +113,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
             FeatureLevel = FeatureLevel,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
+            Time = time,
+            Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
         });
         using var closing = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var healing = default(Task);
@@ -130,6 +139,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private Task HealAsync(EventArchive archive, ArchiveGaps gaps, CancellationToken cancel)
     {
+        Healing?.Journal = JournalCopies.SourceOf(model.OpenFeed(OutputContent.Events));
         return Healing is null
             ? Task.CompletedTask
             : LowPriority.RunAsync("archive-heal", () => Healing.Run(archive, () => Tidy(archive), CutFilled, cancel));
@@ -140,7 +150,15 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
     }
 
-    private void Tidy(EventArchive archive) => archive.Tidy(time.GetUtcNow(), settings.LimitBytes, LocalLimitOf(archive.Range));
+    private void Tidy(EventArchive archive)
+    {
+        using var scope = _tidyGate.EnterScope();
+        var before = archive.Usage;
+        archive.Tidy(time.GetUtcNow(), settings.LimitBytes);
+        var after = archive.Usage;
+        if (after.EvictedBytes > before.EvictedBytes)
+            LogEvicted(logger, after.EvictedEvents - before.EvictedEvents, after.EvictedBytes - before.EvictedBytes);
+    }
 
     /// <summary>Gets the metrics.</summary>
     public IEnumerable<Metric> Metrics()
@@ -169,6 +187,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         var (next, last) = (archive.Next, default(JournalPlace?));
         var events = CountEvents(feed, next, cancel); // Before next. The feed log may have dropped that position by the time of a gap.
         var (idle, reading, tidied) = (time.GetTimestamp(), default(long?), default(long?));
+        // The journal may trim what is stored, even if the archive has no space to store more.
+        if (Wait(feed.ReadAsync(next, cancel)).Entries is [var waiting, ..]) last = waiting.Place;
         Wait(OnProgress(next, last, cancel));
         while (true)
         {
@@ -177,11 +197,11 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             {
                 Tidy(archive);
                 var days = settings.Channels.Select(one => one.Days).Append(settings.Days).Max();
-                lock (_gapGate) gaps.Expire(time.GetUtcNow().AddDays(-days));
+                lock (_gapGate) gaps.Expire(archive.Cutoff(time.GetUtcNow(), days));
                 tidied = time.GetTimestamp();
             }
 
-            if (PauseIfOutOfSpace(archive, cancel))
+            if (reading is null && PauseIfOutOfSpace(archive, cancel))
             {
                 tidied = null;
                 continue;
@@ -204,12 +224,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
                 lock (_gapGate) gaps.CutFrom(first.Position); // After a recovery, the domain reuses positions.
             foreach (var entry in part.Entries)
             {
-                var (stream, seq, batch) = entry.Batch!;
-                archive.Add(new(entry.Position, entry.Time, stream.Edge, stream.Incarnation, seq, batch)
-                {
-                    DeadlineMilliseconds = entry.DeadlineMilliseconds,
-                });
-                (events, last) = (events + batch.Count, entry.Place);
+                archive.Add(JournalCopies.BatchOf(entry));
+                (events, last) = (events + entry.Batch!.Batch.Count, entry.Place);
             }
 
             var isNew = part.Next > next;
@@ -233,10 +249,12 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
     }
 
-    // The events wait in the journal. Going on would cost the events on the members.
+    // The events wait in the journal, and then in the spools of the edges.
     private bool PauseIfOutOfSpace(EventArchive archive, CancellationToken cancel)
     {
-        if (!archive.IsOutOfSpace)
+        var isOutOfSpace = archive.IsOutOfSpace;
+        OnOutOfSpace(isOutOfSpace);
+        if (!isOutOfSpace)
         {
             if (Trouble == OutOfSpace) Trouble = null;
             return false;
@@ -289,9 +307,6 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
     }
 
-    // The journal comes first: without room the replica keeps no new batches.
-    private long LocalLimitOf(ArchiveRange range) => Math.Max(0, range.Bytes - range.MemberBytes + DiskReserve.RoomIn(settings.Directory));
-
     // The thread has nothing else to do.
     private static void Wait(Task task) => task.GetAwaiter().GetResult();
 
@@ -304,6 +319,13 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Trouble}; new events cannot be searched here until this is resolved")]
     private static partial void LogTrouble(ILogger logger, string trouble);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        EventName = "archive_evicted",
+        Message = "archive: deleted {Events} events ({Bytes} bytes) within their retention, because the archive or a channel reached its "
+            + "size limit. To keep events longer, raise limit_gib")]
+    private static partial void LogEvicted(ILogger logger, long events, long bytes);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

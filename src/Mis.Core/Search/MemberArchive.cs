@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Hosting.Members;
@@ -20,7 +21,7 @@ public sealed class MemberArchive : IMemberStore
     public MemberArchive(string dataDirectory)
     {
         var directory = Path.GetFullPath(Path.Combine(dataDirectory, "archive"));
-        _store = new(directory, () => DiskReserve.RoomIn(directory));
+        _store = new(directory, () => ArchiveSpace.Of(directory).Room);
     }
 
     /// <inheritdoc />

@@ -30,6 +30,9 @@ public sealed class Journal
     private readonly Counters.Counter _damage;
     private readonly long _limitBytes;
     private readonly int _stopAtFreePercent;
+    private readonly long _newestAtStart;
+    private long? _ceiling; // While the journals shrink to a lowered limit, the size up to which they wait for the archive.
+    private bool _mayTrim = true;
     private long _ticket;
     private long _synced;
     private long _unsyncedBytes;
@@ -46,6 +49,7 @@ public sealed class Journal
         Epoch = epoch;
         SegmentBytes = (int)Math.Clamp(_limitBytes / 8, 64 * 1024, SegmentLog.SegmentBytesDefault);
         _log = SegmentLog.Open(_disk, NameOf(epoch), SegmentBytes);
+        _newestAtStart = _log.NewestFile;
         _bytes = counters.Of("massif_journal_bytes");
         _damage = counters.Of("massif_journal_damage_total");
     }
@@ -61,6 +65,15 @@ public sealed class Journal
 
     /// <summary>Gets or sets the agreed time of the oldest batch that it or an earlier epoch's journal holds; null if unknown.</summary>
     public DateTimeOffset? OldestBatchTime { get; set; }
+
+    /// <summary>Gets or sets how many of the newest bytes the archive has not stored. A lowered limit does not delete them.</summary>
+    public long UnarchivedBytes { get; set; }
+
+    /// <summary>Gets or sets whether new payloads must wait, because they would displace those that the archive has no space for.</summary>
+    public bool WaitsForArchive { get; set; }
+
+    /// <summary>Gets the size of the oldest file in bytes.</summary>
+    internal long OldestFileBytes => TotalBytes - _log.BytesFrom(new(OldestFile + 1, 0));
 
     /// <summary>Gets its epoch.</summary>
     public uint Epoch { get; }
@@ -93,12 +106,15 @@ public sealed class Journal
     public bool IsBehind => _unsyncedBytes + _turnBytes > UnsyncedBytesMax || _disk.Trouble is not null || IsFull;
 
     /// <summary>Gets why the disk accepts no new payloads, as a message for the operator; null if it does.</summary>
-    public string? Trouble => IsFull
+    public string? Trouble => IsShortOfSpace
         ? $"less than {_stopAtFreePercent} % of the file system is free (stop_at_free_percent), so new batches wait. Free up disk space."
+        : WaitsForArchive ? "the disk of the archive is full, so new batches wait. Free up disk space."
         : _disk.Trouble;
 
-    /// <summary>Gets whether less of the file system is free than the operator allows.</summary>
-    public bool IsFull => _disk.FreeBytes < _disk.TotalBytes / 100 * _stopAtFreePercent;
+    /// <summary>Gets whether the journal or the archive has less free space than the operator allows.</summary>
+    public bool IsFull => IsShortOfSpace || WaitsForArchive;
+
+    private bool IsShortOfSpace => _disk.FreeBytes < _disk.TotalBytes / 100 * _stopAtFreePercent;
 
     /// <summary>Returns the epochs that have a journal on a disk.</summary>
     internal static IReadOnlyCollection<uint> EpochsOn(IDisk disk)
@@ -196,10 +212,15 @@ public sealed class Journal
     /// <summary>If the newest segment is full, begins a new one with a snapshot.</summary>
     internal void RollIfDue(IReadOnlyList<IProtocol> protocols, Applications applications)
     {
+        // Files are deleted only after a snapshot, and a full disk accepts none of the events that would cause one.
+        var isTrim = _mayTrim && TotalBytes > _limitBytes && _disk.Trouble is null
+            && (IsShortOfSpace || (OldestFile <= _newestAtStart && TotalBytes > _limitBytes + (2L * SegmentBytes)));
+        _wantsSnapshot |= isTrim;
+
         // If a source leaves a whole window undecided, a snapshot alone can fill a segment. It must not cause the next snapshot at
         // once.
         if (!_wantsSnapshot && (!_log.NeedsRoll || _bytesSinceSnapshot < SegmentBytes / 2)) return;
-        _wantsSnapshot = false;
+        (_wantsSnapshot, _mayTrim) = (false, !isTrim);
         _movedUpTo = FileThatMayGoSoon();
         _closed.Enqueue((_log.NewestFile, _ticket + 1));
         var writer = new SnapshotWriter(this, _movedUpTo);
@@ -213,15 +234,27 @@ public sealed class Journal
     /// </summary>
     internal void KeepToLimit(IReadOnlyList<IProtocol> protocols)
     {
-        while (_log.TotalBytes > _limitBytes && _log.Files > 2 && _log.OldestFile < _oldestKept)
+        while (MayDrop(TotalBytes, this) && _log.Files > 2 && _log.OldestFile < _oldestKept)
         {
             var dropped = _log.OldestFile;
             while (_closed.TryPeek(out var closed) && closed.File < dropped) _closed.Dequeue();
             if (dropped > _movedUpTo) break; // After the limit was lowered, the next snapshot first copies the needed records.
             if (_closed.TryPeek(out var oldest) && oldest.File == dropped && oldest.Ticket > _synced) break;
             if (!_log.DropOldest()) break;
+            _mayTrim |= dropped <= _newestAtStart;
             foreach (var protocol in protocols) protocol.OnDropped(dropped);
         }
+    }
+
+    /// <summary>Returns whether journals of this size should lose the oldest file of one of them.</summary>
+    internal bool MayDrop(long totalBytes, Journal oldest)
+    {
+        var all = TotalBytes + PastBytes;
+        _ceiling = all <= _limitBytes ? 0 : _ceiling ?? (all + _limitBytes);
+        if (totalBytes <= _limitBytes) return false;
+
+        // Batches are not stored quite in the order of the feed, so one more segment stays.
+        return UnarchivedBytes == 0 || all > _ceiling || totalBytes - oldest.OldestFileBytes - SegmentBytes >= UnarchivedBytes;
     }
 
     private static string NameOf(uint epoch) =>
@@ -233,6 +266,9 @@ public sealed class Journal
     private long FileThatMayGoSoon()
     {
         var isFar = _log.TotalBytes + ((long)FilesAhead * SegmentBytes) <= _limitBytes;
-        return isFar ? _log.OldestFile - 1 : _log.OldestFile + FilesAhead;
+        if (isFar) return _log.OldestFile - 1;
+        var file = _log.OldestFile + FilesAhead;
+        while (file < _log.NewestFile && _log.BytesFrom(new(file + 1, 0)) > _limitBytes) file++; // The limit was lowered.
+        return file;
     }
 }

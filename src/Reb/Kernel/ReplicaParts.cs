@@ -32,4 +32,7 @@ public sealed record ReplicaParts(
 {
     /// <summary>Gets whether the node was restored from a backup, which has no journal.</summary>
     public bool IsRestored { get; init; }
+
+    /// <summary>Gets whether an archive reads the journal, and reports its progress in <see cref="Journal.UnarchivedBytes"/>.</summary>
+    public bool HasArchive { get; init; }
 }

@@ -85,10 +85,13 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
         Func<ulong, bool>? lacks = null, Func<ArchiveOptions, ArchiveOptions>? change = null, Func<PlacedBatch, PlacedBatch>? alter = null)
     {
         var options = new ArchiveOptions(Path.Combine(_root, $"core{_cores.Count + 1}"), 30) { FeatureLevel = 2, FileBytes = 3_000 };
+        var time = new RunningTime(Clock);
+        options = options with { Time = time };
         var core = new TestCore(this, change?.Invoke(options) ?? options);
         _cores.Add(core);
         for (var position = 1UL; position <= Last; position++)
         {
+            time.Before = TimeSpan.FromHours(Last - position);
             if (lacks?.Invoke(position) is true)
             {
                 core.Archive.Commit(position);
@@ -128,6 +131,16 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
         };
         var contents = new ContentSplitter().Split(new BatchPart(batch.Batch.Unpack().Bytes, default));
         return item with { Channels = [.. contents.Select(item.Commit)] };
+    }
+
+    /// <summary>The monotonic time of a core that has run through the whole history.</summary>
+    private sealed class RunningTime(TimeProvider clock) : TimeProvider
+    {
+        public TimeSpan Before { get; set; }
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => (clock.GetUtcNow() - Before).UtcTicks;
     }
 }
 

@@ -35,6 +35,8 @@ internal sealed class HostWorld : IDisposable
     /// <summary>Gets or sets a filter for frames: null delivers a frame, false drops it.</summary>
     public Func<NodeIndex, NodeIndex, byte[], bool>? Loses { get; set; }
 
+    public bool HasArchive { get; set; }
+
     public static NodeIndex Core(int i) => new((ushort)i);
 
     public PairwiseKeys KeysOf(NodeIndex node)
@@ -103,7 +105,10 @@ internal sealed class HostWorld : IDisposable
         var key = _test.KeysOf(Domain.Replicas[index].Id).Signature;
         return new(
             Domain, Core(index), KeysOf(Core(index)), new(Domain, Core(index), key), new(Domain), links, disk, journalLimit, 5,
-            () => ++_nonce, counters);
+            () => ++_nonce, counters)
+        {
+            HasArchive = HasArchive,
+        };
     }
 
     public SourceParts SourcePartsOf(FakeLinks links, HostDisk disk, Counters counters, long limit = 64L * 1024 * 1024) => new(

@@ -30,6 +30,34 @@ public sealed class ReplicaRetentionTests : IDisposable
         Assert.Equal(FrameType.Gone, AnswerToFetch(again, incarnation, 3, Digest.Of([1])));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_lowered_limit_shrinks_the_journal_without_new_events_but_waits_for_the_archive(bool hasArchive)
+    {
+        const int Limit = 256 * 1024;
+        _world.StartAll(journalLimit: 2 * 1024 * 1024);
+        for (var i = 0; i < 25; i++) PublishLong(8, 8000);
+        var (disk, before) = (_world.Replicas[0]!.Disk.Reopened(), _world.Replicas[0]!.Host.JournalBytes);
+        _world.Kill(0);
+        (disk.Medium.FreeBytes, _world.HasArchive) = (0, hasArchive);
+        var journal = default(Massif.Reb.Kernel.Journal);
+        _world.Add = kernel => journal = kernel.Journal;
+        _world.Start(0, disk, journalLimit: Limit);
+        _world.Pass(100);
+        if (hasArchive)
+        {
+            Assert.InRange(journal!.TotalBytes, before, long.MaxValue);
+            journal.UnarchivedBytes = 3 * Limit;
+            _world.Pass(500);
+            Assert.InRange(journal.TotalBytes, 3 * Limit, 5 * Limit);
+            journal.UnarchivedBytes = 0;
+            _world.Pass(500);
+        }
+
+        Assert.InRange(journal!.TotalBytes, 1, Limit);
+    }
+
     [Fact]
     public void A_file_stays_beyond_the_limit_until_what_it_holds_is_durable()
     {

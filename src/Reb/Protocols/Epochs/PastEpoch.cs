@@ -43,6 +43,9 @@ internal sealed class PastEpoch
     /// <summary>Gets the size of the journal in bytes.</summary>
     public long TotalBytes => _journal.TotalBytes;
 
+    /// <summary>Gets its journal.</summary>
+    public Journal Journal => _journal;
+
     public long BytesFrom(JournalPlace place) => _journal.BytesFrom(place);
 
     public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq) => _payloads.Locate(incarnation, seq);

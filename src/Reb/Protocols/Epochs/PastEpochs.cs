@@ -80,7 +80,8 @@ public sealed class PastEpochs : IProtocol
     public void EndTurn(in ClockReading now)
     {
         if (_epochs.Count == 0) return;
-        while (_epochs.Count > 0 && TotalBytes + _kernel.Journal.TotalBytes > _kernel.Parts.JournalLimitBytes)
+        var journal = _kernel.Journal;
+        while ((journal.PastBytes = TotalBytes) > 0 && journal.MayDrop(journal.PastBytes + journal.TotalBytes, _epochs[^1].Journal))
             if (!_epochs[^1].DropOldest()) _epochs.RemoveAt(_epochs.Count - 1);
         _bytes.Value = TotalBytes;
     }
