@@ -136,6 +136,7 @@ public sealed class BrokerHost
         _connections.Advance();
         if (_context.Now >= _tickAt) Tick();
         _outbox.Flush();
+        _context.SaveClock();
     }
 
     private void OnTable()

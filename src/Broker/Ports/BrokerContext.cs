@@ -1,6 +1,7 @@
 using Massif.Contracts;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Storage;
 using Massif.Telemetry;
 
 namespace Massif.Broker;
@@ -11,13 +12,24 @@ internal sealed class BrokerContext(BrokerParts parts)
     public const long Second = 1_000_000_000;
 
     private readonly Dictionary<string, Counters.Counter> _drops = [];
+    private readonly ExpiryClockLog _expiry = new(parts.Disk, "mqtt_clock", hasData: true);
+    private readonly ExpiryClock _deadlines = new(); // Not saved: the deadline that a publisher has set also passes during downtime.
     private RateCredit _logLines = new(10);
 
     public BrokerParts Parts => parts;
 
     public TopicTable Table { get; set; } = TopicTable.Empty;
 
-    public ClockReading Clock { get; set; }
+    public ClockReading Clock
+    {
+        get;
+        set
+        {
+            field = value;
+            _expiry.Clock.Advance(value.WallNanoseconds, value.Now.Nanoseconds);
+            _deadlines.Advance(value.WallNanoseconds, value.Now.Nanoseconds);
+        }
+    }
 
     public Instant Now => Clock.Now;
 
@@ -26,6 +38,18 @@ internal sealed class BrokerContext(BrokerParts parts)
 
     /// <summary>Gets or sets whether the disk must be synced at the end of the turn.</summary>
     public bool MustSync { get; set; }
+
+    /// <summary>Returns the time by which to expire what is kept for some nanoseconds. Clock steps and downtime delay it.</summary>
+    public long ExpiryTime(long lifetime) => _expiry.Clock.TimeFor(lifetime);
+
+    /// <summary>Returns how many seconds of a publisher's expiry interval have passed since a time. Clock steps do not count.</summary>
+    public long WaitedSince(long time, long intervalSeconds) =>
+        (_deadlines.TimeFor(Math.Min(intervalSeconds, uint.MaxValue) * Second) - time) / Second;
+
+    /// <summary>Notes the agreed time of the newest message, so that it stays even if the gateway's clock is far ahead of that.</summary>
+    public void NoteNewest(long time) => _expiry.Clock.Note(time, Now.Nanoseconds);
+
+    public void SaveClock() => MustSync |= _expiry.SaveIfDue() > 0;
 
     public void CountDropped(string reason, int count = 1)
     {

@@ -17,6 +17,7 @@ internal sealed class MessageStore
         Logs = [new(context, "mqtt_bulk", decoder.OfItem), new(context, "mqtt_urgent", decoder.OfItem),
             new(context, "mqtt_direct", decoder.OfDirect)];
         (_head, _directTime) = (Place.Max(Logs[Lane.Bulk].Last, Logs[Lane.Urgent].Last), Logs[Lane.Direct].Last.Time);
+        if (_head.Time > 0) context.NoteNewest(_head.Time);
         AddDirectGap();
     }
 
@@ -90,6 +91,7 @@ internal sealed class MessageStore
         head.Write(item);
         payload.CopyTo(item.AsSpan(head.Length));
         log.Append(end, item);
+        _context.NoteNewest(head.Time);
         (_head, HasNews) = (Place.Max(_head, end), true);
     }
 

@@ -102,13 +102,13 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
     private bool IsDeliverable(MessageBlock block, ref Message message, bool discards, ref int budget)
     {
         var topic = context.Table.Topics[message.Topic];
-        var waited = (context.Wall - block.End.Time) / BrokerContext.Second;
+        var waited = (context.ExpiryTime(topic.KeepSeconds * BrokerContext.Second) - block.End.Time) / BrokerContext.Second;
         if (!discards && !message.IsChecked && topic.Protect >= Contracts.TopicProtection.Signature) budget -= SignatureCost;
         if (waited >= topic.KeepSeconds) losses.AddExpired();
         else if (discards || (!IsLive(block) && _log.CountOf(topic.Name) - message.Number >= topic.Queue)) losses.AddOverflow();
         else if (Qos == SubscriptionSet.Undecidable) losses.AddRejected("not_parsed");
         else if (block.Check(ref message, context) is not { } properties) losses.AddRejected("protection");
-        else if (waited >= properties.ExpirySeconds) losses.AddExpired();
+        else if (properties.ExpirySeconds is { } expiry && context.WaitedSince(block.End.Time, expiry) >= expiry) losses.AddExpired();
         else return true;
         return false;
     }

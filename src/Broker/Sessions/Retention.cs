@@ -11,10 +11,11 @@ internal sealed class Retention(BrokerContext context, MessageStore store, Sessi
     public bool Advance()
     {
         var budget = BudgetPerTurn;
+        var cutoff = context.ExpiryTime(context.Table.KeepNanoseconds) - context.Table.KeepNanoseconds;
         for (var lane = 0; lane < Lane.Count; lane++)
         {
             var log = store.Logs[lane];
-            while (log.EndOfOldest is { } end && (end.Time + context.Table.KeepNanoseconds <= context.Wall || MustMakeRoom(log)))
+            while (log.EndOfOldest is { } end && (end.Time <= cutoff || MustMakeRoom(log)))
             {
                 if (!Discard(lane, end, ref budget)) return true;
                 log.DropOldest();

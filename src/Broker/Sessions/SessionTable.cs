@@ -59,12 +59,12 @@ internal sealed class SessionTable
         var (newest, known) = (local?.Saved, local);
         if (register is not null && (newest is null || register.Stamp.IsAfter(newest.Stamp)))
             (newest, known) = (register, SessionFormat.Read(register, _context, _store));
-        isResumed = !request.CleanStart && known?.Key == key && known.EndsAt > _context.Wall;
+        isResumed = !request.CleanStart && known?.Key == key && known.EndsAt > ExpiryTimeOf(known);
         if (!isResumed) local?.PublishWill();
         var session = _sessions[key] = isResumed ? known! : new(_context, _store, request.Client, request.ClientId);
         (session.Owner, session.ExpirySeconds, session.Will, session.IsRestored) = (owner, request.ExpirySeconds, null, false);
         foreach (var reader in session.Readers) reader.OnConnected();
-        if (request.ExpirySeconds == 0 && !(newest?.Expires > _context.Wall))
+        if (request.ExpirySeconds == 0 && !(newest?.Expires > ExpiryTimeOf(known)))
         {
             if (local is not null) _log.Set(key, null);
             return session;
@@ -146,7 +146,7 @@ internal sealed class SessionTable
                 Save(session, () => PublishIfDue(session));
             else if (session.Will?.Due.PlusMilliseconds(1_000) <= _context.Now) session.PublishWill();
             if (session.Saved is not { } saved || (session.Owner is not null && session.EndsAt != 0)) continue;
-            if ((session.EndsAt == 0 ? saved.Expires : session.EndsAt) > _context.Wall) continue;
+            if ((session.EndsAt == 0 ? saved.Expires : session.EndsAt) > ExpiryTimeOf(session)) continue;
             session.PublishWill();
             if (session.Owner is null) _sessions.Remove(session.Key);
             _log.Set(session.Key, session.Saved = null);
@@ -175,6 +175,10 @@ internal sealed class SessionTable
 
     private static IEnumerable<(string Topic, string Client)> RightsIn(TopicTable table) =>
         table.Topics.SelectMany(topic => topic.Subscribe.Select(client => (topic.Name, client)));
+
+    private long ExpiryTimeOf(Session? session) => session is not { EndsAt: not 0 }
+        ? _context.Wall
+        : _context.ExpiryTime((session.ExpirySeconds + (2L * RefreshSeconds)) * BrokerContext.Second);
 
     private void PublishIfDue(Session session)
     {

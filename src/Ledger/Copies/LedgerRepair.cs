@@ -28,6 +28,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <summary>Returns whether a body is known to be erased. The caller must hold the lock of the files.</summary>
     internal bool IsErased(long index) => _erased.Contains(index);
 
+    /// <summary>Gets the callback for the time of the tree's last leaf. It is called before any body is judged.</summary>
+    public Action<DateTimeOffset> OnNewest { get; init; } = static _ => { };
+
     /// <summary>Returns a tile from the copy if it is valid, and otherwise repairs it.</summary>
     /// <inheritdoc cref="TileFetch"/>
     public Task<byte[]?> FetchAsync(Tile tile, Func<byte[], bool> isValid, CancellationToken cancel) =>
@@ -118,6 +121,7 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     {
         _unread.Add(bundle);
         var leaves = await tree.ReadBundleAsync(bundle, cancel);
+        if (bundle == tree.Bundles - 1) OnNewest(Leaf.Parse(leaves[^1]).When);
         if (leaves.Count == Tile.FullWidth)
         {
             var hashes = Tile.Write([.. leaves.Select(leaf => Merkle.Leaf(leaf))]);

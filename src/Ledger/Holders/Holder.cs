@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Massif.Domain;
+using Massif.Storage;
 using Massif.Telemetry;
 using NSec.Cryptography;
 using static System.FormattableString;
@@ -22,6 +23,7 @@ public sealed class Holder
     private readonly List<ILedgerSource> _cores = [];
     private readonly LedgerSources _sources;
     private readonly ConcurrentDictionary<Tile, bool> _suspects = new();
+    private readonly Lazy<ExpiryClockFile> _expiry;
     private DomainDescription _domain;
     private IReadOnlyList<string> _channels = [];
     private HolderCopy _copy;
@@ -40,6 +42,7 @@ public sealed class Holder
     {
         (_files, _domain, _secret, _log) = (new(Path.GetFullPath(copy)), domain, secret, log);
         _id = DomainPolicy.HoldersOf(domain).First(holder => holder.Key.Equals(secret.PublicKey)).Id;
+        _expiry = new(() => new(Path.Combine(state, ExpiryClockFile.Name), Clock));
         _sources = new(_cores) { OnFalseData = (who, what) => log($"WARNING: {who} returned false data, which was ignored: {what}.") };
         (_evidence, _endorser, _copy) = (new(_files), new(domain, _id, secret, new(Path.GetFullPath(state))), NewCopy());
         _endorser.Load(_files);
@@ -231,11 +234,11 @@ public sealed class Holder
         return heads;
     }
 
-    private HolderCopy NewCopy() => new(_files, _sources, Keeps, Report);
+    private HolderCopy NewCopy() => new(_files, _sources, Keeps, Report, newest => _expiry.Value.Note(newest));
 
     private bool Keeps(Leaf leaf) => _channels.Count > 0
         ? leaf.Kind == LeafKind.Epoch || (leaf.Channel is { } channel && _channels.Contains(channel)) // Epochs have the keys of edges.
-        : leaf.Kind != LeafKind.Seal || Clock.GetUtcNow() - leaf.When < TimeSpan.FromDays(LedgerFiles.SealDaysDefault);
+        : leaf.Kind != LeafKind.Seal || leaf.When > _expiry.Value.Cutoff(Clock.GetUtcNow(), TimeSpan.FromDays(LedgerFiles.SealDaysDefault));
 
     private void EndOrigin(Checkpoint own, long shared, string origin)
     {

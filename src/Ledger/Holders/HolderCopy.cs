@@ -13,14 +13,16 @@ internal sealed class HolderCopy
     private bool _isGrowing;
 
     /// <summary>Creates the copy of one origin.</summary>
-    public HolderCopy(LedgerFiles files, LedgerSources sources, Func<Leaf, bool> keeps, Action<RepairStep, string> report)
+    public HolderCopy(
+        LedgerFiles files, LedgerSources sources, Func<Leaf, bool> keeps, Action<RepairStep, string> report,
+        Action<DateTimeOffset> onNewest)
     {
         _files = files;
         _repair = new(files, sources, (step, name) =>
         {
             if (step == RepairStep.Corrupt || !_isGrowing) report(step, name);
         })
-        { Keeps = keeps };
+        { Keeps = keeps, OnNewest = onNewest };
     }
 
     /// <summary>Checks and repairs the bundles with some leaves. Returns how many files are incomplete.</summary>

@@ -1,4 +1,5 @@
 using Massif.Ledger;
+using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Ledgers;
@@ -14,6 +15,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     private static readonly TimeSpan LongPause = TimeSpan.FromMinutes(10);
 
     private readonly Lock _gate = new();
+    private readonly ExpiryClockFile _expiry = new(files.PathOf(ExpiryClockFile.Name), TimeProvider.System);
     private LedgerRepair? _repair;
     private TileTree? _tree;
     private Action? _abortPass;
@@ -46,7 +48,11 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         {
             _abortPass?.Invoke();
             (_tree, _isChecked, _mayKeepErased) = (null, false, _mayKeepErased || hasSkipped);
-            _repair = new(files, new(peers) { OnFalseData = (peer, what) => LogFalseData(logger, peer, what) }, Report) { Keeps = Keeps };
+            _repair = new(files, new(peers) { OnFalseData = (peer, what) => LogFalseData(logger, peer, what) }, Report)
+            {
+                Keeps = Keeps,
+                OnNewest = _expiry.Note,
+            };
         }
     }
 
@@ -142,7 +148,8 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         }
     }
 
-    private bool Keeps(Leaf leaf) => leaf.Kind != LeafKind.Seal || TimeProvider.System.GetUtcNow() - leaf.When < sealLifetime;
+    private bool Keeps(Leaf leaf) =>
+        leaf.Kind != LeafKind.Seal || leaf.When > _expiry.Cutoff(TimeProvider.System.GetUtcNow(), sealLifetime);
 
     private void Report(RepairStep step, string file)
     {

@@ -21,7 +21,8 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
         _runtime = new(config, actors, static input => input, logger);
         var disk = _runtime.OpenDisk(StopAtFreePercent);
         var reports = _runtime.Host.AddInbox("writers", 4_096);
-        _writers = new(config.Domain, config.Options.DataDirectory, logger, input => reports.PostAsync(input));
+        var expiry = new ExpiryClockFile(Path.Combine(config.Options.DataDirectory, ExpiryClockFile.Name), TimeProvider.System);
+        _writers = new(config.Domain, config.Options.DataDirectory, expiry, logger, input => reports.PostAsync(input));
         _runtime.Memory.Add("items per output waiting for their digests or for the destination", 2 * GatewayOutput.ItemBytesMax);
         if (config.Options.Mqtt is { } mqtt) _mqtt = new(_runtime, mqtt, disk, logger);
         _host = new(config.Domain, config.Index, _runtime.Links, disk, _writers, _runtime.Counters, _mqtt?.Broker);

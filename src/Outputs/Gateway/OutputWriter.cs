@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs.Gateway;
@@ -18,6 +19,7 @@ internal sealed class OutputWriter : IAsyncDisposable
     private readonly DestinationLink _link;
     private readonly Delivery _delivery;
     private readonly TimeProvider _time;
+    private readonly ExpiryClockFile _expiry;
     private readonly ILogger _logger;
     private readonly Func<OutputProgress?, string, ValueTask> _report;
     private readonly Task _run;
@@ -31,6 +33,7 @@ internal sealed class OutputWriter : IAsyncDisposable
     /// <param name="progress">Where it continues.</param>
     /// <param name="directory">The directory for refused records, and for files of the destination.</param>
     /// <param name="time">The clock.</param>
+    /// <param name="expiry">The clock by which items have waited too long.</param>
     /// <param name="logger">The log of the gateway.</param>
     /// <param name="report">Takes the progress and a trouble.</param>
     public OutputWriter(
@@ -41,14 +44,16 @@ internal sealed class OutputWriter : IAsyncDisposable
         OutputProgress progress,
         string directory,
         TimeProvider time,
+        ExpiryClockFile expiry,
         ILogger logger,
         Func<OutputProgress?, string, ValueTask> report)
     {
-        (_definition, _time, _logger, _report) = (definition, time, logger, report);
+        (_definition, _time, _expiry, _logger, _report) = (definition, time, expiry, logger, report);
         _makers = [new(domain, settings.Format), new(domain, settings.Format)];
         var context = new DestinationContext(definition.Name, directory, time, logger);
         _link = new(settings.Options, context, progress.Mark, trouble => report(null, trouble), _stop.Token);
         _delivery = new(_link, context, progress, report, _stop.Token);
+        _ = Cutoff(); // The clock is read before it can step.
         _run = Task.Run(() => RunAsync(after));
     }
 
@@ -137,7 +142,7 @@ internal sealed class OutputWriter : IAsyncDisposable
     {
         var now = Now();
         if (item.GapFrom == 0 && item.Head is null) return;
-        if (item.Head is { } late && now - late.Time > _definition.WaitMax.Ticks * 100)
+        if (item.Head is { } late && late.Time < Cutoff())
         {
             _late = (_late.From == 0 ? item.Position : _late.From, item.Position);
             return;
@@ -154,6 +159,8 @@ internal sealed class OutputWriter : IAsyncDisposable
         if (_late.From > 0) maker.Add(new OutputGap(_late.From, _late.To, Now()));
         _late = default;
     }
+
+    private long Cutoff() => (_expiry.Cutoff(_time.GetUtcNow(), _definition.WaitMax) - DateTimeOffset.UnixEpoch).Ticks * 100;
 
     private long Now() => (_time.GetUtcNow().UtcTicks - DateTimeOffset.UnixEpoch.Ticks) * 100;
 

@@ -1,6 +1,7 @@
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
+using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs.Gateway;
@@ -8,9 +9,11 @@ namespace Massif.Outputs.Gateway;
 /// <summary>The writers of a running gateway.</summary>
 /// <param name="domain">The domain.</param>
 /// <param name="directory">The directory for refused records.</param>
+/// <param name="expiry">The clock by which items have waited too long.</param>
 /// <param name="logger">The log of the gateway.</param>
 /// <param name="post">Posts an input to the host.</param>
-internal sealed class OutputWriters(DomainDescription domain, string directory, ILogger logger, Func<HostInput, ValueTask<bool>> post)
+internal sealed class OutputWriters(
+    DomainDescription domain, string directory, ExpiryClockFile expiry, ILogger logger, Func<HostInput, ValueTask<bool>> post)
     : IOutputWriters, IAsyncDisposable
 {
     private readonly Dictionary<uint, OutputWriter> _writers = [];
@@ -30,7 +33,7 @@ internal sealed class OutputWriters(DomainDescription domain, string directory, 
         // The earlier writer may still hold the file or connection.
         var before = _closing.GetValueOrDefault(output, Task.CompletedTask);
         _writers[output] = new(
-            before, domain, definition, OutputSettings.Of(definition), progress, directory, TimeProvider.System, logger,
+            before, domain, definition, OutputSettings.Of(definition), progress, directory, TimeProvider.System, expiry, logger,
             async (written, trouble) => await post(HostInput.OfRequest(new Report(new(output, run, written, trouble)))));
     }
 

@@ -4,6 +4,7 @@ using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Start;
 using Massif.Reb.Wire;
+using Massif.Storage;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Registers;
@@ -20,6 +21,7 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
     private readonly RegisterStore _store = new();
     private readonly RegisterReplica _replica;
     private readonly RegisterLog _log;
+    private readonly ExpiryClockLog _expiry;
     private readonly RegisterErrors _errors;
     private readonly Counters.Counter _count;
     private readonly Counters.Counter _copying;
@@ -38,6 +40,7 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
         _log = new(parts.Disk, kernel.Journal, _membership.Since == 1 ? _membership : default);
         _replica = new(_store, _domain.Gateways.Count, this);
         foreach (var stored in _log.Values) _store.Restore(stored);
+        _expiry = new(parts.Disk, "expiry", hasData: _store.Count > 0);
     }
 
     /// <inheritdoc />
@@ -55,7 +58,13 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
     bool IRegisterReplicaEffects.CanPersist => !_kernel.Journal.IsBehind;
 
     /// <inheritdoc />
-    public void Start(in ClockReading now) => _log.Forget(_store.Expire(now.WallNanoseconds));
+    public void Start(in ClockReading now)
+    {
+        // The registers are older than the file of their clock. If all of them seem to have expired, the wall clock is suspect.
+        if (_expiry.Clock.IsNew && _log.Values.Max(stored => (long?)stored.KeepUntil) is { } last && last <= now.WallNanoseconds)
+            _expiry.Clock.Note(last - RegisterStore.LifetimeNanosecondsMax, now.Now.Nanoseconds);
+        _log.Forget(_store.Expire(ExpiryTime(now)));
+    }
 
     /// <inheritdoc />
     public bool OnGatewayFrame(NodeIndex from, ReadOnlyMemory<byte> frame, in ClockReading now)
@@ -74,7 +83,7 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
         if (Frames.TypeOf(frame.Span) == (byte)FrameType.RegisterPage)
         {
             if (RegisterFrames.ReadPage(body) is not { } received) return false;
-            _copy?.OnPage(from, received, now.Now, now.WallNanoseconds);
+            _copy?.OnPage(from, received, now.Now, ExpiryTime(now));
             return true;
         }
 
@@ -92,7 +101,7 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
         _copy?.OnDeadline(now.Now);
         if (_expiryDue is not { } due || now.Now < due) return;
         _expiryDue = null;
-        _log.Forget(_store.Expire(now.WallNanoseconds));
+        _log.Forget(_store.Expire(ExpiryTime(now)));
     }
 
     /// <inheritdoc />
@@ -100,6 +109,8 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
     {
         UpdateReadiness(now.Now);
         _log.Compact();
+        _expiry.Clock.Advance(now.WallNanoseconds, now.Now.Nanoseconds);
+        if (_store.Count > 0) _kernel.Journal.CountAppended(_expiry.SaveIfDue());
         if (_store.Count > 0) _expiryDue ??= now.Now.PlusMilliseconds(ExpiryIntervalMs);
         (_count.Value, _copying.Value) = (_store.Count, _copy is null ? 0 : 1);
     }
@@ -123,6 +134,12 @@ public sealed class RegisterProtocol : IProtocol, IRegisterReplicaEffects
     void IRegisterReplicaEffects.Send(ReplicaId to, RegisterPageRequest request)
     {
         if (_kernel.Parts.Links.IsUp(_domain.NodeOf(to))) _kernel.SendAtOnce(to, RegisterFrames.Build(request));
+    }
+
+    private long ExpiryTime(in ClockReading now)
+    {
+        _expiry.Clock.Advance(now.WallNanoseconds, now.Now.Nanoseconds);
+        return _expiry.Clock.TimeFor(RegisterStore.LifetimeNanosecondsMax);
     }
 
     /// <summary>Begins and ends the copy (Q9). Whether the disk is empty or outdated is known once the start has settled (R13).</summary>

@@ -29,6 +29,18 @@ public sealed class LossTests
         Assert.Equal(3, _broker.Count("dropped_total{reason='expired'}"));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_clock_step_expires_no_session_and_no_message(bool atBoot)
+    {
+        _broker.Order("b", "1");
+        _broker.StepSeconds = 365 * 86_400;
+        if (atBoot) _broker.Restart();
+        _broker.Pass(2);
+        Assert.Equal(["1"], _broker.Connect("sub", "s").Payloads);
+    }
+
     [Fact]
     public void A_queue_keeps_the_newest_messages_of_its_topic_across_a_restart()
     {

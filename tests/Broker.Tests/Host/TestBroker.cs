@@ -62,7 +62,10 @@ internal sealed class TestBroker : ILinks, IEdgeLink
     /// <summary>Gets or sets how long ago the next items were ordered.</summary>
     public long LagSeconds { get; set; }
 
-    private ClockReading Now => new(new(_elapsed), Start + _elapsed, default, null);
+    /// <summary>Gets or sets how far the wall clock is ahead.</summary>
+    public long StepSeconds { get; set; }
+
+    private ClockReading Now => new(new(_elapsed), Start + _elapsed + (StepSeconds * 1_000_000_000), default, null);
 
     public static TestBroker With(params Topic[] topics) => new(null, 0, topics);
 

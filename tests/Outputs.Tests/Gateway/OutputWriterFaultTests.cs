@@ -176,7 +176,7 @@ public sealed class OutputWriterFaultTests : IDisposable
         var definition = OutputList.Parse("outputs", text, new())!.Outputs[0];
         return new(
             Task.CompletedTask, TestNodes.Domain(), definition, (options, new RawFormat()), progress ?? OutputProgress.Behind(0), _folder,
-            _time, NullLogger.Instance, (written, trouble) =>
+            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (written, trouble) =>
             {
                 _reports.Add((written, trouble));
                 return ValueTask.CompletedTask;

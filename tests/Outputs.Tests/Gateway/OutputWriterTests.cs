@@ -83,13 +83,24 @@ public sealed class OutputWriterTests : IDisposable
         Assert.Contains("new", lines[2], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_clock_step_skips_nothing()
+    {
+        var time = new ManualTime { Wall = DateTimeOffset.UtcNow };
+        await using var writer = Start("wait_max: 1h", time: time);
+        time.Wall += TimeSpan.FromDays(365);
+        writer.Write(Events(1, "within its time"));
+        Assert.Equal(1UL, Written().Position);
+        Assert.Contains("within its time", await File.ReadAllTextAsync(Path), StringComparison.Ordinal);
+    }
+
     private OutputProgress Written()
     {
         while (true)
             if (_reports.Take().Progress is { } progress) return progress;
     }
 
-    private OutputWriter Start(string setting, Task? after = null)
+    private OutputWriter Start(string setting, Task? after = null, TimeProvider? time = null)
     {
         var errors = new ConfigErrors();
         var text = $"outputs:\n  - name: siem\n    gateway: gateway1\n    {setting}\n    to:\n      kind: file\n      path: {Path}\n";
@@ -98,7 +109,7 @@ public sealed class OutputWriterTests : IDisposable
         var definition = outputs!.Outputs[0];
         return new(
             after ?? Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), OutputProgress.Behind(0), _folder,
-            TimeProvider.System, NullLogger.Instance, (progress, trouble) =>
+            time ?? TimeProvider.System, new(_folder + "/clock", TimeProvider.System), NullLogger.Instance, (progress, trouble) =>
             {
                 _reports.Add((progress, trouble));
                 return ValueTask.CompletedTask;

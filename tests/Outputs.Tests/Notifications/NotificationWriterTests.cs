@@ -69,7 +69,7 @@ public sealed class NotificationWriterTests : IDisposable
         var definition = outputs!.Outputs[0];
         return new(
             Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), OutputProgress.Behind(0), _folder,
-            _time, NullLogger.Instance, (_, trouble) =>
+            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (_, trouble) =>
             {
                 _troubles.Enqueue(trouble);
                 return ValueTask.CompletedTask;

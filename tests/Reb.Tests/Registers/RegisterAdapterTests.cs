@@ -123,6 +123,19 @@ public sealed class RegisterAdapterTests : IDisposable
         Assert.Equal(Several, _domain.Cores[0].Registers);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_clock_step_expires_no_register(bool atBoot)
+    {
+        using var domain = new RegisterDomain(cores: 1);
+        domain.Write(0, 1, "session");
+        domain.Now = domain.Now with { WallNanoseconds = domain.Now.WallNanoseconds + (365 * 86_400_000_000_000) };
+        if (atBoot) domain.Start(0, domain.Cores[0].Disk.Reopened());
+        domain.Pass(140_000, step: 20_000);
+        Assert.Equal(1, domain.Cores[0].Registers);
+    }
+
     [Fact]
     public void The_log_is_compacted_and_expired_values_leave_it()
     {

@@ -32,7 +32,7 @@ internal sealed class RegisterDomain : IDisposable
     /// <summary>Gets the cores that receive nothing.</summary>
     public HashSet<int> Unreachable { get; } = [];
 
-    public ClockReading Now { get; private set; } = new(new(1_000_000_000), 1_700_000_000_000_000_000, ClockQuality.Sync, 100);
+    public ClockReading Now { get; set; } = new(new(1_000_000_000), 1_700_000_000_000_000_000, ClockQuality.Sync, 100);
 
     public static Digest Key(int number) => Digest.Of(BitConverter.GetBytes(number));
 
