@@ -81,7 +81,7 @@ internal class CoreProcess : SimulatedNode
             new Counters());
         var usual = World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules;
         var (rules, ledger) = (World.Plan.HasProcesses ? ProcessRules.All : usual, World.Checker.Forks.Watch(Domain[Node].Id));
-        Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload, IsByzantine ? null : ledger);
+        Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload || World.Plan.HasRetention, IsByzantine ? null : ledger);
         World.Timeliness?.Watch(this);
         Started();
     }

@@ -59,6 +59,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
+        if (Plan.HasRetention) Retention = new(this, Prng.Fork());
         if (Plan.HasPathAttacks) Paths = new(this, Prng.Fork());
         if (Plan.HasBrokers) Brokers = new(this, Prng.Fork());
     }
@@ -95,6 +96,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets the driver of the archives; null in other scenarios.</summary>
     internal OverloadDriver? Overload { get; }
+
+    /// <summary>Gets the driver of full disks and clock steps; null in other scenarios.</summary>
+    internal RetentionDriver? Retention { get; }
 
     /// <summary>Gets the driver of wardens; null in other scenarios.</summary>
     internal RecoveryDriver? Recovery { get; }
@@ -148,6 +152,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (settings.Scenario == Scenario.Recovery) settings = settings with { Replicas = Math.Max(6, settings.Replicas) };
         var world = new DomainWorld(settings, lines);
         using var trace = world.Trace;
+        using var archives = world.Retention;
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
         if (property is not null) trace.Write($"BROKEN {property}: {detail}");
         return new(settings.Seed, property, detail, trace.Hash(), world._scheduler.Happened, world.Checker.Deliveries, world.Time.Now);
@@ -339,6 +344,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Checker.States.CheckEnd();
         Checker.Forks.CheckEnd();
         Timeliness?.CheckEnd();
+        Retention?.CheckEnd();
     }
 
     private string? Missing()
@@ -354,7 +360,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
         return Recovery?.Missing()
             ?? Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
-            ?? Paths?.Checker.Missing() ?? Brokers?.Missing();
+            ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing();
     }
 
     private void Begin()
@@ -369,6 +375,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Recovery?.PlanNext();
         Outages?.PlanNext();
         Overload?.PlanNext();
+        Retention?.PlanNext();
         Paths?.PlanNext();
         Brokers?.PlanNext();
     }
@@ -399,6 +406,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.Order: Orders!.Next(); return;
             case WorldEventKind.Wardens: Recovery!.Next(); return;
             case WorldEventKind.Outage: Outages!.Next(); return;
+            case WorldEventKind.Archive when Retention is not null: Retention.Next(); return;
             case WorldEventKind.Archive: Overload!.Next(); return;
             case WorldEventKind.PathAttack: Paths!.Next(); return;
             case WorldEventKind.Clients: Brokers!.Next(); return;

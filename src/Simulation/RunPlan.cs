@@ -93,6 +93,9 @@ internal sealed record RunPlan
     /// <summary>Whether cores have archives, which <see cref="OverloadDriver"/> runs.</summary>
     public bool HasOverload => Scenario == Scenario.Overload;
 
+    /// <summary>Whether cores have real archives, and <see cref="RetentionDriver"/> causes the faults.</summary>
+    public bool HasRetention => Scenario == Scenario.Retention;
+
     /// <summary>Whether <see cref="PathDriver"/> causes the faults.</summary>
     public bool HasPathAttacks => Scenario == Scenario.Paths;
 
@@ -134,6 +137,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Upgrade)
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
+        if (settings.Scenario == Scenario.Retention) return DrawRetention(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Custody)
             return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasCustody = true };
@@ -192,6 +196,17 @@ internal sealed record RunPlan
             JournalLimit = 4 * 1024 * 1024,
         };
     }
+
+    private static RunPlan DrawRetention(RunSettings settings, Prng prng) => DrawOverload(settings with { Byzantine = 0 }, prng) with
+    {
+        Scenario = Scenario.Retention,
+        FeatureLevel = settings.Seed % 2 == 0 ? FeatureLevels.Level1 : FeatureLevels.Newest, // Level 1 has no credit.
+        CorrectEdges = 1,
+        PaddingBytes = 128 * 1024,
+        Trouble = RetentionDriver.Duration,
+        EpochChanges = 0,
+        JournalLimit = 2 * 1024 * 1024,
+    };
 
     private static RunPlan DrawPaths(RunSettings settings, Prng prng)
     {

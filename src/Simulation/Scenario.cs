@@ -87,6 +87,9 @@ public enum Scenario
 
     /// <summary>As <see cref="Lines"/>, while custodians generate and reshare a key, some of them cheat, and cores change.</summary>
     Custody,
+
+    /// <summary>The disks of all cores fill up and their clocks step, while real archives store the events.</summary>
+    Retention,
 }
 
 /// <summary>One run of the simulated domain.</summary>
