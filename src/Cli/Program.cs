@@ -1,6 +1,8 @@
 using Massif.Admin;
+using Massif.Archive.Sql;
 using Massif.Cli;
 
+if (args is [SqlWorker.Argument]) return SqlWorker.Run();
 RuntimeSettings.Apply(args);
 if (AgentPackage.Reject(args) is not { } error) return await CommandLine.RunAsync(args);
 await Console.Error.WriteLineAsync(error);

@@ -274,7 +274,7 @@ public abstract class SearchTests(int level)
         archive.With(Lines);
         var endless = $"SELECT count(*) FROM {Copies(16)} WHERE e1.event_id != e9.event_id";
         var question = archive.All() with { Result = SearchResult.Rows, Sql = endless };
-        foreach (var limit in Enumerable.Range(0, 40).Append(200)) // Also while the query is loaded, prepared and begun.
+        foreach (var limit in (int[])[0, 5, 100, 500]) // Also while the worker starts.
         {
             using var cancel = new CancellationTokenSource(TimeSpan.FromMilliseconds(limit));
             var search = Task.Run(() => archive.Ask(question, cancel: cancel.Token));

@@ -49,6 +49,7 @@ public sealed class SystemdTests(Packages packages)
 
         // What the sandbox could break without ending a node: the clock's state, the archive, and the edge's runtime settings.
         await machine.UntilAsync("massif search 'port 40005' --count", output => output.Trim() == "1");
+        await ExpectSqlAsync(machine);
         await machine.RunAsync("""
             systemctl show -P SystemCallFilter massif-core@core1 | grep -qw clock_adjtime
             test $(systemctl show -P ProtectClock massif-core@core1) = no
@@ -174,6 +175,16 @@ public sealed class SystemdTests(Packages packages)
         await machine.UntilAsync("/opt/full/massif search from-the-journal --count --domain /root/massif", output => output.Trim() == "1");
         await ExpectErrorAsync(machine, "massif core -c /etc/massif/nodes/core1/node.yaml", "Install the package massif");
         Assert.Equal("", await machine.CrashesAsync());
+    }
+
+    /// <summary>The sandbox lets a core start its SQL process, and lets that process limit its memory.</summary>
+    private static async Task ExpectSqlAsync(DebianMachine machine)
+    {
+        await machine.UntilAsync(
+            "massif search 'port 40005' --csv --sql 'SELECT count(*) AS n FROM events'", output => output.Trim() == "n\n1");
+        var rounds = string.Concat(Enumerable.Repeat("::BLOB::BIT::VARCHAR", 9));
+        await ExpectErrorAsync(machine, $"massif search --sql \"SELECT length('ab'{rounds})\"", "MB of memory");
+        await machine.RunAsync("test $(systemctl show -P OOMPolicy massif-core@core1) = continue");
     }
 
     private static async Task StartAgentAsync(DebianMachine machine)

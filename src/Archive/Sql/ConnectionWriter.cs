@@ -7,7 +7,7 @@ namespace Massif.Archive.Sql;
 /// <summary>Fills the table of connections. It merges equal rows while it reads, so a repeated connection needs no memory.</summary>
 /// <param name="rows">The table.</param>
 /// <param name="hasTime">Whether the statement uses the time, so that only rows of the same minute can be merged.</param>
-internal sealed class ConnectionWriter(ColumnWriter rows, bool hasTime)
+internal sealed class ConnectionWriter(RowSender rows, bool hasTime)
 {
     public const string Table = "massif_connections";
 

@@ -7,7 +7,7 @@ using Massif.Events;
 namespace Massif.Archive.Sql;
 
 /// <summary>Writes events as rows that have only the wanted columns; not thread-safe.</summary>
-internal sealed class EventWriter(ColumnWriter rows, IReadOnlyList<EventColumn> columns)
+internal sealed class EventWriter(RowSender rows, IReadOnlyList<EventColumn> columns)
 {
     private readonly ArrayBufferWriter<byte> _labels = new();
     private readonly Dictionary<EventFlags, byte[]> _tags = [];

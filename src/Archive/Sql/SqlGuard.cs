@@ -4,10 +4,11 @@ using Massif.Archive.Search;
 
 namespace Massif.Archive.Sql;
 
-/// <summary>Accepts only what reads, and needs no memory beyond the limit of the database.</summary>
+/// <summary>Accepts only what reads, and rejects the common ways to exceed the memory limit of the database.</summary>
 /// <remarks>
 /// The database limits the memory of tables, joins, sorting and grouping, but not of single values. <c>SELECT len(range(2000000000))</c>
-/// would take 16 GB from the replica. So a query has only functions whose values are not longer than what they get.
+/// would need 16 GB. So a query has only functions whose values are not longer than what they get.
+/// <see cref="WorkerLimits"/> stops the rest.
 /// </remarks>
 internal static class SqlGuard
 {

@@ -1,21 +1,20 @@
-using System.Data;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using DuckDB.NET.Data;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
 using Massif.Events;
 
 namespace Massif.Archive.Sql;
 
-/// <summary>Answers a query in SQL: loads the events that match the rest of the question into a database in memory, and asks it.</summary>
+/// <summary>Runs a query in SQL: sends it to a worker process, along with the events that match the rest of the question.</summary>
 internal static partial class SqlSearch
 {
-    /// <summary>Memory of the database in bytes.</summary>
-    public const long BytesMax = 256 * 1000 * 1000;
+    /// <summary>Memory of the worker in bytes.</summary>
+    public const long BytesMax = SqlWorker.BaseBytes + SqlWorker.MaxBytes;
 
     /// <summary>Writes an object with the rows, and whether there are more.</summary>
     /// <exception cref="SearchException">The query is wrong, or needs too much memory.</exception>
+    /// <exception cref="IOException">The worker cannot be started, or has died.</exception>
     public static void Write(
         Utf8JsonWriter json,
         IReadOnlyList<ArchiveBlock> blocks,
@@ -24,34 +23,19 @@ internal static partial class SqlSearch
         Func<bool> isFull,
         CancellationToken cancel)
     {
-        question.Turn?.ReserveMemory();
-        using var database = new DuckDBConnection("DataSource=:memory:");
-        database.Open();
-        try
-        {
-            // Nobody can read files, load extensions or change settings with a query.
-            Do(database, $"""
-                SET temp_directory = '';
-                SET memory_limit = '{BytesMax}B';
-                SET threads = 1;
-                SET TimeZone = 'UTC';
-                SET autoinstall_known_extensions = false;
-                SET autoload_known_extensions = false;
-                SET enable_external_access = false;
-                SET lock_configuration = true;
-                """);
-            var columns = ColumnsIn(question.Sql, SqlGuard.Check(database, question.Sql), featureLevel);
-            if (featureLevel > 1 && question.Sql.Contains(ConnectionWriter.Table, StringComparison.OrdinalIgnoreCase))
-                LoadConnections(database, new(blocks, question), columns.Exists(column => column.Name == EventColumn.Time), cancel);
-            else Load(database, new(blocks, question), columns, cancel);
-            question.Turn?.Release();
-            Ask(json, database, question, isFull, cancel);
-        }
-        catch (DuckDBException wrong)
-        {
-            cancel.ThrowIfCancellationRequested();
-            throw new SearchException(wrong.Message.ReplaceLineEndings(" "));
-        }
+        question.Turn?.ReserveMemory(); // This also limits the number of workers.
+        question.Turn?.Release();
+        using var worker = new SqlProcess(cancel);
+        worker.Request.WriteText(question.Sql);
+        worker.Send();
+        if (worker.Read(out var readsWholeRows) != SqlToken.Accepted) throw InvalidOutput();
+        var columns = ColumnsIn(question.Sql, readsWholeRows is [1], featureLevel);
+        question.Turn?.Yield();
+        if (featureLevel > 1 && question.Sql.Contains(ConnectionWriter.Table, StringComparison.OrdinalIgnoreCase))
+            LoadConnections(worker, new(blocks, question), columns.Exists(column => column.Name == EventColumn.Time), cancel);
+        else Load(worker, new(blocks, question), columns, cancel);
+        question.Turn?.Release();
+        CopyRows(json, worker, question.Limit, isFull);
     }
 
     /// <summary>Returns the columns whose names are in a query; all if it reads whole rows.</summary>
@@ -63,9 +47,9 @@ internal static partial class SqlSearch
         return columns.Count > 0 ? columns : [EventColumn.All[0]]; // A table needs one.
     }
 
-    private static void Load(DuckDBConnection database, BlockScan scan, List<EventColumn> columns, CancellationToken cancel)
+    private static void Load(SqlProcess worker, BlockScan scan, List<EventColumn> columns, CancellationToken cancel)
     {
-        using var rows = CreateTable(database, "events", columns);
+        var rows = new RowSender(worker, "events", columns);
         var writer = new EventWriter(rows, columns);
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
@@ -77,9 +61,9 @@ internal static partial class SqlSearch
         rows.End();
     }
 
-    private static void LoadConnections(DuckDBConnection database, BlockScan scan, bool hasTime, CancellationToken cancel)
+    private static void LoadConnections(SqlProcess worker, BlockScan scan, bool hasTime, CancellationToken cancel)
     {
-        using var rows = CreateTable(database, ConnectionWriter.Table, ConnectionWriter.Columns);
+        var rows = new RowSender(worker, ConnectionWriter.Table, ConnectionWriter.Columns);
         var writer = new ConnectionWriter(rows, hasTime);
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
@@ -92,48 +76,49 @@ internal static partial class SqlSearch
         rows.End();
     }
 
-    private static ColumnWriter CreateTable(DuckDBConnection database, string name, List<EventColumn> columns)
+    private static void CopyRows(Utf8JsonWriter json, SqlProcess worker, int limit, Func<bool> isFull)
     {
-        Do(database, $"CREATE TABLE {name} ({string.Join(", ", columns.Select(column => $"{column.Name} {column.SqlType}"))})");
-        return new(database.NativeConnection, name, columns);
-    }
-
-    private static void Ask(
-        Utf8JsonWriter json, DuckDBConnection database, SearchQuestion question, Func<bool> isFull, CancellationToken cancel)
-    {
-        using var command = database.CreateCommand();
-        command.CommandText = question.Sql;
-        command.UseStreamingMode = true;
-        using var ending = new RepeatedInterrupt(command.Cancel, cancel);
-        cancel.ThrowIfCancellationRequested();
-        using var reader = command.ExecuteReader(CommandBehavior.SingleResult);
         var more = false;
         json.WriteStartObject();
         json.WriteStartArray("rows");
-        for (var number = 0; !more && reader.Read(); number++)
+        for (var number = 0; !more && worker.Read() is not SqlToken.End and var token; number++)
         {
-            cancel.ThrowIfCancellationRequested();
-            more = number == question.Limit || isFull();
-            if (!more) SqlValue.WriteRow(json, reader, Check);
+            if (token != SqlToken.Row) throw InvalidOutput();
+            more = number == limit || isFull();
+            if (!more) CopyRow(json, worker, isFull);
         }
 
         json.WriteEndArray();
         json.WriteBoolean("more", more);
         json.WriteEndObject();
+    }
 
-        void Check() // One row can have many long values.
+    private static void CopyRow(Utf8JsonWriter json, SqlProcess worker, Func<bool> isFull)
+    {
+        var depth = json.CurrentDepth;
+        json.WriteStartObject();
+        while (json.CurrentDepth > depth)
         {
-            cancel.ThrowIfCancellationRequested();
-            if (isFull()) throw new SearchException("The result is too large: select fewer or shorter values.");
+            var token = worker.Read(out var value);
+
+            // One row can have many long values.
+            if (token is not (SqlToken.EndObject or SqlToken.EndArray) && isFull()) throw new SearchException(SqlWire.TooLarge);
+            switch (token)
+            {
+                case SqlToken.StartObject: json.WriteStartObject(); break;
+                case SqlToken.EndObject: json.WriteEndObject(); break;
+                case SqlToken.StartArray: json.WriteStartArray(); break;
+                case SqlToken.EndArray: json.WriteEndArray(); break;
+                case SqlToken.Name: json.WritePropertyName(value); break;
+                case SqlToken.Text: json.WriteStringValue(value); break;
+                case SqlToken.Literal: json.WriteRawValue(value); break;
+                case SqlToken.Double: json.WriteNumberValue(BitConverter.ToDouble(value)); break;
+                default: throw InvalidOutput();
+            }
         }
     }
 
-    private static void Do(DuckDBConnection database, string text)
-    {
-        using var command = database.CreateCommand();
-        command.CommandText = text;
-        command.ExecuteNonQuery();
-    }
+    private static IOException InvalidOutput() => new("the output of the SQL process is invalid");
 
     [GeneratedRegex(@"\w+")]
     private static partial Regex Word();

@@ -1,60 +1,71 @@
 using System.Collections;
 using System.Data.Common;
 using System.Globalization;
-using System.Text.Json;
+using System.Text;
+using Massif.Archive.Search;
 
 namespace Massif.Archive.Sql;
 
-/// <summary>Writes the values of any query as JSON.</summary>
+/// <summary>Writes the values of any query as tokens of JSON.</summary>
 internal static class SqlValue
 {
-    /// <summary>Writes the current row as an object.</summary>
-    /// <param name="json">Receives it.</param>
-    /// <param name="row">The row.</param>
-    /// <param name="check">Called before each value; throws if there may be no more.</param>
-    public static void WriteRow(Utf8JsonWriter json, DbDataReader row, Action check)
+    /// <summary>Writes the properties of the current row, and the end of its object.</summary>
+    /// <exception cref="SearchException">A value is too long.</exception>
+    public static void WriteRow(BinaryWriter output, DbDataReader row)
     {
-        json.WriteStartObject();
         for (var column = 0; column < row.FieldCount; column++)
         {
-            json.WritePropertyName(row.GetName(column));
-            Write(json, row.IsDBNull(column) ? null : row.GetValue(column), check);
+            Write(output, SqlToken.Name, row.GetName(column));
+            Write(output, row.IsDBNull(column) ? null : row.GetValue(column));
         }
 
-        json.WriteEndObject();
+        output.WriteToken(SqlToken.EndObject);
     }
 
-    private static void Write(Utf8JsonWriter json, object? value, Action check)
+    private static void Write(BinaryWriter output, object? value)
     {
-        check();
         switch (value)
         {
-            case null: json.WriteNullValue(); break;
-            case bool truth: json.WriteBooleanValue(truth); break;
-            case double number when !double.IsFinite(number): json.WriteNullValue(); break;
-            case double number: json.WriteNumberValue(number); break;
-            case float number when !float.IsFinite(number): json.WriteNullValue(); break;
-            case string text: json.WriteStringValue(text); break;
-            case DateTime time: json.WriteStringValue(time.ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFZ", CultureInfo.InvariantCulture)); break;
+            case null: Write(output, SqlToken.Literal, "null"); break;
+            case bool truth: Write(output, SqlToken.Literal, truth ? "true" : "false"); break;
+            case double number when !double.IsFinite(number): Write(output, null); break;
+            case double number:
+                output.WriteToken(SqlToken.Double);
+                output.WriteText(BitConverter.GetBytes(number));
+                break;
+            case float number when !float.IsFinite(number): Write(output, null); break;
+            case string text: Write(output, SqlToken.Text, text); break;
+            case DateTime time: Write(output, time.ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFZ", CultureInfo.InvariantCulture)); break;
             case IDictionary map:
-                json.WriteStartObject();
+                output.WriteToken(SqlToken.StartObject);
                 foreach (DictionaryEntry entry in map)
                 {
-                    json.WritePropertyName(Convert.ToString(entry.Key, CultureInfo.InvariantCulture) ?? "");
-                    Write(json, entry.Value, check);
+                    Write(output, SqlToken.Name, Convert.ToString(entry.Key, CultureInfo.InvariantCulture) ?? "");
+                    Write(output, entry.Value);
                 }
 
-                json.WriteEndObject();
+                output.WriteToken(SqlToken.EndObject);
                 break;
-            case Stream bytes: json.WriteStringValue($"{bytes.Length} bytes"); break;
+            case Stream bytes: Write(output, $"{bytes.Length} bytes"); break;
             case IEnumerable list:
-                json.WriteStartArray();
-                foreach (var item in list) Write(json, item, check);
-                json.WriteEndArray();
+                output.WriteToken(SqlToken.StartArray);
+                foreach (var item in list) Write(output, item);
+                output.WriteToken(SqlToken.EndArray);
                 break;
-            case IFormattable number when IsNumber(value): json.WriteRawValue(number.ToString(null, CultureInfo.InvariantCulture)); break;
-            default: json.WriteStringValue(Convert.ToString(value, CultureInfo.InvariantCulture)); break;
+            case IFormattable number when IsNumber(value):
+                Write(output, SqlToken.Literal, number.ToString(null, CultureInfo.InvariantCulture));
+                break;
+            default: Write(output, Convert.ToString(value, CultureInfo.InvariantCulture)); break;
         }
+    }
+
+    // Whatever can fail comes before the token, so that an error never follows half a value.
+    private static void Write(BinaryWriter output, SqlToken token, string text)
+    {
+        if (Encoding.UTF8.GetByteCount(text) > SqlWire.MaxTextBytes) throw new SearchException(SqlWire.TooLarge);
+        var bytes = Encoding.UTF8.GetBytes(text);
+        output.WriteToken(token);
+        output.WriteText(bytes);
     }
 
     private static bool IsNumber(object value) => value is sbyte or byte or short or ushort or int or uint or long or ulong or float

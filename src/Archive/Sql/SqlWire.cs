@@ -1,0 +1,80 @@
+using System.Text;
+
+namespace Massif.Archive.Sql;
+
+/// <summary>What a worker sends. A token is one byte; some are followed by a text.</summary>
+internal enum SqlToken : byte
+{
+    /// <summary>The statement has failed. A text follows.</summary>
+    Error = 1,
+
+    /// <summary>The guard allows the statement. A text of one byte follows: 1 if it reads whole rows.</summary>
+    Accepted,
+
+    /// <summary>There is another row, which follows as an object without its start.</summary>
+    Row,
+
+    /// <summary>There are no more rows.</summary>
+    End,
+
+    StartObject,
+    EndObject,
+    StartArray,
+    EndArray,
+
+    /// <summary>The name of a property follows.</summary>
+    Name,
+
+    /// <summary>A string follows.</summary>
+    Text,
+
+    /// <summary>A text follows that is a JSON number, Boolean or null.</summary>
+    Literal,
+
+    /// <summary>A text follows that has the eight bytes of a number.</summary>
+    Double,
+}
+
+/// <summary>The format of the pipes between a core and its SQL worker.</summary>
+/// <remarks>
+/// The core sends the statement. After <see cref="SqlToken.Accepted"/> it sends the name of the table, its columns and its rows. A row is
+/// the index and the value of each column that has one. A text is its length in four bytes, followed by UTF-8.
+/// </remarks>
+internal static class SqlWire
+{
+    public const byte EndOfRow = 254, EndOfTable = 255;
+
+    /// <summary>Clients accept no longer response.</summary>
+    public const int MaxTextBytes = 16 * 1024 * 1024;
+
+    public const int BufferBytes = 64 * 1024;
+
+    public const string TooLarge = "The result is too large: select fewer or shorter values.";
+
+    public static void WriteText(this BinaryWriter output, ReadOnlySpan<byte> text)
+    {
+        output.Write(text.Length);
+        output.Write(text);
+    }
+
+    public static void WriteText(this BinaryWriter output, string text) => output.WriteText(Encoding.UTF8.GetBytes(text));
+
+    public static void WriteToken(this BinaryWriter output, SqlToken token) => output.Write((byte)token);
+
+    /// <summary>Reads a text into a buffer, which grows as needed.</summary>
+    /// <exception cref="IOException">The input has ended, or the length is invalid.</exception>
+    public static ReadOnlySpan<byte> ReadText(this BinaryReader input, ref byte[] buffer)
+    {
+        var length = input.ReadInt32();
+        if (length is < 0 or > MaxTextBytes) throw new IOException("a text has an invalid length");
+        if (length > buffer.Length) buffer = new byte[Math.Clamp(2 * buffer.Length, length, MaxTextBytes)];
+        input.BaseStream.ReadExactly(buffer, 0, length);
+        return buffer.AsSpan(0, length);
+    }
+
+    public static string ReadText(this BinaryReader input)
+    {
+        byte[] buffer = [];
+        return Encoding.UTF8.GetString(input.ReadText(ref buffer));
+    }
+}

@@ -1,0 +1,131 @@
+using System.Globalization;
+using Massif.Archive.Search;
+using Massif.Archive.Sql;
+
+namespace Massif.Archive.Tests;
+
+public sealed class SqlWorkerTests
+{
+    private static readonly string Endless =
+        $"SELECT sum(hash({string.Join(", ", Enumerable.Range(1, 12).Select(n => $"e{n}.position"))})) FROM "
+        + string.Join(", ", Enumerable.Range(1, 12).Select(n => $"events e{n}"));
+
+    /// <summary>Each round makes the text eight times as long, and DuckDB does not count that memory.</summary>
+    [Theory]
+    [InlineData(9)]
+    [InlineData(14)]
+    public void A_value_cannot_exceed_the_memory_limit(int rounds)
+    {
+        using var archive = new TestArchive(2);
+        archive.With(["a line"]);
+        var error = Assert.Throws<SearchException>(() => Rows(archive, $"SELECT length({Chain(rounds)}) AS n"));
+        Assert.StartsWith("the statement needs more than 512 MB of memory", error.Message, StringComparison.Ordinal);
+        Assert.Equal("""{"rows":[{"n":4194304}],"more":false}""", Rows(archive, $"SELECT length({Chain(7)}) AS n"));
+    }
+
+    [Fact]
+    public void A_value_that_no_client_accepts_does_not_reach_the_core()
+    {
+        using var archive = new TestArchive(2);
+        archive.With(["a line"]);
+        var error = Assert.Throws<SearchException>(() => Rows(archive, $"SELECT {Chain(8)} AS text"));
+        Assert.Contains("too large", error.Message, StringComparison.Ordinal);
+    }
+
+    /// <summary>The expected text is that of release 0.2.0.</summary>
+    [Fact]
+    public void Values_of_all_types_keep_their_bytes()
+    {
+        using var archive = new TestArchive(2);
+        archive.With(["a line"]);
+        const string Sql = """
+            SELECT 'é😀<"' AS "ü", 1e100 AS d, 0.1::FLOAT AS f, 'nan'::DOUBLE AS n, 1.50 AS m, 9::HUGEINT AS h, 'ab'::BLOB AS b,
+              '2026-01-02 03:04:05.6'::TIMESTAMP AS t, '2026-01-02'::DATE AS day, '{"a": [1]}'::JSON AS j, '{a: 1}'::STRUCT(a INT) AS s,
+              '{k=2}'::MAP(VARCHAR, INT) AS p, json_extract_string('[1, 2]', '$[*]') AS l
+            """;
+        Assert.Equal(
+            """{"rows":[{"ü":"é\uD83D\uDE00<\"","d":1E+100,"f":0.1,"n":null,"m":1.50,"h":9,"b":"2 bytes","t":"2026-01-02T03:04:05.6Z","day":"01/02/2026","j":"{\"a\": [1]}","s":{"a":1},"p":{"k":2},"l":["1","2"]}],"more":false}""",
+            Rows(archive, Sql));
+    }
+
+    [Fact]
+    public void A_worker_has_nothing_of_its_parent_and_is_the_first_to_be_killed()
+    {
+        using var worker = StartEndless(default);
+        var variables = File.ReadAllText($"/proc/{worker.Id}/environ").Split('\0', StringSplitOptions.RemoveEmptyEntries);
+        Assert.All(variables, variable => Assert.Matches("^(DOTNET_EnableDiagnostics|DOTNET_gcConcurrent|LD_LIBRARY_PATH)=", variable));
+        var files = Directory.GetFileSystemEntries($"/proc/{worker.Id}/fd").Select(path => new FileInfo(path).LinkTarget ?? "");
+        Assert.DoesNotContain(files, file => file.StartsWith("socket:", StringComparison.Ordinal));
+        Assert.Equal("1000\n", File.ReadAllText($"/proc/{worker.Id}/oom_score_adj"));
+    }
+
+    [Fact]
+    public void A_canceled_worker_is_gone()
+    {
+        using var cancel = new CancellationTokenSource();
+        var worker = StartEndless(cancel.Token);
+        var path = $"/proc/{worker.Id}";
+        using (worker)
+        {
+            cancel.CancelAfter(TimeSpan.FromMilliseconds(50));
+            Assert.ThrowsAny<OperationCanceledException>(() => worker.Read());
+        }
+
+        Assert.False(Directory.Exists(path));
+    }
+
+    /// <summary>For the kernel, the parent is the thread that started the process.</summary>
+    [Fact]
+    public async Task A_worker_dies_with_its_parent_and_its_death_is_reported()
+    {
+        using var worker = await Task.Factory.StartNew(
+            () => StartEndless(default), default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        var error = await Assert.ThrowsAsync<IOException>(() => Task.Run(() => worker.Read()).WaitAsync(Wait.Hang));
+        Assert.StartsWith("the SQL process ended with code 137", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_table_that_is_too_large_is_reported_while_it_is_sent()
+    {
+        using var worker = Start("SELECT count(*) FROM events", default);
+        var (rows, text) = (new RowSender(worker, "events", [new("message", ColumnType.Text)]), new byte[2_000]);
+        var error = Assert.Throws<SearchException>(() =>
+        {
+            for (var i = 0; i < 1_000_000; i++)
+            {
+                i.TryFormat(text, out _, provider: CultureInfo.InvariantCulture);
+                rows.Set(0, text);
+                rows.EndRow();
+            }
+        });
+        Assert.Contains("memory", error.Message, StringComparison.Ordinal);
+    }
+
+    private static string Chain(int rounds) => "'ab'" + string.Concat(Enumerable.Repeat("::BLOB::BIT::VARCHAR", rounds));
+
+    private static string Rows(TestArchive archive, string sql) =>
+        archive.Ask(archive.All() with { Result = SearchResult.Rows, Sql = sql });
+
+    private static SqlProcess Start(string sql, CancellationToken cancel)
+    {
+        var worker = new SqlProcess(cancel);
+        worker.Request.WriteText(sql);
+        worker.Send();
+        Assert.Equal(SqlToken.Accepted, worker.Read());
+        return worker;
+    }
+
+    private static SqlProcess StartEndless(CancellationToken cancel)
+    {
+        var worker = Start(Endless, cancel);
+        var rows = new RowSender(worker, "events", [new(EventColumn.Position, ColumnType.Number)]);
+        for (var i = 0; i < 100; i++)
+        {
+            rows.Set(0, i);
+            rows.EndRow();
+        }
+
+        rows.End();
+        return worker;
+    }
+}
