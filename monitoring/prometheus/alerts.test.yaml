@@ -38,6 +38,10 @@ tests:
       - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
       - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_damaged_blocks{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 9x60}
+      - {series: 'massif_archive_limit_bytes{domain="d", instance="core1"}', values: 10x60}
+      - {series: 'massif_archive_last_eviction_timestamp_seconds{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_disk_shortfall_bytes{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_journal_damage_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_ledger_incomplete_files{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_restarts_total{domain="d", instance="core1", service="ledger"}', values: 0x10 1x49}
@@ -402,6 +406,45 @@ tests:
         eval_time: 35m
         exp_samples:
           - {labels: '{alertname="MassifArchiveDamaged", domain="d", instance="core1"}', value: 1}
+
+  - name: archive too small
+    interval: 1m
+    input_series:
+      - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 11x70}
+      - {series: 'massif_archive_limit_bytes{domain="d", instance="core1"}', values: 10x70}
+      - {series: 'massif_archive_needed_bytes{domain="d", instance="core1", channel="pay"}', values: 2x70}
+      - {series: 'massif_archive_limit_bytes{domain="d", instance="core1", channel="pay"}', values: 3x70}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 30m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 61m
+        exp_samples:
+          - {labels: '{alertname="MassifArchiveTooSmall", domain="d", instance="core1"}', value: 1}
+
+  - name: archive evicting
+    interval: 1m
+    input_series:
+      - {series: 'massif_archive_last_eviction_timestamp_seconds{domain="d", instance="core1"}', values: 0x4 300x1500}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="MassifArchiveEvicting", domain="d", instance="core1"}', value: 1}
+      - expr: *firing
+        eval_time: 1450m
+        exp_samples: []
+
+  - name: limits exceed the disk
+    interval: 1m
+    input_series:
+      - {series: 'massif_disk_shortfall_bytes{domain="d", instance="core1"}', values: 1000x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="MassifLimitsExceedDisk", domain="d", instance="core1"}', value: 1}
 
   - name: disk low
     interval: 1m

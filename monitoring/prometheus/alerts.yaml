@@ -263,6 +263,35 @@ groups:
           description: "For 30 minutes, it has had blocks that are corrupt or lost and that it has not replaced."
           runbook: docs/operate/runbook.md#massifarchivedamaged
 
+      - alert: MassifArchiveTooSmall
+        expr: massif_archive_needed_bytes > massif_archive_limit_bytes
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The archive of {{ $labels.instance }} is too small for its retention"
+          description: "At the current rate, it needs {{ $value | humanize1024 }}B. Its size limit will delete events early."
+          runbook: docs/operate/runbook.md#massifarchivetoosmall
+
+      - alert: MassifArchiveEvicting
+        expr: massif_archive_last_eviction_timestamp_seconds > 0 and time() - massif_archive_last_eviction_timestamp_seconds < 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "The archive of {{ $labels.instance }} deletes events early"
+          description: "During the last day, a size limit deleted events within their retention."
+          runbook: docs/operate/runbook.md#massifarchiveevicting
+
+      - alert: MassifLimitsExceedDisk
+        expr: massif_disk_shortfall_bytes > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The size limits of {{ $labels.instance }} exceed its disk"
+          description: "The journal and the archive may grow {{ $value | humanize1024 }}B beyond the free space. A full disk stops the core."
+          runbook: docs/operate/runbook.md#massiflimitsexceeddisk
+
       # Massif does not export free disk space. This rule needs the node exporter.
       - alert: MassifDiskLow
         expr: |

@@ -71,6 +71,10 @@ public sealed class ArchiveView
         return new(files, [], new(directory), (next, next)) { SingleCoreUntil = ArchiveRepair.ReadSingleCoreUntil(directory) };
     }
 
+    /// <summary>Returns the recent growth of each channel with files of its own, and that of the others under an empty name.</summary>
+    public IReadOnlyDictionary<string, double> BytesPerDay(DateTimeOffset now) =>
+        ArchiveGrowth.BytesPerDay(_packed.Concat(_fresh), (now - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick);
+
     /// <summary>Copies the end of a span; null if the archive does not have its last position.</summary>
     /// <exception cref="IOException">A block with that position cannot be read.</exception>
     public ArchiveCopy? Copy(ArchiveSpan span)

@@ -36,7 +36,7 @@ internal sealed partial class ClientJsonContext : JsonSerializerContext
     }
 
     // More than any domain has. What a liar sends is shown on pages that many people have open.
-    private const int PeersMax = 1_024, ArchiveGapsMax = 1_024, StreamsMax = 65_536;
+    private const int PeersMax = 1_024, ArchiveGapsMax = 1_024, ForecastsMax = 128, StreamsMax = 65_536;
 
     // The serializer refuses null where it is not allowed, but not in lists.
     private static bool IsWhole(ReplicaReport report)
@@ -45,10 +45,12 @@ internal sealed partial class ClientJsonContext : JsonSerializerContext
         [
             report.StreamTroubles, report.Warnings, report.Streams, report.Peers, report.Reasons, report.Evidence, report.Outputs,
             report.Members, report.EdgeTroubles, report.Gaps, report.EdgeMembers, report.Archive?.Gaps ?? [],
+            report.Retention?.Archive?.Forecasts ?? [],
         ];
         return report.Peers.Count <= PeersMax && report.Streams.Count <= StreamsMax && report.Members.Count <= PeersMax
             && report.Gaps.Count <= StreamsMax && report.EdgeMembers.Count <= StreamsMax
             && report.Outputs.Count <= DomainDescription.OutputsMax && report.Archive is not { Gaps.Count: > ArchiveGapsMax }
+            && report.Retention?.Archive is not { Forecasts.Count: > ForecastsMax }
             && Array.TrueForAll(lists, list => !list.Contains(null))
             && report.EdgeMembers.All(one => one is { Edge: not null, Member: not null })
             && report.Streams.All(stream => !stream.Chain.Contains(null));

@@ -67,6 +67,9 @@ public sealed record DomainStatus(
     /// <summary>Gets what to repair before one more replica fails; f+1 replicas say so.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>Gets where size limits or disks are too small, as each core reports it of itself.</summary>
+    public IReadOnlyList<RetentionWarning> RetentionWarnings => RetentionWarning.Of(Replicas);
+
     /// <summary>Gets which edges do not block what they should, as f+1 replicas heard from them. The warnings have them, too.</summary>
     public IReadOnlyList<EdgeTroubleReport> EdgeTroubles { get; init; } = [];
 

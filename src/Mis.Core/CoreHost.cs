@@ -37,6 +37,7 @@ public sealed class CoreHost
             .Select(question => $"input=\"{question}\",verdict=\"refused\""),
         "reason=\"journal_behind\"", // Under load batches wait for the disk. If it fails or is full, the status says so.
         "reason=\"not_ready\"", // Register requests arrive while a core starts, and are repeated.
+        "reason=\"recorded\"", // An audit claim that was submitted again while the cores could not order it.
     ];
 
     // Envelopes that were sent, or not sent because a link was down; the latter are repeated. The status shows outputs by themselves.

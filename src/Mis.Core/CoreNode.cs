@@ -29,6 +29,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly OperatorCertificates _operators;
     private readonly NodeMembers _members;
     private readonly CoreLedger? _ledger;
+    private readonly RetentionReporter _retention;
     private CoreAudit? _audit;
     private CoreApi? _api;
     private CoreEvidence? _evidence;
@@ -67,6 +68,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         _host.Correlation.Ahead = new MatchByMembers(config.Domain, ReadOwn(options.RulesFile), _members);
         if (_host.Pacer?.Budget.SafeJournalBytes is { } safe && options.JournalLimitBytes < safe)
             LogSmallJournal(logger, (long)Math.Ceiling(safe / (1024.0 * 1024)));
+        _retention = new(config.Options, _host.Replica.Kernel.Journal, () => _archive?.Archive, MembersStoreArchive);
         CoreMemory.AddTo(_runtime.Memory, config.Domain, rules, _host.Replica);
     }
 
@@ -98,6 +100,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             {
                 Members = () => [.. node._archive?.WithStoredBytes(node._members.Reports) ?? node._members.Reports],
                 Features = node.Features,
+                Retention = () => node._retention.Report(TimeProvider.System.GetUtcNow()),
             };
             if (config.Options.Core!.Archive is { } settings)
             {
@@ -218,8 +221,11 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         .. _ledger?.Metrics() ?? [],
         .. _evidence?.Metrics() ?? [],
         .. _archive?.Metrics() ?? [],
+        .. _retention.Metrics(TimeProvider.System.GetUtcNow()),
         .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],
     ];
+
+    private bool MembersStoreArchive() => _archive is { FeatureLevel: >= FeatureLevels.Level2, Members.Listed.IsEmpty: false };
 
     private ArchiveReport? ArchiveStatus() =>
         _host.Pacer?.Report(TimeProvider.System.GetUtcNow()) is { } report ? _archive?.Complete(report) ?? report : null;

@@ -39,6 +39,9 @@ public sealed class CoreReadModel(
     /// <summary>Gets or sets the function that describes the archive; it returns null if there is none.</summary>
     public Func<ArchiveReport?> Archive { get; set; } = static () => null;
 
+    /// <summary>Gets the function that describes the time that the journal and the archive cover.</summary>
+    public Func<RetentionReport?> Retention { get; init; } = static () => null;
+
     /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
     public Func<ImmutableArray<MemberReport>> Members { get; set; } = static () => [];
 
@@ -60,7 +63,7 @@ public sealed class CoreReadModel(
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
     {
         var status = await AskAnyTimeAsync(host => host.Status(Environment.ProcessId, version), cancel);
-        status = status with { ArchiveTrouble = ArchiveTrouble(), Archive = Archive(), Members = Members() };
+        status = status with { ArchiveTrouble = ArchiveTrouble(), Archive = Archive(), Retention = Retention(), Members = Members() };
         return status with { Time = DateTimeOffset.UtcNow }; // Last, so that a client can measure how far the clocks differ.
     }
 

@@ -213,6 +213,11 @@ internal sealed class DomainPlan
         text.Add($"  rules: rules.yaml");
         text.Add($"  journal_limit_mib: {_options.DiskLimitMebibytes}   # delivered batches; the oldest are deleted first");
         text.Add($"  stop_at_free_percent: 5     # stop writing when free disk space falls below this");
+
+        // As a comment, because scripts add an archive section, and a key must not occur twice.
+        text.Add($"  # Search history ends at the first of two limits. 10 GiB hold 30 days at 100 events/s, but 15 hours at 5,000.");
+        text.Add($"  # These are the defaults. Uncomment the line to change them, alike on all cores (docs/operate/sizing.md).");
+        text.Add($"  # archive: {{days: 30, limit_gib: 10}}");
     }
 
     private void AddEdge(Lines text, PlannedNode node)

@@ -33,6 +33,17 @@ public sealed class NodeConfigTests
     }
 
     [Fact]
+    public void The_commented_retention_of_a_new_core_is_the_default()
+    {
+        using var made = new MadeDomain();
+        using var before = NodeConfig.Load(made.Node("core1"), MadeDomain.ReadEdge).Config!;
+        MadeDomain.Edit(made.Node("core1"), "# archive: {", "archive: {");
+        using var after = NodeConfig.Load(made.Node("core1"), MadeDomain.ReadEdge).Config!;
+        var (implied, written) = (before.Options.Core!.Archive!, after.Options.Core!.Archive!);
+        Assert.Equal((implied.Days, implied.LimitBytes), (written.Days, written.LimitBytes));
+    }
+
+    [Fact]
     public void A_node_directory_works_wherever_it_is_copied()
     {
         using var made = new MadeDomain();

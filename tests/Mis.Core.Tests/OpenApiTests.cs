@@ -179,6 +179,12 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
         DiskTrouble = "full",
         ArchiveTrouble = "full",
         Archive = new() { LagEvents = 5, LagSeconds = 2, Gaps = [new(1, 2, 3, DateTimeOffset.UnixEpoch)] },
+        Retention = new()
+        {
+            JournalOldest = DateTimeOffset.UnixEpoch,
+            JournalSpanSeconds = 1,
+            Archive = new() { Oldest = DateTimeOffset.UnixEpoch, Forecasts = [new() { Channel = "pay", ExpectedSpanSeconds = 1 }] },
+        },
         OrderTrouble = "none",
         AgreementTrouble = "none",
         Warnings = ["core4 lost its votes"],

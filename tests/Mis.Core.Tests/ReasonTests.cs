@@ -20,6 +20,8 @@ public sealed class ReasonTests
     [InlineData("massif_initial_refused_total{reason=\"not_entitled\"}", true)]
     [InlineData("massif_path_sent_envelopes_total{path=\"direct\"}", false)]
     [InlineData("massif_path_unsent_envelopes_total{path=\"direct\"}", false)]
+    [InlineData("massif_audit_claims_rejected_total{reason=\"recorded\"}", false)]
+    [InlineData("massif_audit_claims_rejected_total{reason=\"busy\"}", true)]
     [InlineData("massif_events_total", false)]
     public void An_operator_sees_what_raises_a_suspicion_and_not_what_every_start_brings(string counter, bool isReason)
     {

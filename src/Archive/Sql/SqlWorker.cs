@@ -4,7 +4,7 @@ using Massif.Archive.Search;
 
 namespace Massif.Archive.Sql;
 
-/// <summary>The child process in which DuckDB parses and runs one statement. <see cref="SqlWire"/> describes its input and output.</summary>
+/// <summary>The child process in which DuckDB parses and runs one statement. See <see cref="SqlWire"/> for its protocol.</summary>
 public static class SqlWorker
 {
     /// <summary>The argument with which an application that searches an archive must call <see cref="Run"/> and do nothing else.</summary>

@@ -52,6 +52,7 @@ internal static class StatusCommand
         if (status.Trouble is { } trouble) output.WriteLine(Output.Printable(trouble));
         foreach (var warning in status.Warnings.Concat(status.Members.SelectMany(member => member.Warnings())))
             output.WriteLine(Output.Printable($"WARNING: {warning}"));
+        foreach (var warning in status.RetentionWarnings) output.WriteLine(Output.Printable($"WARNING: {warning}; {warning.Remedy}"));
         if (status.FeatureLevel is { } level) output.WriteLine($"Feature level {Number(level)}{LevelHint(level)}");
         output.WriteLine();
         Replicas(status).Print(parse);
@@ -65,6 +66,12 @@ internal static class StatusCommand
         {
             output.WriteLine();
             Archives(status).Print(parse);
+        }
+
+        if (status.Replicas.Any(replica => replica.Report?.Retention is not null))
+        {
+            output.WriteLine();
+            Retention(status).Print(parse);
         }
 
         if (status.Outputs.Count > 0)
@@ -145,6 +152,29 @@ internal static class StatusCommand
         }
 
         return table;
+    }
+
+    private static TextTable Retention(DomainStatus status)
+    {
+        var table = new TextTable("RETENTION", "ARCHIVE SINCE", "SPAN", "DAYS", "SIZE", "SIZE LIMIT", "LAST EVICTION", "JOURNAL SPAN");
+        foreach (var replica in status.Replicas)
+        {
+            if (replica.Report?.Retention is not { Archive: var archive } retention) continue;
+            table.Row(
+                replica.Id,
+                Time(archive?.Oldest),
+                Span(archive?.SpanSeconds),
+                Number(archive?.Days),
+                archive is null ? "-" : Bytes(archive.Bytes),
+                archive is null ? "-" : Bytes(archive.LimitBytes),
+                Time(archive?.LastEviction),
+                Span(retention.JournalSpanSeconds));
+        }
+
+        return table;
+
+        static string Time(DateTimeOffset? time) => time?.UtcDateTime.ToString("yyyy-MM-dd HH:mmZ", CultureInfo.InvariantCulture) ?? "-";
+        static string Span(long? seconds) => seconds is { } known ? RetentionWarning.FormatSpan(known) : "-";
     }
 
     private static TextTable Members(DomainStatus status)

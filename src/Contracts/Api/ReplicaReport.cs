@@ -48,6 +48,9 @@ public sealed record ReplicaReport
     /// <summary>Gets the lag and the gaps of its archive. Absent if the archive is disabled.</summary>
     public ArchiveReport? Archive { get; init; }
 
+    /// <summary>Gets the time that its journal and archive cover. Absent in release 0.2.0 and earlier.</summary>
+    public RetentionReport? Retention { get; init; }
+
     /// <summary>Gets why correlation receives no events. Absent if healthy.</summary>
     public string? OrderTrouble { get; init; }
 

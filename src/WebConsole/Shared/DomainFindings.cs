@@ -20,6 +20,9 @@ internal static class DomainFindings
         found.AddRange(status.Warnings.Select(warning => new Finding("warn", warning, "", "", "/topology")));
         found.AddRange(status.Members.SelectMany(member => member.Warnings().Select(warning => new Finding(
             "warn", $"A member of {member.Node} needs attention", Sentence(warning), "Check its machine and its log.", "/topology"))));
+        found.AddRange(status.RetentionWarnings.Select(warning => new Finding(
+            "warn", $"Check the storage of {string.Join(", ", warning.Cores)}", Sentence(warning.Detail), Sentence(warning.Remedy),
+            "/topology")));
         found.AddRange(Unlinked(status));
         return [.. found.OrderBy(one => one.Kind == "bad" ? 0 : 1)];
     }

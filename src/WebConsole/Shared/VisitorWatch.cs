@@ -96,6 +96,15 @@ internal sealed class VisitorWatch : IDisposable
     // What grows with every event shows how many come.
     private static ReplicaStatus Limit(ReplicaStatus replica) => replica.Report is not { } report ? replica : replica with
     {
-        Report = report with { EventsDelivered = 0, JournalBytes = 0, DiskFreeBytes = 0, Alarms = 0, Reasons = [], Outputs = [] },
+        Report = report with
+        {
+            EventsDelivered = 0,
+            JournalBytes = 0,
+            DiskFreeBytes = 0,
+            Alarms = 0,
+            Reasons = [],
+            Outputs = [],
+            Retention = null,
+        },
     };
 }

@@ -35,8 +35,10 @@ public sealed class HealthyDomainTests
         await domain.AgreeAsync();
         var (code, output, _) = await domain.CommandAsync("status");
         Assert.Equal(0, code);
-        // No warning, except that of a test machine without a time source.
-        var others = output.Split('\n').Where(line => !line.Contains("follows no time source", StringComparison.Ordinal));
+        // No warning, except those of a test machine without a time source or with a small disk.
+        var others = output.Split('\n').Where(line => !line.Contains("follows no time source", StringComparison.Ordinal)
+            && !line.Contains("exceed the disk", StringComparison.Ordinal));
+        Assert.Matches(@"(?m)^RETENTION +ARCHIVE SINCE .*\ncore1 ", output);
         Assert.Contains("f = 1: agreed\nFeature level 2\n\n", string.Join('\n', others), StringComparison.Ordinal);
         Assert.DoesNotContain("detected", output, StringComparison.Ordinal);
     }

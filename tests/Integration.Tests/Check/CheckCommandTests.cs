@@ -86,6 +86,19 @@ public sealed class CheckCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Retention_is_shown_for_each_core_and_is_never_a_problem()
+    {
+        var (first, second) = (It.Replicas[0].Lie, It.Replicas[1].Lie);
+        It.Replicas[0].Lie = status => first(status) with { Retention = new() { DiskShortfallBytes = 3L << 30 } };
+        It.Replicas[1].Lie = status => second(status) with { Retention = null };
+        var (code, output, _) = await It.CheckAsync();
+        Assert.Equal(0, code);
+        Assert.Matches("(?m) ok +core3, core4: the archive covers 10.0 days of 30 days; the journal covers 2.0 h$", output);
+        Assert.Matches("(?m) warning +core1: the size limits exceed the disk by 3.0 GiB", output);
+        Assert.EndsWith("\n0 problems, 1 warning, 1 not done.\n", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_certificate_that_ends_soon_is_a_warning()
     {
         Assert.Empty(DomainMaker.Renew(It.Home, "operator", days: 20));

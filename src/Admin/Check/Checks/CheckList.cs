@@ -14,6 +14,7 @@ internal static class CheckList
         new ClockCheck(),
         new CertificateCheck(),
         new DiskCheck(),
+        new RetentionCheck(),
         new LinkCheck(),
         new PathCheck(),
         new MemberCheck(),

@@ -37,14 +37,17 @@ internal sealed class DiskCheck : IDomainCheck
     private static Finding? Judge(string id, ReplicaReport report)
     {
         if (report.DiskTrouble is { } trouble)
-            return Finding.Problem($"{id} cannot store new data: {trouble}", $"free up space on the disk of {id}, or repair it");
+            return Finding.Problem($"{id} cannot store new data: {trouble}", $"{Remedy(id)}; or repair the disk");
         if (report.DiskBytes == 0 || FreeOf(report) >= FreeFractionMin) return null;
         var detail = string.Create(
             CultureInfo.InvariantCulture,
             $"{id} has {FreeOf(report):P0} of its disk free ({InWords(report.DiskFreeBytes)}); its journal uses " +
             $"{InWords(report.JournalBytes)} of at most {InWords(report.JournalLimitBytes)}");
-        return Finding.Warning(detail, $"free up space on the disk of {id}, or lower its journal_limit_mib");
+        return Finding.Warning(detail, Remedy(id));
     }
+
+    private static string Remedy(string id) =>
+        $"free up space on the disk of {id}, or lower its journal_limit_mib or archive.limit_gib and restart it";
 
     private static async Task<Finding?> JudgeRenewalAsync(CheckedDomain domain, string id, ReplicaReport report, CancellationToken cancel)
     {

@@ -1,0 +1,64 @@
+namespace Massif.Contracts;
+
+/// <summary>How far back the stores of one core reach, and whether their size limits and disks suffice.</summary>
+public sealed record RetentionReport
+{
+    /// <summary>Gets when the oldest batch in the journal was ordered. Absent if there is none, or if it is unknown.</summary>
+    public DateTimeOffset? JournalOldest { get; init; }
+
+    /// <summary>Gets the seconds since then.</summary>
+    public long? JournalSpanSeconds { get; init; }
+
+    /// <summary>Gets by how much the disks are too small for the journal and the archive at their size limits; 0 if they suffice.</summary>
+    public long DiskShortfallBytes { get; init; }
+
+    /// <summary>Gets the retention of the archive. Absent if it is disabled or not open.</summary>
+    public ArchiveRetention? Archive { get; init; }
+}
+
+/// <summary>The time that an archive covers, and what its size limits cost.</summary>
+public sealed record ArchiveRetention
+{
+    /// <summary>Gets when the oldest searchable block was ordered, among the channels with default retention. Absent if empty.</summary>
+    public DateTimeOffset? Oldest { get; init; }
+
+    /// <summary>Gets the seconds from then to the newest block.</summary>
+    public long? SpanSeconds { get; init; }
+
+    /// <summary>Gets the configured retention of those channels.</summary>
+    public int Days { get; init; }
+
+    /// <summary>Gets its size, including the files on members.</summary>
+    public long Bytes { get; init; }
+
+    /// <summary>Gets its size limit.</summary>
+    public long LimitBytes { get; init; }
+
+    /// <summary>Gets the number of events that a size limit has deleted within their retention, since the archive was opened.</summary>
+    public long EvictedEvents { get; init; }
+
+    /// <summary>Gets when a size limit last did that, also before a restart. Absent if never.</summary>
+    public DateTimeOffset? LastEviction { get; init; }
+
+    /// <summary>Gets a forecast for its size limit, and for that of each channel that has one.</summary>
+    public IReadOnlyList<RetentionForecast> Forecasts { get; init; } = [];
+}
+
+/// <summary>What a size limit holds if events keep arriving as in the last 24 hours.</summary>
+public sealed record RetentionForecast
+{
+    /// <summary>Gets the channel that has this limit. Absent for the limit of the whole archive.</summary>
+    public string? Channel { get; init; }
+
+    /// <summary>Gets the limit.</summary>
+    public long LimitBytes { get; init; }
+
+    /// <summary>Gets the size that the configured retention needs.</summary>
+    public long NeededBytes { get; init; }
+
+    /// <summary>Gets the longest configured retention under this limit.</summary>
+    public int Days { get; init; }
+
+    /// <summary>Gets the age at which the limit will delete events. Absent if it suffices.</summary>
+    public long? ExpectedSpanSeconds { get; init; }
+}

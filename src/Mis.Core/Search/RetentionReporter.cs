@@ -1,0 +1,67 @@
+using Massif.Archive;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Core.Search;
+
+/// <summary>Describes the retention of a core's journal and archive, for its status and its metrics. For any thread.</summary>
+/// <param name="options">The settings of the core.</param>
+/// <param name="journal">Its journal.</param>
+/// <param name="findArchive">Returns its archive; null if that is disabled or not open.</param>
+/// <param name="hasMembers">Returns whether members store the archive, so that its limit does not apply to the core's disk.</param>
+internal sealed class RetentionReporter(NodeOptions options, Journal journal, Func<EventArchive?> findArchive, Func<bool> hasMembers)
+{
+    private readonly CoreOptions _core = options.Core!;
+
+    public RetentionReport Report(DateTimeOffset now)
+    {
+        var (archive, oldest) = (findArchive(), journal.OldestBatchTime);
+        List<(string, long)> stores = [(options.DataDirectory, journal.LimitBytes - journal.TotalBytes - journal.PastBytes)];
+        if (archive is not null && !hasMembers()) stores.Add((_core.Archive!.Directory, _core.Archive.LimitBytes - archive.Range.Bytes));
+        return new()
+        {
+            JournalOldest = oldest,
+            JournalSpanSeconds = SecondsOf(now - oldest),
+            DiskShortfallBytes = DiskBudget.Shortfall(_core.StopAtFreePercent, stores),
+            Archive = archive is null ? null : Describe(archive, _core.Archive!, now),
+        };
+    }
+
+    public IEnumerable<Metric> Metrics(DateTimeOffset now)
+    {
+        var report = Report(now);
+        yield return Metric.Of("massif_journal_limit_bytes", journal.LimitBytes);
+        yield return Metric.Of("massif_disk_shortfall_bytes", report.DiskShortfallBytes);
+        if (report.JournalSpanSeconds is { } seconds) yield return Metric.Of("massif_journal_span_seconds", seconds);
+        if (report.Archive is not { } archive) yield break;
+        yield return Metric.Of("massif_archive_span_seconds", archive.SpanSeconds ?? 0);
+        yield return Metric.Of("massif_archive_retention_seconds", archive.Days * TimeSpan.SecondsPerDay);
+        yield return Metric.Of("massif_archive_evicted_events_total", archive.EvictedEvents);
+        yield return Metric.Of("massif_archive_last_eviction_timestamp_seconds", archive.LastEviction?.ToUnixTimeSeconds() ?? 0);
+        yield return Metric.By("channel", "massif_archive_limit_bytes", ByChannel(forecast => forecast.LimitBytes));
+        yield return Metric.By("channel", "massif_archive_needed_bytes", ByChannel(forecast => forecast.NeededBytes));
+
+        IEnumerable<KeyValuePair<string, long>> ByChannel(Func<RetentionForecast, long> value) =>
+            archive.Forecasts.Select(forecast => KeyValuePair.Create(forecast.Channel ?? "", value(forecast)));
+    }
+
+    private static ArchiveRetention Describe(EventArchive archive, ArchiveSettings settings, DateTimeOffset now)
+    {
+        var usage = archive.Usage;
+        return new()
+        {
+            Oldest = usage.Oldest,
+            SpanSeconds = SecondsOf(usage.Newest - usage.Oldest),
+            Days = settings.Days,
+            Bytes = usage.Bytes,
+            LimitBytes = settings.LimitBytes,
+            EvictedEvents = usage.EvictedEvents,
+            LastEviction = usage.LastEviction,
+            Forecasts = ArchiveForecast.Of(settings, archive.View.BytesPerDay(now)),
+        };
+    }
+
+    private static long? SecondsOf(TimeSpan? span) => span is { } known ? Math.Max(0, (long)known.TotalSeconds) : null;
+}
