@@ -1,4 +1,3 @@
-using System.Globalization;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
 
@@ -19,7 +18,7 @@ public sealed class SqlWorkerTests
         using var archive = new TestArchive(2);
         archive.With(["a line"]);
         var error = Assert.Throws<SearchException>(() => Rows(archive, $"SELECT length({Chain(rounds)}) AS n"));
-        Assert.StartsWith("the statement needs more than 512 MB of memory", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("the statement exceeds its memory limit", error.Message, StringComparison.Ordinal);
         Assert.Equal("""{"rows":[{"n":4194304}],"more":false}""", Rows(archive, $"SELECT length({Chain(7)}) AS n"));
     }
 
@@ -53,7 +52,9 @@ public sealed class SqlWorkerTests
     {
         using var worker = StartEndless(default);
         var variables = File.ReadAllText($"/proc/{worker.Id}/environ").Split('\0', StringSplitOptions.RemoveEmptyEntries);
-        Assert.All(variables, variable => Assert.Matches("^(DOTNET_EnableDiagnostics|DOTNET_gcConcurrent|LD_LIBRARY_PATH)=", variable));
+        Assert.All(
+            variables,
+            variable => Assert.Matches("^(DOTNET_(EnableDiagnostics|gcConcurrent)|DUCKDB_JE_MALLOC_CONF|LD_LIBRARY_PATH)=", variable));
         var files = Directory.GetFileSystemEntries($"/proc/{worker.Id}/fd").Select(path => new FileInfo(path).LinkTarget ?? "");
         Assert.DoesNotContain(files, file => file.StartsWith("socket:", StringComparison.Ordinal));
         Assert.Equal("1000\n", File.ReadAllText($"/proc/{worker.Id}/oom_score_adj"));
@@ -84,21 +85,22 @@ public sealed class SqlWorkerTests
         Assert.StartsWith("the SQL process ended with code 137", error.Message, StringComparison.Ordinal);
     }
 
+    /// <summary>The database's own limit must be what ends a load, so that a table within it never meets the kernel's.</summary>
     [Fact]
-    public void A_table_that_is_too_large_is_reported_while_it_is_sent()
+    public void A_table_may_fill_the_database_and_no_more()
     {
         using var worker = Start("SELECT count(*) FROM events", default);
-        var (rows, text) = (new RowSender(worker, "events", [new("message", ColumnType.Text)]), new byte[2_000]);
+        var (rows, text, sent) = (new RowSender(worker, "events", [new("message", ColumnType.Text)]), new byte[2_000], 0L);
         var error = Assert.Throws<SearchException>(() =>
         {
-            for (var i = 0; i < 1_000_000; i++)
+            for (; sent < SqlWorker.MaxBytes; sent += text.Length)
             {
-                i.TryFormat(text, out _, provider: CultureInfo.InvariantCulture);
                 rows.Set(0, text);
                 rows.EndRow();
             }
         });
-        Assert.Contains("memory", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("the events need too much memory", error.Message, StringComparison.Ordinal);
+        Assert.InRange(sent, 200_000_000, 300_000_000);
     }
 
     private static string Chain(int rounds) => "'ab'" + string.Concat(Enumerable.Repeat("::BLOB::BIT::VARCHAR", rounds));

@@ -183,7 +183,7 @@ public sealed class SystemdTests(Packages packages)
         await machine.UntilAsync(
             "massif search 'port 40005' --csv --sql 'SELECT count(*) AS n FROM events'", output => output.Trim() == "n\n1");
         var rounds = string.Concat(Enumerable.Repeat("::BLOB::BIT::VARCHAR", 9));
-        await ExpectErrorAsync(machine, $"massif search --sql \"SELECT length('ab'{rounds})\"", "MB of memory");
+        await ExpectErrorAsync(machine, $"massif search --sql \"SELECT length('ab'{rounds})\"", "exceeds its memory limit");
         await machine.RunAsync("test $(systemctl show -P OOMPolicy massif-core@core1) = continue");
     }
 

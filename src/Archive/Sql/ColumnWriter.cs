@@ -21,6 +21,7 @@ internal sealed unsafe class ColumnWriter : IDisposable
     private readonly DuckDBAppender _appender;
     private readonly DuckDBDataChunk _chunk;
     private readonly (nint Vector, nint Data, nint Valid)[] _columns;
+    private long _textBytes;
 
     /// <summary>Opens a writer for a table with these columns.</summary>
     public ColumnWriter(DuckDBNativeConnection connection, string table, IReadOnlyList<EventColumn> columns)
@@ -53,6 +54,7 @@ internal sealed unsafe class ColumnWriter : IDisposable
         ((ulong*)valid)[Row >> 6] |= 1UL << (Row & 63);
         if (text.Length > InlineBytes)
         {
+            _textBytes += text.Length;
             fixed (byte* first = text)
                 NativeMethods.Vectors.DuckDBUnsafeVectorAssignStringElementLength(vector, (ulong)Row, first, text.Length);
             return;
@@ -79,6 +81,11 @@ internal sealed unsafe class ColumnWriter : IDisposable
         Check(NativeMethods.Appender.DuckDBAppendDataChunk(_appender, _chunk));
         NativeMethods.DataChunks.DuckDBDataChunkReset(_chunk);
         Begin();
+
+        // The appender collects 204,800 rows of any length before the database counts their memory.
+        if (_textBytes < SqlWorker.MaxDatabaseBytes) return;
+        _textBytes = 0;
+        Check(NativeMethods.Appender.DuckDBAppenderFlush(_appender));
     }
 
     /// <summary>Writes everything into the table.</summary>

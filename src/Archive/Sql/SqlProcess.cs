@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Globalization;
 using System.Runtime.InteropServices;
 using Massif.Archive.Search;
 
@@ -11,6 +10,7 @@ namespace Massif.Archive.Sql;
 internal sealed class SqlProcess : IDisposable
 {
     private const int MaxErrorOutput = 300;
+    private const int Aborted = 128 + 6; // SIGABRT
 
     private readonly Process _process;
     private readonly CancellationToken _cancel;
@@ -111,6 +111,7 @@ internal sealed class SqlProcess : IDisposable
         start.Environment.Clear();
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
         start.Environment["DOTNET_gcConcurrent"] = "0";
+        start.Environment["DUCKDB_JE_MALLOC_CONF"] = "retain:false"; // Otherwise freed memory stays mapped, and counts toward the limit.
         if (Environment.GetEnvironmentVariable("LD_LIBRARY_PATH") is { } libraries) start.Environment["LD_LIBRARY_PATH"] = libraries;
         return start;
     }
@@ -128,13 +129,16 @@ internal sealed class SqlProcess : IDisposable
         _process.WaitForExit();
     }
 
-    private IOException Died()
+    private Exception Died()
     {
         _cancel.ThrowIfCancellationRequested();
         Kill();
         var output = new char[MaxErrorOutput];
         var text = new string(output, 0, _process.StandardError.ReadBlock(output)).ReplaceLineEndings(" ").Trim();
+
+        // A failed allocation aborts the worker: silently in DuckDB, and with this text in the runtime.
+        if (_process.ExitCode == Aborted && text is "" or "Out of memory.") return new SearchException(SqlWire.OutOfMemory);
         var cause = text.Length > 0 ? text : "the statement or the machine may have run out of memory";
-        return new(string.Create(CultureInfo.InvariantCulture, $"the SQL process ended with code {_process.ExitCode}: {cause}"));
+        return new IOException(FormattableString.Invariant($"the SQL process ended with code {_process.ExitCode}: {cause}"));
     }
 }

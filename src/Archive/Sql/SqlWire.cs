@@ -51,6 +51,8 @@ internal static class SqlWire
 
     public const string TooLarge = "The result is too large: select fewer or shorter values.";
 
+    public const string OutOfMemory = "the statement exceeds its memory limit; use shorter values, or narrow the query or the time range";
+
     public static void WriteText(this BinaryWriter output, ReadOnlySpan<byte> text)
     {
         output.Write(text.Length);

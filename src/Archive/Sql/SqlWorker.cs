@@ -10,17 +10,17 @@ public static class SqlWorker
     /// <summary>The argument with which an application that searches an archive must call <see cref="Run"/> and do nothing else.</summary>
     public const string Argument = "--sql-worker";
 
-    /// <summary>What the kernel lets a statement allocate, including what DuckDB does not count, such as single values.</summary>
-    internal const long MaxBytes = 2 * MaxDatabaseBytes;
+    /// <summary>What DuckDB allows for tables, joins and sorting. It counts neither single values nor rows being loaded.</summary>
+    internal const long MaxDatabaseBytes = 256 * 1000 * 1000;
+
+    /// <summary>What the kernel lets the worker allocate in all.</summary>
+    internal const long MaxBytes = 3 * MaxDatabaseBytes;
 
     /// <summary>The runtime and an empty database.</summary>
     internal const long BaseBytes = 100 * 1000 * 1000;
 
-    private const long MaxDatabaseBytes = 256 * 1000 * 1000;
+    private const long MaxBytesAfterLoad = 2 * MaxDatabaseBytes;
     private const int MaxErrorLength = 16 * 1024;
-
-    private static readonly string OutOfMemory =
-        $"the statement needs more than {MaxBytes / 1_000_000} MB of memory; use shorter values, or narrow the query or the time range";
 
     /// <summary>Serves the standard streams, and returns the exit code.</summary>
     public static int Run()
@@ -32,6 +32,7 @@ public static class SqlWorker
             using var output = new BinaryWriter(new BufferedStream(Console.OpenStandardOutput(), SqlWire.BufferBytes));
             using var database = Open();
             WorkerLimits.LimitMemoryGrowth(MaxBytes);
+            WorkerLimits.AbortOnFailedAllocation();
             Serve(database, input, output);
             output.Flush();
             return 0;
@@ -71,6 +72,7 @@ public static class SqlWorker
             output.WriteText([Convert.ToByte(readsWholeRows)]);
             output.Flush();
             Load(database, input);
+            WorkerLimits.LimitMemoryGrowth(MaxBytesAfterLoad);
             Query(database, sql, output);
         }
         catch (Exception failure) when (failure is not IOException)
@@ -84,8 +86,8 @@ public static class SqlWorker
     // Clients compare the errors of cores, so which allocation has failed must not show.
     private static string MessageOf(Exception failure) => failure switch
     {
-        OutOfMemoryException => OutOfMemory,
-        DuckDBException when IsFailedAllocation(failure.Message) => OutOfMemory,
+        OutOfMemoryException => SqlWire.OutOfMemory,
+        DuckDBException when IsFailedAllocation(failure.Message) => SqlWire.OutOfMemory,
         DuckDBException or SearchException => failure.Message,
         _ => $"the result cannot be returned: {failure.Message}",
     };
@@ -98,7 +100,9 @@ public static class SqlWorker
         var (table, columns) = (input.ReadText(), new EventColumn[input.ReadInt32()]);
         for (var i = 0; i < columns.Length; i++) columns[i] = new(input.ReadText(), (ColumnType)input.ReadByte());
         Execute(database, $"CREATE TABLE {table} ({string.Join(", ", columns.Select(column => $"{column.Name} {column.SqlType}"))})");
-        using var rows = new ColumnWriter(database.NativeConnection, table, columns);
+
+        // Not disposed after a failure, because that would try to append the same rows again.
+        var rows = new ColumnWriter(database.NativeConnection, table, columns);
         byte[] text = [];
         while (input.ReadByte() is not SqlWire.EndOfTable and var index)
         {
@@ -108,6 +112,7 @@ public static class SqlWorker
         }
 
         rows.End();
+        rows.Dispose();
     }
 
     private static void Query(DuckDBConnection database, string sql, BinaryWriter output)

@@ -43,6 +43,10 @@ internal static partial class WorkerLimits
         Lower(DataSize, (ulong)((long.Parse(used["VmData:".Length..^"kB".Length], CultureInfo.InvariantCulture) * 1024) + bytes));
     }
 
+    /// <summary>Ends the process when C++ code cannot allocate. DuckDB's optimizer would retry for each outer expression.</summary>
+    public static void AbortOnFailedAllocation() =>
+        _ = SetNewHandler(NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "abort"));
+
     private static void Lower(int resource, ulong limit)
     {
         Span<ulong> softAndHard = stackalloc ulong[2];
@@ -55,6 +59,9 @@ internal static partial class WorkerLimits
     {
         if (result != 0) throw new IOException($"{call} failed: {Marshal.GetLastPInvokeErrorMessage()}");
     }
+
+    [LibraryImport("libstdc++.so.6", EntryPoint = "_ZSt15set_new_handlerPFvvE")] // std::set_new_handler
+    private static partial nint SetNewHandler(nint handler);
 
     [LibraryImport("libc", EntryPoint = "prctl", SetLastError = true)]
     private static partial int ControlProcess(int option, nuint second, nuint third, nuint fourth, nuint fifth);
