@@ -31,8 +31,11 @@ internal static class EvidenceBenchmark
             await connections.Sockets[0].SendAsync(SyslogLines.FailedLogins(address, Events), cancel);
             var alarm = await UntilAsync("an alarm", async () => (await client.Voting.GetAlarmsAsync(cancel)).Alarms
                 .FirstOrDefault(one => one.Count == Events && one.Key.Any(field => field.Value == address))?.Id, cancel);
-            var events = await UntilAsync("the archive", async () =>
-                await UnlistedEvents.FindAsync(client.Voting, [alarm], cancel) is { Count: >= Events } ids ? ids : null, cancel);
+            var search = new SearchRequest { Where = $"source.ip == {address}", Limit = Events };
+            var found = await UntilAsync("the archive", async () =>
+                (await client.Voting.SearchAsync(search, cancel)).Json?.GetProperty("events").EnumerateArray().ToList()
+                    is { Count: Events } all ? all : null, cancel);
+            var events = found.ConvertAll(one => one.GetProperty("event.id").GetString()!);
             var (request, watch) = (new KeepRequest(alarm, [alarm], Events: events), Stopwatch.StartNew());
             var errors = await DecisionMaker.MakeAsync(
                 client.Voting, domain.Domain, DecisionKind.Evidence, signer, key, new EvidenceDecision(request).ToString(), cancel);

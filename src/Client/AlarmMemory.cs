@@ -104,7 +104,11 @@ public sealed class AlarmMemory
     private static AlarmInfo Latest(IEnumerable<AlarmInfo> revisions)
     {
         AlarmInfo[] all = [.. revisions.OrderBy(alarm => alarm.Revision)];
-        return all.Length == 1 ? all[0] : all[^1] with { Events = [.. all.SelectMany(alarm => alarm.Events)] };
+        return all.Length == 1 ? all[0] : all[^1] with
+        {
+            Events = [.. all.SelectMany(alarm => alarm.Events)],
+            EventsOmitted = int.CreateSaturating(all.Sum(alarm => (long)alarm.EventsOmitted)),
+        };
     }
 
     private void Take(int replica, ListedAlarm item)

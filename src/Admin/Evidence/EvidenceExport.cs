@@ -17,6 +17,9 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
 
     public EvidenceManifest Manifest => record.Manifest;
 
+    /// <summary>Gets the result of <see cref="RecordShortfall.Of"/>.</summary>
+    public long Shortfall => RecordShortfall.Of(Manifest, _files.First(file => file.Name == RecordBuilder.AlarmsFile).Content.Span);
+
     public bool IsSigned => Has(SignatureFile);
 
     /// <summary>Gets whether it has the signature and both ledger proofs.</summary>
@@ -25,7 +28,7 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
     /// <summary>Gets the files. The manifest is last, so whoever finds it finds the others.</summary>
     public IReadOnlyList<RecordFile> Files =>
     [
-        .. _files, new(ReadmeFile, Encoding.UTF8.GetBytes(ExportReadme.Of(Manifest, IsSigned, Has(ManifestProof), IsComplete))),
+        .. _files, new(ReadmeFile, Encoding.UTF8.GetBytes(ExportReadme.Of(Manifest, Shortfall, IsSigned, Has(ManifestProof), IsComplete))),
         new(ManifestFile, header.ManifestBytes()),
     ];
 

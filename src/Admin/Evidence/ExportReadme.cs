@@ -22,7 +22,7 @@ internal static class ExportReadme
         record was sealed. With the program massif, offline, this must print "VALID":
         """;
 
-    public static string Of(EvidenceManifest manifest, bool isSigned, bool isProven, bool isComplete)
+    public static string Of(EvidenceManifest manifest, long shortfall, bool isSigned, bool isProven, bool isComplete)
     {
         var command = isComplete ? "massif evidence verify ." : "massif verify manifest.tlog-proof --policy ledger.policy";
         var anchors = $"{(isSigned ? " key.pem" : "")}{(isProven ? " ledger.policy" : "")}";
@@ -32,7 +32,8 @@ internal static class ExportReadme
 
                 sha256sum{anchors}
             """;
-        var gaps = string.Concat(EvidenceClient.GapsOf(manifest).Select(gap => $"\n{gap}"));
+        var gaps = string.Concat(EvidenceClient.GapsOf(manifest, shortfall).Select(gap => $"\n{gap}"));
+        var unknown = manifest.Missing == 0 ? "" : $"\n{"",16}An ID that begins with {KeepRequests.UnknownEdge} stands for an unknown one";
         return Invariant($"""
             EVIDENCE RECORD {manifest.Id}
 
@@ -47,7 +48,7 @@ internal static class ExportReadme
 
             events.jsonl    The events in order of time, one per line, as plain text
             alarms.jsonl    The alarms, with a line for each update
-            missing.jsonl   Requested events that the record lacks; empty if there are none
+            missing.jsonl   Requested events that the record lacks; empty if there are none{unknown}
             manifest.json   The facts above, and a fingerprint (SHA-256) of these three files
 
             HOW TO CHECK IT

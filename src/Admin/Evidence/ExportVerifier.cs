@@ -11,7 +11,8 @@ namespace Massif.Admin;
 
 /// <summary>What a valid export establishes.</summary>
 internal sealed record VerifiedExport(
-    EvidenceManifest Manifest, string Sealed, string Key, string KeyDealt, string KeyDealer, IReadOnlyList<string> CosignedBy);
+    EvidenceManifest Manifest, string Sealed, string Key, string KeyDealt, string KeyDealer, IReadOnlyList<string> CosignedBy,
+    long Shortfall);
 
 /// <summary>Checks an export offline. The methods throw <see cref="FormatException"/> with the first failure.</summary>
 internal static class ExportVerifier
@@ -69,7 +70,7 @@ internal static class ExportVerifier
         return IsSignedBy(key, bytes, signature)
             ? new(
                 manifest, Rfc3339.ToString(entry.Time), key.Fingerprint(), Rfc3339.ToString(dealt.Time), decision.Operator,
-                [.. policy.WitnessesOf(proof.Checkpoint)])
+                [.. policy.WitnessesOf(proof.Checkpoint)], RecordShortfall.Of(manifest, read(RecordBuilder.AlarmsFile)))
             : throw new FormatException($"{SignatureFile} is not a signature of the manifest");
 
         (Proof Proof, ProvenEntry Entry) Prove(string text)

@@ -60,11 +60,13 @@ internal sealed class KeepCommand
             ?? throw new EvidenceException($"{parse.GetValue(_id)}: no such incident or alarm. See: massif incident ls --all");
         var (events, code) = (await SearchAsync(parse, evidence.Cores, cancel), ExitCodes.Ok);
         var kept = new List<string>();
-        foreach (var (index, part) in alarms.Chunk(KeepRequest.MaxAlarms).Index())
+        var keeper = new IncidentKeeper(
+            evidence.Cores,
+            evidence.Session.Directory.Rules(),
+            text => evidence.DecideAsync(DecisionKind.Evidence, text, cancel),
+            warning => evidence.Session.Say($"WARNING: {warning}"));
+        await foreach (var record in keeper.KeepAsync(new(label, alarms, parse.GetValue(_period)!, events), cancel))
         {
-            var further = ((index == 0 ? events : null) ?? []).Union(await UnlistedEvents.FindAsync(evidence.Cores, part, cancel));
-            var request = new KeepRequest(label, part, parse.GetValue(_period)!, [.. further.Take(KeepRequest.MaxEvents)]);
-            var record = await evidence.Store.KeepAsync(request, text => evidence.DecideAsync(DecisionKind.Evidence, text, cancel), cancel);
             var manifest = record.Header!.ReadManifest()!;
             EvidenceAction.Print(
                 parse,

@@ -68,6 +68,7 @@ internal static class OfflineCommands
         ExportWriter.WriteFolder(path, export.Files);
         var json = new { export.Manifest.Id, Path = path, export.Manifest };
         EvidenceAction.Print(parse, json, $"Rebuilt {RecordView.Contents(export.Manifest)} in {path}, without a signature.");
+        RecordView.WarnOfGaps(parse, export.Manifest, export.Shortfall);
         return ExitCodes.Ok;
     }
 
@@ -84,7 +85,7 @@ internal static class OfflineCommands
             $"cosigned by  {string.Join(", ", export.CosignedBy)}",
             $"key          {export.Key}",
             $"key dealt    {export.KeyDealt} by {export.KeyDealer}");
-        RecordView.WarnOfGaps(parse, export.Manifest);
+        RecordView.WarnOfGaps(parse, export.Manifest, export.Shortfall);
         if (policy is null) EvidenceAction.Say(parse, "The keys came from the folder itself. To confirm its origin, use --policy.");
         return ExitCodes.Ok;
     }

@@ -97,10 +97,18 @@ internal static class ReadCommands
     private static int Report(ParseResult parse, EvidenceExport export, string path)
     {
         var manifest = export.Manifest;
-        var json = new { manifest.Id, Path = path, Signed = export.IsSigned, Complete = export.IsComplete, Manifest = manifest };
+        var json = new
+        {
+            manifest.Id,
+            Path = path,
+            Signed = export.IsSigned,
+            Complete = export.IsComplete,
+            Manifest = manifest,
+            export.Shortfall,
+        };
         var state = export.IsComplete ? "signed and verified" : export.IsSigned ? "WITHOUT A LEDGER PROOF" : "WITHOUT A SIGNATURE";
         EvidenceAction.Print(parse, json, $"Exported {RecordView.Contents(manifest)} to {path}, {state}.");
-        RecordView.WarnOfGaps(parse, manifest);
+        RecordView.WarnOfGaps(parse, manifest, export.Shortfall);
         return export.IsComplete ? ExitCodes.Ok : ExitCodes.Failed;
     }
 }

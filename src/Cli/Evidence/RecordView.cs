@@ -27,9 +27,9 @@ internal static class RecordView
     public static string Contents(EvidenceManifest manifest) => Invariant(
         $"{manifest.Alarms:N0} alarm{(manifest.Alarms == 1 ? "" : "s")} and {manifest.Events:N0} event{(manifest.Events == 1 ? "" : "s")}");
 
-    public static void WarnOfGaps(ParseResult parse, EvidenceManifest manifest)
+    public static void WarnOfGaps(ParseResult parse, EvidenceManifest manifest, long shortfall = 0)
     {
-        foreach (var gap in EvidenceClient.GapsOf(manifest)) EvidenceAction.Say(parse, $"WARNING: {gap}");
+        foreach (var gap in EvidenceClient.GapsOf(manifest, shortfall)) EvidenceAction.Say(parse, $"WARNING: {gap}");
     }
 
     public static IEnumerable<string> Lines(EvidenceRecord record)
@@ -45,8 +45,9 @@ internal static class RecordView
         yield return $"pieces on  {string.Join(", ", record.Holders)}";
         yield return Invariant($"ledger     entry {record.LedgerIndex}");
         foreach (var gap in EvidenceClient.GapsOf(manifest)) yield return gap;
-        if (record.Owner.StartsWith("rule/", StringComparison.Ordinal))
-            yield return $"A rule keeps only the events that its alarm lists. To keep more: massif incident keep {record.Label}";
+        if (!record.Owner.StartsWith("rule/", StringComparison.Ordinal) || manifest.Unlisted == 0) yield break;
+        yield return Invariant($"Events that the alarm counts but does not list, and that a rule cannot keep: {manifest.Unlisted:N0}.");
+        yield return $"To keep them: massif incident keep {record.Label}";
     }
 
     public static void PrintTable(ParseResult parse, IEnumerable<EvidenceRecord> records)

@@ -18,13 +18,15 @@ public sealed class EvidenceClient(VotingClient cores)
     private static readonly TimeSpan SealTimeout = TimeSpan.FromMinutes(2), Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Returns what a record lacks, one sentence each.</summary>
-    public static IEnumerable<string> GapsOf(EvidenceManifest manifest)
+    /// <param name="manifest">Its manifest.</param>
+    /// <param name="shortfall">How many events its alarms count that were not requested for it.</param>
+    public static IEnumerable<string> GapsOf(EvidenceManifest manifest, long shortfall = 0)
     {
         var cause = manifest.AlarmsOnly == "quota" ? "they exceed a quota" : "the cores did not agree on them";
         if (manifest.AlarmsOnly is not null) yield return $"The record has no events, because {cause}.";
         else if (manifest.Missing > 0) yield return Invariant($"Events that were not found or did not fit: {manifest.Missing:N0}.");
-        if (manifest.Unlisted > 0)
-            yield return Invariant($"The alarms omit the IDs of {manifest.Unlisted:N0} events. Only those found by a search were kept.");
+        if (shortfall > 0)
+            yield return Invariant($"Events of its alarms that are not in this record: {shortfall:N0}. Another record may have them.");
     }
 
     /// <summary>Returns the usage and the quotas.</summary>

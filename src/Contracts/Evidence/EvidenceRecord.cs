@@ -82,7 +82,7 @@ public sealed record RecordHeader(string Manifest, string Wrap, int Bytes, strin
 /// <param name="Last">The time of the last event; absent without events.</param>
 /// <param name="Missing">How many requested events it lacks. A batch of unknown size in a range counts as one.</param>
 /// <param name="Requested">When it was requested, in agreed time.</param>
-/// <param name="Unlisted">How many events the alarms count without listing their IDs. The record has those that the request named.</param>
+/// <param name="Unlisted">How many events the alarms count without listing their IDs, whether or not the record has them.</param>
 public sealed record EvidenceManifest(
     int Alarms, string? AlarmsOnly, string Domain, int Events, IReadOnlyList<ManifestFile> Files, string? First, string Format, string Id,
     string? Last, int Missing, string Requested, long Unlisted)

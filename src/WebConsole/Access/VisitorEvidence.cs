@@ -1,3 +1,4 @@
+using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -14,14 +15,14 @@ internal sealed class VisitorEvidence(VotingClient client, Decisions decisions, 
 
     public bool MayKeep => visitor.MayDecide(DecisionKind.Evidence);
 
-    /// <summary>Returns the record once n - f cores hold it.</summary>
-    /// <exception cref="EvidenceException">It was rejected, or is not confirmed.</exception>
-    public async Task<EvidenceRecord> KeepAsync(KeepRequest request)
+    /// <summary>Returns each record once n - f cores hold it.</summary>
+    /// <exception cref="EvidenceException">One was rejected, or is not confirmed.</exception>
+    public IAsyncEnumerable<EvidenceRecord> KeepAsync(KeepRequest request, string localRules, Action<string> warn)
     {
-        if (request.Check() is { } invalid) throw new EvidenceException($"Nothing was kept: {invalid}.");
+        if ((request with { Alarms = [.. request.Alarms.Take(1)] }).Check() is { } invalid)
+            throw new EvidenceException($"Nothing was kept: {invalid}.");
         var cores = visitor.Name is { } user ? client.For(user) : client;
-        request = request with { Events = await UnlistedEvents.FindAsync(cores, request.Alarms, default) };
-        return await new EvidenceClient(cores).KeepAsync(request, DecideAsync, default);
+        return new IncidentKeeper(cores, localRules, DecideAsync, warn).KeepAsync(request, default);
     }
 
     private async Task DecideAsync(string text)
