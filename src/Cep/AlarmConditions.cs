@@ -12,7 +12,7 @@ internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames) : RecordT
 
     /// <inheritdoc />
     public override string Hint =>
-        keyNames is null ? "" : $"; these alarms have {string.Join(", ", keyNames.Union(Own.Select(one => one.Name)))}";
+        keyNames is null ? "" : $"; these alarms have {RuleError.Join(keyNames.Union(Own.Select(one => one.Name)))}";
 
     /// <summary>Returns the name that alarms use for an entry of a rule's key.</summary>
     public static string NameOf(string written)

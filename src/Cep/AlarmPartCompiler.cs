@@ -71,7 +71,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
         });
     }
 
-    private static bool HasKeyField(RuleDefinition counted, string name) => counted.Key.Select(AlarmConditions.NameOf).Contains(name);
+    private bool HasKeyField(RuleDefinition counted, string name) => chains!.KeyNamesOf(counted).Contains(name);
 
     private Pattern PatternOf(IReadOnlyList<string> ids, RuleStep step, int number, int bit) =>
         new(ids, Read(ids, step.Where, number), KeyOf(ids, step.Key, step.Key.Count > 0 ? number : 0), bit);
@@ -112,14 +112,14 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
 
         if (isOptional || AlarmConditions.IsOwn(field)) return field;
         if (ids.Select(id => chains?.Find(id)).FirstOrDefault(one => one is not null && !HasKeyField(one, field.Name)) is { } other)
-            Report(property, $"the alarms of '{other.Id}' have no field '{name}'; their key is {string.Join(", ", other.Key)}", step);
+            Report(property, $"the alarms of '{other.Id}' have no field '{name}'; their key is {RuleError.Join(other.Key)}", step);
         return field;
     }
 
     private AlarmConditions ConditionsOf(IReadOnlyList<string> ids)
     {
-        var counted = ids.Select(id => chains?.Find(id)).ToList();
-        return new(counted.Contains(null) ? null : [.. counted.SelectMany(one => one!.Key).Select(AlarmConditions.NameOf).Distinct()]);
+        var counted = ids.Distinct().Select(id => chains?.Find(id)).ToList();
+        return new(counted.Contains(null) ? null : [.. counted.SelectMany(one => chains!.KeyNamesOf(one!))]);
     }
 
     private void Report(string property, string message, int step) => errors.Add(new(index, property, 0, message, step));

@@ -7,6 +7,7 @@ internal sealed class RuleChains
 
     private readonly IReadOnlyList<RuleDefinition> _rules;
     private readonly Dictionary<string, int> _indexes = new(StringComparer.Ordinal);
+    private readonly Dictionary<RuleDefinition, IReadOnlyList<string>> _keyNames = new(ReferenceEqualityComparer.Instance);
     private readonly int[][] _counted; // By rule: the rules that it counts, once for each pattern that names them.
     private readonly ILookup<int, int> _counting; // The reverse.
     private readonly List<int> _sorted = []; // Each rule after those that it counts. Rules in or after a cycle are missing.
@@ -42,17 +43,34 @@ internal sealed class RuleChains
     /// <summary>Returns the rule with an ID; null if there is none.</summary>
     public RuleDefinition? Find(string id) => _indexes.TryGetValue(id, out var index) ? _rules[index] : null;
 
+    /// <summary>Returns the names of the key fields of a rule's alarms. They are cached: many steps can count one rule.</summary>
+    public IReadOnlyList<string> KeyNamesOf(RuleDefinition rule)
+    {
+        if (_keyNames.TryGetValue(rule, out var names)) return names;
+        var shown = 0; // A name that is not a field only appears in messages.
+        return _keyNames[rule] =
+        [
+            .. rule.Key.Select(AlarmConditions.NameOf).Distinct()
+                .Select(name => ConditionField.TryParse(name, out _) ? name
+                    : (shown += name.Length) - name.Length > RuleError.QuotedMax ? null
+                    : RuleError.Join([name]))
+                .OfType<string>(),
+        ];
+    }
+
     /// <summary>Reports counted rules that are not among the rules.</summary>
     public void CheckIds(List<RuleError> errors)
     {
+        var limit = errors.Count + RuleError.ErrorsMax;
         foreach (var rule in All)
         {
             foreach (var id in _rules[rule].CountedRules().Distinct().Where(id => !_indexes.ContainsKey(id)))
             {
+                if (errors.Count == limit) return;
                 errors.Add(ErrorAt(rule, id, BuiltInRule.All.Any(one => one.Id == id)
                     ? $"the alarms of '{id}' are raised by the cores themselves and cannot be counted"
-                    : $"'{_rules[rule].Id}' counts the alarms of '{id}', which is not in the rule set; "
-                        + $"add or keep '{id}', or change or remove '{_rules[rule].Id}'"));
+                    : $"'{Shown(rule)}' counts the alarms of '{id}', which is not in the rule set; "
+                        + $"add or keep '{id}', or change or remove '{Shown(rule)}'"));
             }
         }
     }
@@ -105,8 +123,10 @@ internal sealed class RuleChains
         }
     }
 
+    private string Shown(int rule) => RuleError.Join([_rules[rule].Id]);
+
     private string Names(List<int> rules) =>
-        string.Join(" -> ", rules.Take(NamesShown).Select(rule => _rules[rule].Id)) + (rules.Count > NamesShown ? " -> ..." : "");
+        string.Join(" -> ", rules.Take(NamesShown).Select(Shown)) + (rules.Count > NamesShown ? " -> ..." : "");
 
     private RuleError ErrorAt(int index, string counted, string message)
     {

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Massif.Cep;
 
 /// <summary>One rule as written by its author; <see cref="RuleSet.TryCreate"/> checks it.</summary>
@@ -194,4 +196,24 @@ public sealed record RuleStep
 /// <param name="Column">Column in the text of the property, from 1; 0 if the whole value is concerned.</param>
 /// <param name="Message">The mistake, and how to correct it.</param>
 /// <param name="Step">Number of the step that has the property, from 1; 0 if it is one of the rule.</param>
-public sealed record RuleError(int Rule, string Property, int Column, string Message, int Step = 0);
+public sealed record RuleError(int Rule, string Property, int Column, string Message, int Step = 0)
+{
+    /// <summary>The number of errors after which a check stops.</summary>
+    internal const int ErrorsMax = 1_000;
+
+    /// <summary>The most characters that a message quotes from another rule, which thousands of errors can do.</summary>
+    internal const int QuotedMax = 1_000;
+
+    /// <summary>Joins names for a message, and truncates the result.</summary>
+    internal static string Join(IEnumerable<string> names)
+    {
+        var text = new StringBuilder();
+        foreach (var (index, name) in names.Index())
+        {
+            text.Append(index > 0 ? ", " : "").Append(name, 0, Math.Min(name.Length, QuotedMax + 1));
+            if (text.Length > QuotedMax) return $"{text.ToString(0, QuotedMax)}...";
+        }
+
+        return text.ToString();
+    }
+}

@@ -122,7 +122,7 @@ public sealed class RuleSet
         var compiled = ImmutableArray.CreateBuilder<Rule>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var chains = new RuleChains(definitions);
-        for (int i = 0, processes = 0; i < definitions.Count; i++)
+        for (int i = 0, processes = 0; i < definitions.Count && found.Count < RuleError.ErrorsMax; i++)
         {
             if (definitions[i].Process is not null && ++processes > ProcessDefinition.ProcessesMax)
             {

@@ -1,3 +1,5 @@
+using static System.FormattableString;
+
 namespace Massif.Configuration;
 
 /// <summary>One mistake in a configuration file.</summary>
@@ -10,6 +12,9 @@ public sealed record ConfigError(string File, int Line, string Key, string Messa
 {
     /// <summary>Gets the key or value that was probably meant; null if there is none.</summary>
     public string? Suggestion { get; init; }
+
+    /// <summary>Gets the number of mistakes for which this one stands at the end of a list; 0 for a real one.</summary>
+    internal int Omitted { get; init; }
 
     /// <summary>Returns the text for a user: like <see cref="ToString"/>, but a suggestion replaces the list of allowed keys.</summary>
     public string Explain() => Suggestion is null ? ToString() : $"{this with { AllowedRange = null }}. Did you mean {Suggestion}?";
@@ -25,29 +30,75 @@ public sealed record ConfigError(string File, int Line, string Key, string Messa
     }
 }
 
-/// <summary>Collects all mistakes of a configuration, so that an operator can correct them together.</summary>
+/// <summary>Collects the mistakes of a configuration, so that an operator can correct them together.</summary>
+/// <remarks>It stores the first <see cref="MaxItems"/> in the order of file and line, and counts the others.</remarks>
 public sealed class ConfigErrors
 {
+    /// <summary>The most mistakes that are stored.</summary>
+    public const int MaxItems = 100;
+
+    private const int MaxTextLength = 4_000;
+
     private readonly List<ConfigError> _items = [];
 
-    /// <summary>Gets the mistakes found so far, in the order of file and line.</summary>
-    public IReadOnlyList<ConfigError> Items =>
-        [.. _items.Select((error, found) => (error, found)).OrderBy(x => x.error.File, StringComparer.Ordinal)
-            .ThenBy(x => x.error.Line).ThenBy(x => x.found).Select(x => x.error)];
+    /// <summary>Gets the mistakes in the order of file and line. If there are too many, a last item has the number of the rest.</summary>
+    public IReadOnlyList<ConfigError> Items => Count - _items.Count is > 0 and var omitted
+        ? [.. _items, new(_items[^1].File, _items[^1].Line, "", Invariant($"{omitted:N0} more errors are not shown")) { Omitted = omitted }]
+        : [.. _items];
 
     /// <summary>Gets whether there are no mistakes.</summary>
-    public bool None => _items.Count == 0;
+    public bool None => Count == 0;
 
     /// <summary>Gets the number of mistakes.</summary>
-    public int Count => _items.Count;
+    public int Count { get; private set; }
+
+    /// <summary>Gets the number of keys and values above which a YAML text is a mistake.</summary>
+    public int MaxYamlValues { get; init; } = int.MaxValue;
 
     /// <summary>Adds one mistake.</summary>
-    public void Add(ConfigError error) => _items.Add(error);
+    public void Add(ConfigError error)
+    {
+        ArgumentNullException.ThrowIfNull(error);
+        if (error.Omitted > 0 && _items.Count == MaxItems) Count += error.Omitted;
+        else if (!TryOmit(error.File, error.Line)) Insert(error);
+    }
 
     /// <summary>Adds one mistake.</summary>
     public void Add(string file, int line, string key, string message, string? allowed = null) =>
-        _items.Add(new(file, line, key, message, allowed));
+        Add(new(file, line, key, message, allowed));
 
     /// <summary>Adds the mistakes of another file.</summary>
-    public void AddRange(IEnumerable<ConfigError> errors) => _items.AddRange(errors);
+    public void AddRange(IEnumerable<ConfigError> errors)
+    {
+        ArgumentNullException.ThrowIfNull(errors);
+        foreach (var error in errors) Add(error);
+    }
+
+    /// <summary>Adds one mistake, and builds its path only if it is stored.</summary>
+    internal void Add(string file, int line, YamlPath path, string message, string? allowed = null)
+    {
+        if (!TryOmit(file, line)) Insert(new(file, line, path.ToString(), message, allowed));
+    }
+
+    /// <summary>Counts a mistake if it would not be stored, so that the caller need not describe it.</summary>
+    internal bool TryOmit(string file, int line)
+    {
+        if (_items.Count < MaxItems || IsAfter(_items[^1], file, line)) return false;
+        Count++;
+        return true;
+    }
+
+    private static bool IsAfter(ConfigError error, string file, int line) =>
+        string.CompareOrdinal(error.File, file) is var order && (order > 0 || (order == 0 && error.Line > line));
+
+    private static string Truncate(string text) => text.Length > MaxTextLength ? $"{text[..MaxTextLength]}..." : text;
+
+    private void Insert(ConfigError error)
+    {
+        var allowed = error.AllowedRange is null ? null : Truncate(error.AllowedRange);
+        var index = _items.FindLastIndex(known => !IsAfter(known, error.File, error.Line)) + 1;
+        _items.Insert(index, error with { Message = Truncate(error.Message), AllowedRange = allowed });
+        if (_items.Count > MaxItems) _items.RemoveAt(MaxItems);
+        Count++;
+    }
 }

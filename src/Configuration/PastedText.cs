@@ -8,6 +8,7 @@ namespace Massif.Configuration;
 /// <summary>Finds errors in YAML that come from editors and from copying, and that the parser reports badly or not at all.</summary>
 internal static class PastedText
 {
+    private const int MaxTagLength = 100;
     private const string OddSpaces = "\u00A0\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200A\u200B\u202F\u205F\u3000";
 
     // A space other than U+0020 in the indentation, after a dash or after a key. Building the expression would slow every startup.
@@ -55,8 +56,10 @@ internal static class PastedText
         failure = null;
         try
         {
-            while (parser.MoveNext())
+            // The reader rejects deep nesting and tags, which cost the parser quadratic time.
+            for (var depth = 0; depth <= 2 * YamlDocument.DepthMax && parser.MoveNext(); depth += parser.Current!.NestingIncrease)
             {
+                if (parser.Current is NodeEvent { Tag: { IsEmpty: false, Value.Length: > MaxTagLength } }) break;
                 if (parser.Current is not Scalar { Style: not ScalarStyle.Plain } scalar) continue;
                 var last = scalar.Style is ScalarStyle.Literal or ScalarStyle.Folded && scalar.End.Index < text.Length
                     ? scalar.End.Line - 1 // A block ends at the start of the next line.

@@ -5,6 +5,7 @@ public static class Spelling
 {
     private const int ShortWord = 5;
     private const int ShortestPrefix = 3;
+    private const int MaxWord = 128; // The distance takes quadratic time.
 
     /// <summary>Returns the candidate closest to a misspelled or abbreviated word; null if none is close.</summary>
     /// <remarks>Case and leading hyphens are ignored. Ties are broken alphabetically, so the result is deterministic.</remarks>
@@ -24,7 +25,8 @@ public static class Spelling
 
     private static int? Cost(string typed, string name, int limit)
     {
-        if (Math.Abs(typed.Length - name.Length) <= limit && Distance(typed, name) is var edits && edits <= limit) return edits;
+        var isComparable = typed.Length <= MaxWord && Math.Abs(typed.Length - name.Length) <= limit;
+        if (isComparable && Distance(typed, name) is var edits && edits <= limit) return edits;
         return typed.Length >= ShortestPrefix && name.StartsWith(typed, StringComparison.Ordinal) ? limit + 1 : null;
     }
 

@@ -14,7 +14,7 @@ public static class YamlDocument
     /// <summary>Largest file read, in bytes. A domain of 1,000 nodes has 0.3 MiB.</summary>
     public const long FileBytesMax = 4 * 1024 * 1024;
 
-    private const int DepthMax = 32;
+    internal const int DepthMax = 32;
 
     /// <summary>
     /// Reads a file whose root must be a map. If there is a mistake, returns null and adds the reason to <paramref name="errors"/>.
@@ -94,6 +94,7 @@ public static class YamlDocument
     private sealed class Reading(string file, string text, ConfigErrors errors, ConfigErrors later)
     {
         private readonly Parser _parser = new(new StringReader(text));
+        private long _values, _tagLength;
 
         /// <summary>Gets the line of the last item that could be read.</summary>
         public int Line => Math.Max(1, (int)(_parser.Current?.End.Line ?? 1));
@@ -126,17 +127,19 @@ public static class YamlDocument
         private YamlMap? Document()
         {
             _parser.Consume<DocumentStart>();
-            var root = Node("", 0);
+            var root = Node(YamlPath.Root, 0);
             _parser.Consume<DocumentEnd>();
             if (root is YamlMap map) return map;
             errors.Add(file, root.Line, "", $"is {root.Kind}", "a map of keys and values");
             return null;
         }
 
-        private YamlNode Node(string path, int depth)
+        private YamlNode Node(YamlPath path, int depth)
         {
             var line = (int)(_parser.Current?.Start.Line ?? 0);
-            if (depth > DepthMax) throw new YamlException(_parser.Current!.Start, _parser.Current.End, "values are nested too deeply");
+            if (depth > DepthMax) throw Failure("values are nested too deeply");
+            if (++_values > later.MaxYamlValues)
+                throw Failure(string.Create(CultureInfo.InvariantCulture, $"it has more than {later.MaxYamlValues:N0} keys and values"));
             if (_parser.TryConsume<AnchorAlias>(out _))
             {
                 errors.Add(file, line, path, "refers to an anchor", "values written out");
@@ -144,49 +147,53 @@ public static class YamlDocument
             }
 
             if (_parser.Accept<NodeEvent>(out var node) && (!node.Anchor.IsEmpty || !node.Tag.IsEmpty))
+            {
+                // The parser copies the prefix of a %TAG directive into every tag that uses it.
+                if (!node.Tag.IsEmpty && (_tagLength += node.Tag.Value.Length) > 16L * text.Length) throw Failure("tags are not allowed");
                 errors.Add(file, line, path, "has an anchor or a tag", "values written out");
+            }
+
             if (_parser.TryConsume<Scalar>(out var scalar))
                 return new YamlScalar(line, path, scalar.Value, scalar.Style != ScalarStyle.Plain);
             return _parser.TryConsume<SequenceStart>(out _) ? List(line, path, depth) : Map(line, path, depth);
         }
 
-        private YamlList List(int line, string path, int depth)
+        private YamlException Failure(string message) => new(_parser.Current!.Start, _parser.Current.End, message);
+
+        private YamlList List(int line, YamlPath path, int depth)
         {
             var items = new List<YamlNode>();
-            while (!_parser.TryConsume<SequenceEnd>(out _))
-                items.Add(Node(string.Create(CultureInfo.InvariantCulture, $"{path}[{items.Count}]"), depth + 1));
+            while (!_parser.TryConsume<SequenceEnd>(out _)) items.Add(Node(path.Item(items.Count), depth + 1));
             return new YamlList(line, path, items);
         }
 
-        private YamlMap Map(int line, string path, int depth)
+        private YamlMap Map(int line, YamlPath path, int depth)
         {
             _parser.Consume<MappingStart>();
             var entries = new Dictionary<string, YamlNode>(StringComparer.Ordinal);
-            var lines = new Dictionary<string, int>(StringComparer.Ordinal);
             while (!_parser.TryConsume<MappingEnd>(out _))
             {
                 var keyLine = (int)(_parser.Current?.Start.Line ?? 0);
                 var key = Node(path, depth + 1) is YamlScalar name ? name.Text : null;
                 if (key is null) errors.Add(file, keyLine, path, "has a key that is not a word");
                 key ??= "?";
-                var childPath = path.Length == 0 ? key : $"{path}.{key}";
-                var value = Node(childPath, depth + 1);
-                if (lines.TryGetValue(key, out var first))
+                var value = Node(path.Child(key), depth + 1);
+                if (entries.TryGetValue(key, out var first))
                 {
                     errors.Add(
                         file,
                         keyLine,
-                        childPath,
-                        string.Create(CultureInfo.InvariantCulture, $"occurs twice; the first one is in line {first}"));
+                        value.Location,
+                        string.Create(CultureInfo.InvariantCulture, $"occurs twice; the first one is in line {first.KeyLine}"));
                     continue;
                 }
 
-                lines.Add(key, keyLine);
+                value.KeyLine = keyLine;
                 // A list or map starts one line below its key, but messages should name the line of the key.
                 entries.Add(key, value is YamlScalar ? value : value with { Line = keyLine });
             }
 
-            return new YamlMap(line, path, file, entries, lines, later);
+            return new YamlMap(line, path, file, entries, later);
         }
     }
 }

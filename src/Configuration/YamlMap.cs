@@ -11,20 +11,15 @@ namespace Massif.Configuration;
 /// </summary>
 public sealed partial record YamlMap : YamlNode
 {
-    private readonly Dictionary<string, YamlNode> _entries;
-    private readonly Dictionary<string, int> _lines;
-    private readonly SortedSet<string> _asked = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _refused = new(StringComparer.Ordinal);
-    private readonly ConfigErrors _errors;
+    private const int MaxExtraItems = 100;
 
-    internal YamlMap(
-        int line,
-        string path,
-        string file,
-        Dictionary<string, YamlNode> entries,
-        Dictionary<string, int> lines,
-        ConfigErrors errors)
-        : base(line, path) => (File, _entries, _lines, _errors) = (file, entries, lines, errors);
+    private readonly Dictionary<string, YamlNode> _entries;
+    private readonly ConfigErrors _errors;
+    private SortedSet<string>? _asked;
+    private HashSet<string>? _refused;
+
+    internal YamlMap(int line, YamlPath path, string file, Dictionary<string, YamlNode> entries, ConfigErrors errors)
+        : base(line, path) => (File, _entries, _errors) = (file, entries, errors);
 
     /// <summary>Gets the file of the map.</summary>
     public string File { get; }
@@ -37,10 +32,12 @@ public sealed partial record YamlMap : YamlNode
     {
         get
         {
-            _asked.UnionWith(_entries.Keys);
+            Asked.UnionWith(_entries.Keys);
             return _entries;
         }
     }
+
+    private SortedSet<string> Asked => _asked ??= new(StringComparer.Ordinal);
 
     /// <summary>Returns whether the key has a value. The key does not count as known because of this call.</summary>
     public bool Has(string key) => _entries.TryGetValue(key, out var node) && node is not YamlScalar { IsNull: true };
@@ -49,15 +46,15 @@ public sealed partial record YamlMap : YamlNode
     public bool HasList(string key) => _entries.GetValueOrDefault(key) is YamlList;
 
     /// <summary>Returns the line of a key; the line of the map if the key is missing.</summary>
-    public int LineOf(string key) => _lines.GetValueOrDefault(key, Line);
+    public int LineOf(string key) => _entries.GetValueOrDefault(key)?.KeyLine ?? Line;
 
     /// <summary>Adds a mistake in the value of a key.</summary>
     public void Error(string key, string message, string? allowed = null) =>
-        _errors.Add(File, LineOf(key), PathOf(key), message, allowed);
+        _errors.Add(File, LineOf(key), Location.Child(key), message, allowed);
 
     /// <summary>Adds a mistake at a value in the file of this map.</summary>
     public void Error(YamlNode node, string message, string? allowed = null) =>
-        _errors.Add(File, node.Line, node.Path, message, allowed);
+        _errors.Add(File, node.Line, node.Location, message, allowed);
 
     /// <summary>Reads text.</summary>
     /// <param name="key">The key.</param>
@@ -173,7 +170,7 @@ public sealed partial record YamlMap : YamlNode
         return null;
     }
 
-    /// <summary>Reads a list; empty if it is missing.</summary>
+    /// <summary>Reads a list; empty if it is missing. Of one that is far too long, it returns only the start.</summary>
     /// <param name="key">The key.</param>
     /// <param name="min">Fewest items; if it is above 0, the key is required.</param>
     /// <param name="max">Most items.</param>
@@ -189,7 +186,7 @@ public sealed partial record YamlMap : YamlNode
 
         if (list.Items.Count < min || list.Items.Count > max)
             Error(key, string.Create(CultureInfo.InvariantCulture, $"has {list.Items.Count} items"), allowed);
-        return list.Items;
+        return list.Items.Count - MaxExtraItems > max ? [.. list.Items.Take(max + MaxExtraItems)] : list.Items;
     }
 
     /// <summary>Reads a list of maps. Items of another kind are reported and left out.</summary>
@@ -217,25 +214,26 @@ public sealed partial record YamlMap : YamlNode
     /// <summary>Reports a key that is known but not allowed here, with a better message than "unknown".</summary>
     public void Refuse(string key, string message)
     {
-        if (_entries.ContainsKey(key) && _refused.Add(key)) Error(key, message);
+        if (_entries.ContainsKey(key) && (_refused ??= new(StringComparer.Ordinal)).Add(key)) Error(key, message);
     }
 
     /// <summary>Lets a reader ask for its keys without noting mistakes in them, so that <see cref="End"/> knows these keys too.</summary>
     public void Know(Action<YamlMap> read)
     {
         ArgumentNullException.ThrowIfNull(read);
-        var map = new YamlMap(Line, Path, File, _entries, _lines, new ConfigErrors());
+        var map = new YamlMap(Line, Location, File, _entries, new ConfigErrors());
         read(map);
-        _asked.UnionWith(map._asked);
+        Asked.UnionWith(map.Asked);
     }
 
     /// <summary>Reports every unknown key. Most of them are misspelt, so they are never ignored.</summary>
     public void End()
     {
-        foreach (var key in _entries.Keys.Where(key => !_asked.Contains(key) && !_refused.Contains(key)))
+        foreach (var key in _entries.Keys.Where(key => !Asked.Contains(key) && _refused?.Contains(key) != true))
         {
-            var suggestion = Spelling.Closest(key, _asked.Where(known => !_entries.ContainsKey(known)));
-            _errors.Add(new(File, LineOf(key), PathOf(key), "unknown key", string.Join(", ", _asked)) { Suggestion = suggestion });
+            if (_errors.TryOmit(File, LineOf(key))) continue;
+            var suggestion = Spelling.Closest(key, Asked.Where(known => !_entries.ContainsKey(known)));
+            _errors.Add(new(File, LineOf(key), PathOf(key), "unknown key", string.Join(", ", Asked)) { Suggestion = suggestion });
         }
     }
 
@@ -288,11 +286,11 @@ public sealed partial record YamlMap : YamlNode
 
     private YamlNode? Find(string key, bool optional)
     {
-        _asked.Add(key);
+        Asked.Add(key);
         if (_entries.TryGetValue(key, out var node) && node is not YamlScalar { IsNull: true }) return node;
         if (!optional) Error(key, "is missing");
         return null;
     }
 
-    private string PathOf(string key) => Path.Length == 0 ? key : $"{Path}.{key}";
+    private string PathOf(string key) => Location.Child(key).ToString();
 }
