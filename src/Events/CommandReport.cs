@@ -29,6 +29,18 @@ public readonly record struct CommandReport(string Command, string State, string
     /// <summary>Longest detail, in characters. What is longer is cut.</summary>
     public const int DetailMax = 1_000;
 
+    /// <summary>The length at which cores cut a detail, unless it answers a query. It is part of the replicated state.</summary>
+    public const int StoredDetailMax = 200;
+
+    /// <summary>Returns the detail that an edge reports for a text: no cut by a core can split a surrogate pair in it.</summary>
+    /// <remarks>Half a pair does not survive a snapshot, so a core that restarts would diverge.</remarks>
+    public static string DetailOf(string text)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        if (text.Length > StoredDetailMax && char.IsSurrogatePair(text, StoredDetailMax - 1)) text = text.Insert(StoredDetailMax - 1, " ");
+        return text.Length > DetailMax && char.IsSurrogatePair(text, DetailMax - 1) ? text[..(DetailMax - 1)] : Short(text);
+    }
+
     /// <summary>Returns the bytes that the edge signs.</summary>
     public static byte[] Statement(string command, string state, string detail) =>
         Encoding.UTF8.GetBytes($"command report\n{command}\n{state}\n{Short(detail)}");

@@ -131,6 +131,7 @@ public sealed partial class EdgeHost
 
     private void SendReport(string command, string state, string detail, in ClockReading now)
     {
+        detail = CommandReport.DetailOf(detail);
         var signature = _parts.Signer?.Sign(CommandReport.Statement(command, state, detail)) ?? [];
         new CommandReport(command, state, detail, signature).AddTo(_draft);
         _internalEvents.Add();

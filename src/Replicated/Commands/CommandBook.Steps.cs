@@ -11,7 +11,7 @@ namespace Massif.Replicated.Commands;
 /// <content>How a command begins, changes and ends.</content>
 public sealed partial class CommandBook
 {
-    private const int DetailMax = 200; // Of an edge, which may be Byzantine, in characters. Answers may be longer.
+    private const int DetailMax = CommandReport.StoredDetailMax; // Of an edge, which may be Byzantine. Answers may be longer.
 
     private static IEnumerable<(string Target, string? Value)> TargetsOf(CommandRequest request) =>
         request.Deed is CommandDeed.Set or CommandDeed.Query || request.IsOnDemand

@@ -107,6 +107,18 @@ public sealed class SettingTests : IDisposable
         Assert.Equal(1, _edge.DroppedBy("verbosity"));
     }
 
+    [Fact]
+    public void The_cut_of_the_cores_splits_no_surrogate_pair_in_a_report()
+    {
+        foreach (var start in new[] { "", "x" })
+        {
+            var id = _edge.Order(CommandKind.Set, "verbosity", start + string.Concat(Enumerable.Repeat("\U0001F525", 100)));
+            var detail = Assert.Single(_edge.ReportsOn(id)).Detail;
+            Assert.False(char.IsHighSurrogate(detail[199]), detail);
+            Assert.Equal(200, detail.Count(char.IsSurrogate));
+        }
+    }
+
     [Theory]
     [InlineData("verbosity", "loud", "verbosity cannot be \"loud\", only one of emergency, alert, ")]
     [InlineData("rate", "0", "rate cannot be \"0\", only a number of events per second from 1 to 1000000")]
