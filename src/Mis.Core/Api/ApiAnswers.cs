@@ -58,7 +58,8 @@ internal static class ApiAnswers
         foreach (var id in alarm.Events)
         {
             var first = id with { Index = 0 };
-            var place = alarm.Edges.IndexOf(id.Edge) % BatchesHeld; // Events of two edges alternate: each edge keeps its last batch.
+            // Events of two edges alternate: each edge keeps its last batch. An earlier revision can have an edge that the last lacks.
+            var place = (alarm.Edges.IndexOf(id.Edge) + 1) % BatchesHeld;
             if (held[place].First != first) held[place] = (first, isFull() ? [] : await find(id));
             if (!isFull() && EventLookup.Locate(held[place].Parts, id, ReadScope.All) is { } found) EventLookup.Write(json, found, id);
             else missing.Add(id);

@@ -16,14 +16,14 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
     {
         var (from, what, where, limit) = call.Request;
         if (FeedQuestion.Read(new(from, what, where), call.Scope, out var error) is { } question)
-            await desk.AnswerAsync(call.Context, json => WriteAsync(json, question, limit, call.Cancel), call.Cancel);
+            await desk.AnswerAsync(call.Context, json => WriteAsync(json, question, limit, call), call.Cancel);
         else
             await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status400BadRequest, error);
     }
 
-    private async ValueTask WriteAsync(Utf8JsonWriter json, FeedQuestion question, int limit, CancellationToken cancel)
+    private async ValueTask WriteAsync(Utf8JsonWriter json, FeedQuestion question, int limit, ApiCall<FeedRequest> call)
     {
-        var feed = model.OpenFeed(question.Content);
+        var (feed, cancel) = (model.OpenFeed(question.Content), call.Cancel);
         var (place, mayLack) = await question.FindAsync(feed, cancel);
         var (from, parts) = (place, 1);
         var part = await feed.ReadAsync(place.Position, cancel);
@@ -46,6 +46,7 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
             part = await feed.ReadAsync(place.Position, cancel);
         }
 
+        if (!page.IsEmpty) ReadAudit.OnEventData(call.Context);
         json.WriteEndArray();
         json.WriteString("next", place.ToString());
         json.WriteBoolean("more", parts >= PartsMax || part.Next > place.Position);
@@ -63,6 +64,8 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
     private sealed class Page(Utf8JsonWriter json, int limit, Func<bool> isFull) : IFeedSink
     {
         private int _count;
+
+        public bool IsEmpty => _count == 0;
 
         public Utf8JsonWriter? Begin(string kind, FeedPlace next)
         {

@@ -101,7 +101,12 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         var leaves = await Ledger.Current.Reader.Tree.ReadBundleAsync(bundle, call.Cancel);
         var bytes = new ArrayBufferWriter<byte>();
         var bodies = Ledger.Scrubber.Files.ReadBodies(bundle, ofSeals, Ledger.Scrubber.RequestPass).Where(IsServed);
-        foreach (var body in LedgerFiles.FirstOf(bodies, call.Request.First)) body.Write(bytes);
+        foreach (var body in LedgerFiles.FirstOf(bodies, call.Request.First))
+        {
+            if (Leaf.Parse(leaves[(int)(body.Index % Tile.FullWidth)]).Kind == LeafKind.Event) ReadAudit.OnEventData(call.Context);
+            body.Write(bytes);
+        }
+
         return bytes.WrittenSpan.ToArray();
 
         bool IsServed(Body body)

@@ -11,14 +11,32 @@ namespace Massif.Mis.Core.Api;
 /// <param name="clock">The clock.</param>
 internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
 {
-    // Reading the ledger is missing on purpose: its followers would keep it growing.
-    private static readonly ApiEndpoint[] Individual =
-    [
-        SearchApi.Search, FeedApi.Page, FeedApi.Follow, FeedApi.Event, FeedApi.Batches, AlarmApi.Get, AlarmApi.Events, LedgerApi.Proof,
-        LedgerApi.Entries, RestartApi.State, SearchApi.Copy, EvidenceApi.Piece, BackupApi.State, BackupApi.Piece, BackupApi.Share,
-    ];
+    // What a core reads from the others to repair its copies.
+    private static readonly ApiEndpoint[] Replication = [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies];
+
+    // With these, a search that counts reveals no value of any field.
+    private static readonly string[] CountParameters = ["first", "last", "channels", "since", "until", "result", "step", "order", "limit"];
 
     private readonly ConcurrentDictionary<string, string> _lastPage = new(StringComparer.Ordinal); // By client.
+
+    /// <summary>Gets the routes that return no events, whose requests are only counted. A route that is not listed is recorded.</summary>
+    public static IReadOnlyList<ApiEndpoint> Polls { get; } =
+    [
+        StatusApi.Status, StatusApi.Features, StatusApi.Paths, StatusApi.Streams, RestartApi.Point, SearchApi.Archive,
+        LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders,
+        DecisionApi.Receipt, DecisionApi.History, DecisionApi.Outputs, DecisionApi.Rules, DecisionApi.EarlierRules, DecisionApi.RuleHistory,
+        DecisionApi.RuleVersion, DecisionApi.Users, DecisionApi.NextDescription, DecisionApi.Chain,
+        AlarmApi.List, AlarmApi.Cases, CommandApi.List, ProcessApi.List, PolicyApi.Get, WorkspaceApi.Get, AssetApi.Get, TopicApi.Get,
+        CustodyApi.State, CustodyApi.Answers, SigningApi.Get, EvidenceApi.List, EvidenceApi.Status, EvidenceApi.Risk, EvidenceApi.Get,
+        AttestationApi.Get, RenewalApi.State, RenewalApi.Permit, DiversityApi.Get,
+        IntelApi.Lists, IntelApi.Entries, IntelApi.Lookup, ScanApi.Summary, ScanApi.Records,
+    ];
+
+    /// <summary>Records a request that was only counted, because its response turns out to contain events.</summary>
+    public static void OnEventData(HttpContext context)
+    {
+        if (context.Items.Remove(typeof(ReadAudit), out var record)) ((Action)record!)();
+    }
 
     /// <summary>Records a request before it is answered.</summary>
     /// <param name="context">The request.</param>
@@ -29,15 +47,22 @@ internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
     {
         if (endpoint.Body is not null) return; // Decisions have entries of their own, and a claim must not cause the next one.
         var (client, user) = (ApiClients.Of(context), (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
-        if (client.IsWarden && isAllowed) return; // Wardens poll all the time, and see no events.
         var actor = new AuditActor(client.Name, isAllowed ? user : null);
-        if (client.IsCore || !Individual.Contains(endpoint) || IsPoll(endpoint, textOf)
-            || (isAllowed && endpoint == FeedApi.Page && IsRepeat(client.Name, $"{user} {context.Request.QueryString}")))
-        {
-            queue.Poll(actor, isAllowed ? endpoint.Path : $"denied {endpoint.Path}");
-            return;
-        }
+        var isPoll = Polls.Contains(endpoint) || (client.IsCore && Replication.Contains(endpoint)) || IsCount(endpoint, textOf);
+        if (isPoll && client.IsWarden && isAllowed) return; // Wardens poll all the time, and see no events.
+        // Followers repeat these while they wait. A record for each read of the ledger would also make them read it again.
+        var isWaiting = isAllowed && (endpoint == LedgerApi.Bodies
+            || (endpoint == FeedApi.Page && (textOf("limit") == "0" || IsRepeat(client.Name, $"{user} {context.Request.QueryString}"))));
+        if (isPoll || isWaiting) queue.Poll(actor, isAllowed ? endpoint.Path : $"denied {endpoint.Path}");
+        else AddRecord();
+        if (isWaiting && !isPoll) context.Items[typeof(ReadAudit)] = (Action)AddRecord;
 
+        void AddRecord() => Add(context, endpoint, textOf, actor, user, isAllowed);
+    }
+
+    private void Add(
+        HttpContext context, ApiEndpoint endpoint, Func<string, string?> textOf, AuditActor actor, string? user, bool isAllowed)
+    {
         var details = new Dictionary<string, string> { ["route"] = endpoint.Path };
         foreach (var parameter in ApiParameter.Of(endpoint.RequestType))
             if (textOf(parameter.Name) is { } text) details[parameter.Name] = text;
@@ -47,10 +72,10 @@ internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
         queue.Add(actor, endpoint.Path, new(clock.GetUtcNow(), AuditAction.Read) { Client = name, User = user, Details = details });
     }
 
-    /// <summary>Returns whether a request only resolves a cursor, or counts all events, as the console's overview does.</summary>
-    private static bool IsPoll(ApiEndpoint endpoint, Func<string, string?> textOf) => endpoint == FeedApi.Page
-        ? textOf("limit") == "0"
-        : endpoint == SearchApi.Search && textOf("result") is "count" or "times" && textOf("where") is null && textOf("sql") is null;
+    /// <summary>Returns whether a request only counts all events, as the console's overview does.</summary>
+    private static bool IsCount(ApiEndpoint endpoint, Func<string, string?> textOf) =>
+        endpoint == SearchApi.Search && textOf("result") is "count" or "times"
+        && ApiParameter.Of(endpoint.RequestType).All(one => CountParameters.Contains(one.Name) || textOf(one.Name) is null);
 
     /// <summary>Returns whether a client asks for the same page of the feed again, as it does while it waits for more.</summary>
     private bool IsRepeat(string client, string request)

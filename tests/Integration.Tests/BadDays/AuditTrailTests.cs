@@ -81,6 +81,24 @@ public sealed class AuditTrailTests
         Assert.All(restricted.Output.TrimEnd().Split('\n'), line => Assert.EndsWith("(body unavailable)", line, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task Reading_an_event_from_the_ledger_is_recorded()
+    {
+        await using var it = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
+        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        var next = Domain.DomainText.Of(it.Description).Replace("{name: events,", "{name: events, ledger: true,", StringComparison.Ordinal);
+        await File.WriteAllTextAsync(it.At("next.yaml"), next);
+        await ChangeAsync(it, "apply", it.At("next.yaml"));
+        await Senders.SendAsync(it.Listener("syslog-tcp"), ["<13>1 - db-1 app - - - secret"]);
+        await Wait.UntilAsync(
+            async () => (await it.CommandAsync("ledger", "ls", "--kind", "event")).Output.Contains("secret", StringComparison.Ordinal),
+            () => "the event");
+        await Wait.UntilAsync(
+            async () => (await ListAsync(it)).Exists(entry => entry.Record.Details?.GetValueOrDefault("route") == LedgerApi.Bodies.Path),
+            () => "the record of the read");
+    }
+
     private static Task JoinAsync(HttpClient browser, Uri link) =>
         PostAsync(browser, "/join/password", new { key = link.Query["?key=".Length..], password = Password }, HttpStatusCode.NoContent);
 
