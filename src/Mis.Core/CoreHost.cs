@@ -61,6 +61,7 @@ public sealed class CoreHost
     private readonly Replica _replica;
     private readonly JournalSpan _span;
     private readonly EdgeStatuses _edges;
+    private readonly Admission _admission;
     private readonly LedgerStaging? _staging;
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
@@ -81,6 +82,7 @@ public sealed class CoreHost
         Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch);
         if (hasArchive) Feed.Log.Unarchived = 1;
         State = new(parts.Domain, rules, Feed, parts.Counters, ledger);
+        _admission = new(parts.Domain, State, parts.Counters);
         _staging = ledger as LedgerStaging;
         _replica = new(parts with { HasArchive = hasArchive }, Deliveries, State, Feed, now);
         _span = new(_replica, Feed);
@@ -167,22 +169,17 @@ public sealed class CoreHost
     /// <summary>Takes the signed decision of an operator. Returns why it does not count; null if it does.</summary>
     /// <param name="decision">The bytes of a <see cref="SignedText"/>.</param>
     /// <param name="now">The time of this machine.</param>
-    public Rejection? Decide(ReadOnlySpan<byte> decision, DateTimeOffset now)
+    /// <param name="sender">The API client that submitted it.</param>
+    public Rejection? Decide(ReadOnlySpan<byte> decision, DateTimeOffset now, string sender = "")
     {
         if (!SignedText.TryParse(decision, out var text))
             return new(RejectionCodes.Malformed, "it is not a signed decision, or exceeds 512 KiB");
-        if (Claim.Is(text, _domain))
-        {
-            var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
-            return Claim.Verify(text, _domain) ?? (text.Kind == Post.Kind ? State.Posts!.Admit(text, time) : State.Audit!.Admit(text, time))
-                ?? _replica.Order.Submit(decision);
-        }
-
+        var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
+        if (Claim.Is(text, _domain)) return _admission.CheckClaim(text, sender, time) ?? _replica.Order.Submit(decision);
         if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
         if (text.Kind == DecisionKind.Domain) _replica.Start.IsHeld = false; // An administrator goes on without a backup.
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
-        return State.Decisions.Admit(text, (now - DateTimeOffset.UnixEpoch).Ticks * 100) ?? State.Custody.Admit(text)
-            ?? _replica.Order.Submit(decision);
+        return _admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision);
     }
 
     /// <summary>

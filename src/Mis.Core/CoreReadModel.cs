@@ -94,8 +94,8 @@ public sealed class CoreReadModel(
             : null;
 
     /// <inheritdoc />
-    public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel) =>
-        AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow()), cancel);
+    public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel) =>
+        AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow(), sender), cancel);
 
     /// <inheritdoc />
     public Task<Approval?> GetPermitAsync(string core, CancellationToken cancel) => AskAsync(host => host.Permit(core), cancel);

@@ -143,6 +143,8 @@ public static class MetricHelp
                 "Peer requests for a payload or state that the journal could not serve."),
             new("massif_decisions_refused_total", Core, ["by"],
                 "Operator decisions rejected after ordering: outdated, based on another state, or not authorized."),
+            new("massif_submissions_limited_total", Core, ["kind"],
+                "Decisions and claims that were not checked, because too many of their signer were rejected."),
         ]),
         new("Core storage",
         [

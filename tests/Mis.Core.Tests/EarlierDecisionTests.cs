@@ -12,6 +12,7 @@ public sealed class EarlierDecisionTests : IDisposable
 
     private readonly TestDomain _test = new();
     private readonly NodeKeys _keys = NodeKeys.Create();
+    private readonly Telemetry.Counters _counters = new();
     private readonly DomainDescription _domain;
     private readonly PairwiseKeys _macs;
     private readonly CoreHost _host;
@@ -23,7 +24,7 @@ public sealed class EarlierDecisionTests : IDisposable
         _macs = new(_domain, self, _keys.Agreement);
         var parts = new ReplicaParts(
             _domain, self, _macs, new(_domain, self, _keys.Signature), new(_domain), new FakeLinks(), new MemoryDisk(),
-            JournalLimitBytes: 64L * 1024 * 1024, StopAtFreePercent: 5, static () => 1, new());
+            JournalLimitBytes: 64L * 1024 * 1024, StopAtFreePercent: 5, static () => 1, _counters);
         _host = new(parts, Cep.RuleSet.Empty, new(new(1_000_000_000), 1_700_000_000_000_000_000, ClockQuality.Sync, 100));
     }
 
@@ -63,6 +64,28 @@ public sealed class EarlierDecisionTests : IDisposable
     {
         HasDecided(kind, text, second: 20);
         Assert.Null(Decide(kind, text, second: 20));
+    }
+
+    [Fact]
+    public void Rejections_are_limited_for_the_client_that_sends_them()
+    {
+        var bad = Sign(DecisionKind.Rules, "rules: [\n", second: 90).ToBytes();
+        var good = Sign(DecisionKind.Rules, Rules, second: 91).ToBytes();
+        string? Send(byte[] decision, string sender, int second = 100) =>
+            _host.Decide(decision, DateTimeOffset.FromUnixTimeSeconds(second), sender)?.Code;
+
+        // Neither a forged signature nor a replay by somebody else costs the signer anything.
+        byte[] forged = [(byte)'x', .. bad];
+        for (var i = 0; i < 2 * Admission.DecisionBurst; i++) Assert.Equal(RejectionCodes.Unauthenticated, Send(forged, "ann"));
+        foreach (var sender in new[] { "eve", "ann" })
+        {
+            for (var i = 0; i < Admission.DecisionBurst; i++) Assert.Equal(RejectionCodes.Invalid, Send(bad, sender));
+            Assert.Equal(RejectionCodes.RateLimited, Send(bad, sender));
+        }
+
+        Assert.Equal(RejectionCodes.RateLimited, Send(good, "ann"));
+        Assert.Null(Send(good, "ann", second: 105));
+        Assert.Equal(3, _counters.Of("massif_submissions_limited_total{kind=\"decision\"}").Value);
     }
 
     private void HasDecided(string kind, string text, int second) =>

@@ -48,6 +48,9 @@ public static class RejectionCodes
     /// <summary>A claim is in the ledger already. This is how its claimant learns the outcome.</summary>
     public const string Recorded = "recorded";
 
+    /// <summary>Too many decisions of the signer were rejected recently. Only admission returns it, so no receipt has it.</summary>
+    public const string RateLimited = "rate_limited";
+
     /// <summary>Too many decisions are waiting. Sending it again can succeed.</summary>
     public const string Busy = "busy";
 }

@@ -51,7 +51,9 @@ internal static class DecisionRoutes
             return;
         }
 
-        if (await api.Model.DecideAsync(body.ToArray(), cancel) is { } rejection)
+        // Not the API client, which stands for all cores.
+        var sender = DomainTrust.NameOf(context.Connection.ClientCertificate!)!;
+        if (await api.Model.DecideAsync(body.ToArray(), sender, cancel) is { } rejection)
         {
             if (rejection.Code != RejectionCodes.Recorded) api.CountRejection("decision");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, rejection.Message, rejection.Code);

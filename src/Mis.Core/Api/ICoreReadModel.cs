@@ -60,7 +60,7 @@ public interface ICoreReadModel
     Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel);
 
     /// <summary>Passes on the signed decision of an operator. Returns why it does not count; null if it waits to be ordered.</summary>
-    Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel);
+    Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel);
 
     /// <summary>Returns this core's permit for new keys of a core; null unless that core has an unused grant.</summary>
     Task<Approval?> GetPermitAsync(string core, CancellationToken cancel);

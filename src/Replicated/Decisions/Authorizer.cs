@@ -32,6 +32,20 @@ public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
         };
     }
 
+    /// <summary>Returns a rejection unless the signer may make some decision of this kind. It does not read the text.</summary>
+    /// <remarks>Only admission applies it, because feature levels 1 and 2 fix the outcome of an ordered decision.</remarks>
+    public Rejection? CheckKind(SignedText decision, Permission? minimum)
+    {
+        ArgumentNullException.ThrowIfNull(decision);
+        // A console may create the first administrator.
+        if (decision is { Kind: DecisionKind.People, PersonName: not null } && !users.List.HasAdministrator) return null;
+        if (Check(decision, minimum ?? new(PersonRole.Administrator, "only an administrator may change users")) is { } low)
+            return low;
+        return decision.PersonName is { } name && Renewal.CoreOf(decision) is null && !users.List.Find(name)!.MayDecide(decision.Kind)
+            ? new(RejectionCodes.Forbidden, $"a console cannot make decisions of the kind {decision.Kind}; use an operator's key")
+            : null;
+    }
+
     /// <summary>Returns a rejection unless the signer has the required role or a higher one.</summary>
     public Rejection? Check(SignedText decision, Permission? required)
     {

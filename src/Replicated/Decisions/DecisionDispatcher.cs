@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -10,9 +11,12 @@ using Massif.Telemetry;
 namespace Massif.Replicated.Decisions;
 
 /// <summary>The one path of every decision: replay check, parse, authorize, validate, record, apply.</summary>
-/// <remarks>Admission is a dry run of the same checks. The dispatcher's own state is the receipts.</remarks>
+/// <remarks>Admission is a dry run of the same checks, and of some stricter ones. The dispatcher's own state is the receipts.</remarks>
 public sealed class DecisionDispatcher : IOrderedApplication
 {
+    // More than 512 KiB of plain text can have. Compressed text could have 8 million.
+    private const int MaxAdmittedValues = 1_000_000;
+
     private readonly Dictionary<string, DecisionHandler> _handlers;
     private readonly Authorizer _authorizer;
     private readonly DecisionHistory _history;
@@ -42,6 +46,9 @@ public sealed class DecisionDispatcher : IOrderedApplication
     /// <inheritdoc />
     public bool IsStoredWhenEmpty => false;
 
+    /// <summary>Gets the kinds that have a handler.</summary>
+    internal IEnumerable<string> Kinds => _handlers.Keys;
+
     /// <summary>Returns the receipt for the digest of a decision; null if it has not been ordered, or long ago.</summary>
     public Receipt? FindReceipt(string digest) => _receipts.Find(digest);
 
@@ -59,7 +66,10 @@ public sealed class DecisionDispatcher : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(decision);
         var (context, handler) = (new DecisionContext(decision, time, IsStrict: true), _handlers.GetValueOrDefault(decision.Kind));
-        return CheckReplay(context, handler) ?? Prepare(context, handler, out _);
+        if (CheckReplay(context, handler) is { } replayed) return replayed;
+        if (handler is not null && _authorizer.CheckKind(decision, MinimumOf(handler)) is { } forbidden) return forbidden;
+        return Prepare(context, handler, new() { MaxYamlValues = MaxAdmittedValues }, out var parsed)
+            ?? CheckHistoryText(parsed!.Describe());
     }
 
     /// <inheritdoc />
@@ -74,7 +84,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
             return;
         }
 
-        if (Prepare(context, handler, out var parsed) is { } rejection)
+        if (Prepare(context, handler, new(), out var parsed) is { } rejection)
         {
             Invariant.Holds(decision.Kind != DecisionKind.Domain); // The order has ended the epoch with it.
             _replays.Record(context, null, rejection);
@@ -113,13 +123,24 @@ public sealed class DecisionDispatcher : IOrderedApplication
         return context.Decision.Kind == DecisionKind.Domain ? null : _replays.Check(context, handler);
     }
 
-    private Rejection? Prepare(DecisionContext context, DecisionHandler? handler, out ParsedDecision? parsed)
+    private static Permission? MinimumOf(DecisionHandler handler) =>
+        handler.MinimumRole is { } role ? new(role, $"this requires the role {YamlMap.Word(role)}") : null;
+
+    // The history truncates long values. Half a surrogate pair does not survive a snapshot, so a core that restarts would diverge.
+    private static Rejection? CheckHistoryText(IReadOnlyList<Change> changes)
+    {
+        var broken = changes.SelectMany(change => change.Args)
+            .FirstOrDefault(arg => Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(arg.Value)) != arg.Value);
+        return Rejection.Invalid(broken.Key is null
+            ? null
+            : $"{broken.Key}: the history would cut this text inside a character, such as an emoji; add a space before it");
+    }
+
+    private Rejection? Prepare(DecisionContext context, DecisionHandler? handler, ConfigErrors errors, out ParsedDecision? parsed)
     {
         parsed = null;
         if (handler is null) return new(RejectionCodes.Unsupported, $"there are no decisions of the kind {context.Decision.Kind}");
-        var minimum = handler.MinimumRole is { } role ? new Permission(role, $"this requires the role {YamlMap.Word(role)}") : null;
-        if (_authorizer.Check(context.Decision, minimum) is { } forbidden) return forbidden;
-        var errors = new ConfigErrors();
+        if (_authorizer.Check(context.Decision, MinimumOf(handler)) is { } forbidden) return forbidden;
         parsed = handler.Prepare(context, errors);
         if (parsed is null) return Rejection.Invalid(string.Join("; ", errors.Items));
         return _authorizer.Check(context.Decision, parsed.Requires) ?? parsed.Validate();

@@ -16,15 +16,18 @@ internal sealed class DecisionRig
     {
         DomainNode Node(int index, string id, NodeRole role) => new(new((ushort)index), id, role, [], null, default, NodePublicKeys.None);
         DomainNode[] nodes = [Node(0, "core1", NodeRole.Core), Node(1, "edge1", NodeRole.Edge), Node(2, "gateway1", NodeRole.Gateway)];
-        Test = new(new("test", 0, 0, 0, 1, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
+        Domain = new("test", 0, 0, 0, 1, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
         {
             Operators =
             [
                 new("operator", OperatorRole.Admin, null!), new("guest", OperatorRole.Analyst, null!),
-                new("console1", OperatorRole.Console, null!),
+                new("console1", OperatorRole.Console, null!), new("limited", OperatorRole.Analyst, null!) { Channels = ["events"] },
             ],
-        });
+        };
+        Test = new(Domain);
     }
+
+    public DomainDescription Domain { get; }
 
     public TestState Test { get; }
 

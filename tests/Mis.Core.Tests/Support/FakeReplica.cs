@@ -116,7 +116,7 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
 
     public CorrelationEngine Engine { get; set; } = new(RuleSet.Of(Rule)) { Channels = ["events", "payments"] };
 
-    public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, CancellationToken cancel)
+    public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel)
     {
         lock (Decisions) Decisions.Add(decision.ToArray());
         var refusal = decision.Span.StartsWith("no"u8) ? "no" : null;

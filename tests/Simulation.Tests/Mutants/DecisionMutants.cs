@@ -10,7 +10,7 @@ public sealed class DecisionMutants
     internal static readonly Mutant[] Mutants =
     [
         new("A console decides for anybody", Folder + "DecisionDispatcher.cs",
-            Find: "_authorizer.Check(context.Decision, minimum)",
+            Find: "_authorizer.Check(context.Decision, MinimumOf(handler))",
             Replace: "_authorizer.Check(context.Decision, null)",
             Replicas: 4, KilledBy: "AuthorizationTests.A_role_ends_at_the_position_where_it_is_taken_away"),
         new("A request needs only the minimum role of its kind", Folder + "DecisionDispatcher.cs",
