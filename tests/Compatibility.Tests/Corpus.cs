@@ -7,6 +7,9 @@ internal static class Corpus
 
     public static IEnumerable<string> Releases => Directory.GetDirectories(Root).Select(path => Path.GetFileName(path)).Order();
 
+    /// <summary>Returns the releases that have a file or folder.</summary>
+    public static IEnumerable<string> ReleasesWith(string name) => Releases.Where(release => Path.Exists(PathOf(release, name)));
+
     /// <summary>Returns the matching files in one folder of every release, relative to <c>Releases/</c>.</summary>
     public static IEnumerable<string> Files(string folder, string pattern) =>
         Releases.SelectMany(release => Directory.GetFiles(PathOf(release, folder), pattern).Order())

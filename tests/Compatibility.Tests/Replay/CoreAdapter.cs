@@ -1,13 +1,18 @@
 using System.Buffers;
+using System.Reflection;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Core;
 using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Order;
 using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Posts;
 using Massif.Replicated.Rules;
 using Massif.Storage;
+using Massif.Telemetry;
 
 namespace Massif.Compatibility.Tests.Replay;
 
@@ -30,13 +35,22 @@ internal sealed class CoreAdapter : IDisposable
         _pairwise = new(Domain, self, _keys.Agreement);
         var parts = new ReplicaParts(
             Domain, self, _pairwise, new(Domain, self, _keys.Signature), new(Domain), new FakeLinks(), disk, 1L << 30, 5, () => ++nonce,
-            new());
+            Counters);
         Host = new(parts, ruleSet, default);
     }
 
     public DomainDescription Domain { get; }
 
     public CoreHost Host { get; }
+
+    public Counters Counters { get; } = new();
+
+    /// <summary>Gets the kinds of decision that have a handler at the domain's feature level.</summary>
+    public IEnumerable<string> DecisionKinds => typeof(DecisionDispatcher).GetFields(BindingFlags.Instance | BindingFlags.NonPublic)
+        .Select(member => member.GetValue(Host.State.Decisions)).OfType<IReadOnlyDictionary<string, DecisionHandler>>().Single().Keys;
+
+    /// <summary>Gets the topics of posts that have a handler at the domain's feature level.</summary>
+    public IEnumerable<string> PostTopics => Host.State.Applications.OfType<IPostHandler>().Select(handler => handler.Topic);
 
     /// <summary>Gets when the applications want the next cut.</summary>
     public long? Deadline => Applications.OrderedDeadline;
@@ -55,6 +69,10 @@ internal sealed class CoreAdapter : IDisposable
     public void BeginCut(long time) => Applications.BeginCut(time);
 
     public void Accuse(byte[] fault) => Applications.Accuse(NodeFault.FromJson(fault));
+
+    public void Confirm(byte[] statement, long time) => Applications.Confirm(
+        new CoreStatement((StatementKind)statement[0], BitConverter.ToUInt64(statement, 1), new WireReader(statement.AsSpan(9)).Digest()),
+        time);
 
     public void Order(byte[] batch)
     {

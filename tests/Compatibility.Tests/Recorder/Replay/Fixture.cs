@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 using NSec.Cryptography;
@@ -9,6 +10,8 @@ namespace Massif.Compatibility.Recorder;
 /// <summary>The domain of the replay logs. Its keys are derived from names, so that a recording is reproducible.</summary>
 internal static class Fixture
 {
+    public const int Level = FeatureLevels.Level2;
+
     public const string Users = """
         people:
           - {name: ada, role: administrator}
@@ -22,7 +25,7 @@ internal static class Fixture
 
     private static readonly Dictionary<string, NodeKeys> Keys = [];
 
-    public static DomainDescription Domain => new(
+    public static DomainDescription DomainAt(int level) => new(
         "corpus", 1, 0, 1, 1, demo: false,
         [
             .. Enumerable.Range(0, 4).Select(i => Node(i, $"core{i + 1}", NodeRole.Core)),
@@ -33,7 +36,7 @@ internal static class Fixture
             new("events", StreamClass.Bulk, ChannelPaths.One), new("urgent", StreamClass.Urgent, ChannelPaths.Copies),
             new("dmz", StreamClass.Bulk, ChannelPaths.One),
         ],
-        new ProtocolConstants())
+        new ProtocolConstants(), level)
     {
         Operators =
         [
@@ -58,6 +61,10 @@ internal static class Fixture
             new((ushort)index), id, role, role is NodeRole.Core or NodeRole.Relay ? [new(host, 7400)] : [],
             role == NodeRole.Core ? new HostPort(host, 7500) : null, keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public);
     }
+
+    public static DomainNode WithWarden(DomainNode node) => KeysOf($"warden/{node.Id}") is var keys && node.Role == NodeRole.Core
+        ? node with { Warden = new(keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public) }
+        : node;
 
     public static NodeKeys KeysOf(string seed)
     {

@@ -5,20 +5,37 @@ var (checkout, output) = (args[0], args[1]);
 (string Name, Action<Scenario> Run)[] scenarios =
 [
     ("alarms", AlarmScenario.Run),
+    ("audit", AuditScenario.Run),
     ("commands", CommandScenario.Run),
     ("detection", scenario => DetectionScenario.Run(scenario, checkout)),
     ("domain", DomainScenario.Run),
+    ("evidence", EvidenceScenario.Run),
+    ("inventories", InventoryScenario.Run),
     ("limits", LimitScenario.Run),
     ("outputs", OutputScenario.Run),
     ("permissions", PermissionScenario.Run),
+    ("policies", PolicyScenario.Run),
+    ("proposals", ProposalScenario.Run),
+    ("renewals", RenewalScenario.Run),
     ("rules", RuleScenario.Run),
     ("signatures", SignatureScenario.Run),
+    ("syntax", SyntaxScenario.Run),
+    ("topics", TopicScenario.Run),
+    ("upgrade", UpgradeScenario.Run),
 ];
-var surprises = 0;
-foreach (var (name, run) in scenarios)
+var (surprises, only) = (0, Environment.GetEnvironmentVariable("SCENARIOS")?.Split(','));
+foreach (var (name, run) in scenarios.Where(one => only?.Contains(one.Name) != false))
 {
     using var scenario = new Scenario();
-    run(scenario);
+    try
+    {
+        run(scenario);
+    }
+    catch (Exception error)
+    {
+        scenario.Expect(false, $"{name} to finish: {error}");
+    }
+
     scenario.Save(Path.Combine(Directory.CreateDirectory(Path.Combine(output, "replay")).FullName, $"{name}.jsonl.gz"));
     surprises += scenario.Surprises;
 }

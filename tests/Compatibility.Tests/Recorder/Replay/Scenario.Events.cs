@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
@@ -25,8 +26,7 @@ internal sealed partial class Scenario
         var builder = new BatchBuilder();
         foreach (var draft in events) Expect(builder.TryAdd(draft), "an event to fit into its batch");
         var batch = builder.Build();
-        var packed = new byte[batch.Length];
-        Payload(packed[..PackedBatch.Pack(batch, packed)], batch.Length, edge, streamClass, age);
+        Payload([.. new BatchPacker().Pack(batch, Domain.FeatureLevel > FeatureLevels.Level1)], batch.Length, edge, streamClass, age);
     }
 
     public void Payload(byte[] payload, int unpackedLength, string edge = "edge1", StreamClass streamClass = StreamClass.Bulk, long age = 0)

@@ -2,7 +2,7 @@ using System.Text;
 using Massif.Compatibility.Tests.Replay;
 using Massif.Domain;
 using Massif.Mis.Core;
-using NSec.Cryptography;
+using Massif.Replicated;
 
 namespace Massif.Compatibility.Recorder;
 
@@ -23,15 +23,10 @@ internal sealed partial class Scenario : IDisposable
     private const long Fraction = 123_456_789; // Agreed time is not in whole seconds.
     private const int CutsPerRestore = 23;
 
-    private static readonly SigningContext Context = typeof(SignedText).Assembly.GetType("Massif.Domain.CryptoContext")!
-        .GetMethod("Of")!.CreateDelegate<SigningContext>();
-
     private readonly ReplayCore _core = new();
     private readonly List<ReplayStep> _steps = [];
     private readonly Dictionary<Outcome, int> _outcomes = [];
     private int _cuts;
-
-    private delegate byte[] SigningContext(string use, DomainDescription domain, ReadOnlySpan<NodeIndex> nodes, ReadOnlySpan<byte> data);
 
     /// <summary>Gets the agreed time of the last cut, in seconds since 1970 UTC.</summary>
     public long Second { get; private set; } = 1_800_000_000;
@@ -42,21 +37,41 @@ internal sealed partial class Scenario : IDisposable
     /// <summary>Gets or sets whether the core is replaced from its checkpoint every few cuts, in the middle of a cut.</summary>
     public bool RestoresOften { get; set; } = true;
 
+    /// <summary>Gets or sets whether signatures have a time with a fraction, or whole seconds as at feature level 1.</summary>
+    public bool SignsPrecisely { get; set; } = true;
+
     public DomainDescription Domain => _core.Core.Domain;
 
     public CoreHost Host => _core.Core.Host;
 
-    private long Time => (Second * 1_000_000_000) + Fraction;
+    public ReplicatedState State => Host.State;
 
-    public void Start(string? rules = null, bool withUsers = true)
+    public DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(Second);
+
+    public long Time => (Second * 1_000_000_000) + Fraction;
+
+    public void Start(string? rules = null, bool withUsers = true, int level = Fixture.Level)
     {
         Execute(new("rules") { Text = rules ?? Fixture.Rules(Fixture.Rule()) });
-        BeginEpoch(Fixture.Domain);
+        BeginEpoch(Fixture.DomainAt(level));
         if (withUsers) Apply("ann", "people", Fixture.Users);
     }
 
     public void BeginEpoch(DomainDescription domain) =>
         Execute(new("epoch") { Note = $"epoch {domain.Epoch}", Text = DomainText.Of(domain) });
+
+    /// <summary>Orders the description of the next epoch, and begins that epoch.</summary>
+    public void Change(DomainDescription next)
+    {
+        Apply("ann", "domain", DomainText.Of(next));
+        BeginEpoch(next);
+        Cut("the first cut of the epoch");
+    }
+
+    public void Mark() => Execute(new("mark"));
+
+    /// <summary>Begins an epoch with the state at the last <see cref="Mark"/>.</summary>
+    public void Recover(DomainDescription next) => Execute(new("recover") { Note = "a recovery", Text = DomainText.Of(next) });
 
     public void Restore() => Execute(new("restore") { Note = "restore from a checkpoint" });
 
@@ -76,10 +91,11 @@ internal sealed partial class Scenario : IDisposable
     public string Sign(string signer, string kind, string text, long skew = 0, string? key = null, DomainDescription? domain = null)
     {
         domain ??= Domain;
-        if (!text.EndsWith('\n')) text += "\n";
-        var message = Context("massif decision 1", domain, [], Encoding.UTF8.GetBytes($"{kind}\n{signer}\n{Second + 1 + skew}\n{text}"));
-        var signature = SignatureAlgorithm.Ed25519.Sign(Fixture.KeysOf(key ?? signer.Split('/')[0]).Signature, message);
-        return $"{text}# signed: {kind} {domain.Epoch} {signer} {In(skew)} {Convert.ToBase64String(signature)}\n";
+        var (secret, time) = (Fixture.KeysOf(key ?? signer.Split('/')[0]).Signature, DateTimeOffset.FromUnixTimeSeconds(Second + 1 + skew));
+        var signed = SignsPrecisely && domain.FeatureLevel > FeatureLevels.Level1
+            ? SignedText.SignPrecise(domain, kind, signer, secret, time, text)
+            : SignedText.Sign(domain, kind, signer, secret, time, text);
+        return signed.ToString();
     }
 
     public string Apply(string signer, string kind, string text, long skew = 0) => Submit(Sign(signer, kind, text, skew), Outcome.Applied);
@@ -100,9 +116,11 @@ internal sealed partial class Scenario : IDisposable
             Cut(note, 1, () =>
             {
                 inputs?.Invoke();
-                var before = Host.History.Decisions.LastOrDefault()?.Number;
+                var (before, rejections) = (Host.History.Decisions.LastOrDefault()?.Number, RejectedClaims);
                 Execute(new("decide") { Time = Time, Text = decision });
-                outcome = Host.History.Decisions.LastOrDefault()?.Number == before ? Outcome.Rejected : Outcome.Applied;
+                var isClaim = SignedText.TryParse(decision, out var text) && Claim.Is(text, Domain);
+                var isRejected = isClaim ? RejectedClaims > rejections : Host.History.Decisions.LastOrDefault()?.Number == before;
+                outcome = isRejected ? Outcome.Rejected : Outcome.Applied;
             });
         }
         else
@@ -112,7 +130,7 @@ internal sealed partial class Scenario : IDisposable
 
         _steps[first] = _steps[first] with { Note = $"{outcome}: {note}" };
         _outcomes[outcome] = _outcomes.GetValueOrDefault(outcome) + 1;
-        Expect(outcome == (wanted ?? outcome), $"{wanted}, but it is {outcome}: {note}");
+        if (outcome != (wanted ?? outcome)) Expect(false, $"{wanted}, but it is {outcome} ({Reason(decision)}): {note}");
         return decision;
     }
 
@@ -134,6 +152,9 @@ internal sealed partial class Scenario : IDisposable
     }
 
     public void Dispose() => _core.Dispose();
+
+    private string? Reason(string decision) =>
+        SignedText.TryParse(decision, out var text) ? State.Decisions.Admit(text, Time)?.Message : null;
 
     private void Execute(ReplayStep step) => _steps.Add(step with { Expected = _core.Execute(step) });
 }

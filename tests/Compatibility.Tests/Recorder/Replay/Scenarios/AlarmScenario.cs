@@ -1,4 +1,4 @@
-using Massif.Domain;
+using Massif.Contracts;
 
 namespace Massif.Compatibility.Recorder;
 
@@ -114,22 +114,17 @@ internal static class AlarmScenario
     private static void Times(Scenario s, string a)
     {
         var (ack, close) = (Do("acknowledge", a), Do("close", a));
-        s.Reject("ann", "alarms", ack, -Day);
-        s.Apply("ann", "alarms", ack, -Day + 1);
+        s.Reject("ann", "alarms", ack, -600);
+        s.Apply("ann", "alarms", ack, -599);
         var signed = s.Apply("ann", "alarms", ack);
-        s.Reject("ann", "alarms", close, -1); // The same second as the last one.
-        s.Reject("ann", "alarms", close, -10);
+        s.Apply("ann", "alarms", close, -10); // Unlike at feature level 1, times need not rise.
         s.Submit(signed, Outcome.Rejected);
-        s.Apply("bob", "alarms", close, -10); // Each signer has its own time, and so has each user of a console.
-        s.Apply("web/al", "alarms", ack);
-        s.Apply("web/olga", "alarms", close, -1);
-        s.Reject("web/al", "alarms", close, -2);
         s.Reject("ann", "alarms", ack, 301);
         s.Reject("ann", "alarms", ack, 400 * Day);
         s.Apply("ann", "alarms", ack, 300);
         s.Restore();
-        s.Reject("ann", "alarms", close);
-        s.Cut("the signers' times are forgotten", 2 * Day);
+        s.Submit(signed, Outcome.Rejected);
+        s.Cut("the receipts are forgotten", 2 * Day);
         s.Apply("bob", "alarms", close);
         s.Submit(signed, Outcome.Rejected);
     }

@@ -2,8 +2,8 @@ using System.Text;
 using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
-using Massif.Mis.Core.Rules;
 using Massif.Mis.Edge.Parsers;
+using Massif.Replicated.Rules;
 
 namespace Massif.Compatibility.Recorder;
 

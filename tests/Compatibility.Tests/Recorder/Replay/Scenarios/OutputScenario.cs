@@ -43,7 +43,7 @@ internal static class OutputScenario
         ];
         foreach (var more in settings) s.Apply("web/ada", "outputs", Replacing(s, Listing(Output("a", more))));
         s.Apply("ann", "outputs", Listing(Output("a", path: "elsewhere")));
-        s.Apply("ann", "outputs", Listing(Output("a", gateway: "gateway9"))); // Only the API rejects an unknown gateway.
+        s.Reject("ann", "outputs", Listing(Output("a", gateway: "gateway9")));
         s.Apply("ann", "outputs", Listing(Output("a").Replace("kind: file", "kind: unknown")));
         s.Apply("ann", "outputs", Listing(Enumerable.Range(1, 64).Select(i => Output($"o{i}", i % 2 == 0 ? ", send: alarms" : ""))));
         s.Apply("ann", "outputs", Listing(Enumerable.Range(1, 64).Select(i => Output($"p{i}")))); // More lines than the history keeps.
@@ -87,7 +87,7 @@ internal static class OutputScenario
         s.Reject("bob", "outputs", Listing(Output("two")), -100);
         s.Submit(signed, Outcome.Rejected);
         s.Cut("days pass", 3 * 86_400);
-        s.Apply("bob", "outputs", Listing(Output("two")), -2 * 86_400);
+        s.Reject("bob", "outputs", Listing(Output("two")), -2 * 86_400);
         s.Reject("ann", "outputs", Listing(Output("three")), 301);
         s.Apply("ann", "outputs", Listing(Output("three")), 300);
         s.Restore();

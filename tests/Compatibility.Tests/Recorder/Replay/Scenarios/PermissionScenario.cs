@@ -20,6 +20,10 @@ internal static class PermissionScenario
         FirstAdministrator(s);
         Users(s);
         s.Apply("ann", "people", Fixture.Users);
+        s.Change(Samples.WithWardens(s.Domain));
+        s.Apply("ann", "assets", InventoryScenario.Assets(s, PolicyScenario.Assets));
+        s.Apply("ann", "policy", PolicyScenario.Policy(s));
+        s.Attack("203.0.113.200");
         for (var i = 0; i < Signers.Length; i++) Everything(s, Signers[i], i);
         Times(s);
     }
@@ -54,8 +58,7 @@ internal static class PermissionScenario
         s.Reject("ann", "people", stale);
         s.Apply("web/ada", "people", Replacing(s, List("eve, role: administrator"))); // Judged by the list before the change.
         s.Reject("web/ada", "people", Replacing(s, List(Ada)));
-        s.Apply("ann", "people", List("eve, role: viewer, channels: [unknown]")); // Only the API rejects an unknown channel.
-        s.Apply("ann", "people", List("eve, role: viewer, channels: [unknown]"));
+        s.Reject("ann", "people", List("eve, role: viewer, channels: [unknown]"));
         s.Apply("ann", "people", List([.. Enumerable.Range(1, 101).Select(i => $"user{i}, role: viewer")]));
         s.Apply("ann", "people", List());
         s.Restore();
@@ -89,6 +92,7 @@ internal static class PermissionScenario
         Try("commands", On("approve", proposal));
         Try("commands", On("undo", proposal));
         Try("commands", Policy("lasting"));
+        foreach (var (kind, text) in Samples.OfLevel2(s, n)) Try(kind, text);
     }
 
     private static void Times(Scenario s)
@@ -98,7 +102,7 @@ internal static class PermissionScenario
         s.Reject("bob", "people", List(), -100);
         s.Submit(signed, Outcome.Rejected);
         s.Cut("days pass", 3 * 86_400);
-        s.Apply("bob", "people", List(), -2 * 86_400);
+        s.Reject("bob", "people", List(), -2 * 86_400);
         s.Reject("ann", "people", Fixture.Users, 301);
         s.Apply("ann", "people", Fixture.Users, 300);
         s.Restore();

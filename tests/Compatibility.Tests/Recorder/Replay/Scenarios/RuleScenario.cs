@@ -1,3 +1,5 @@
+using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using static Massif.Compatibility.Recorder.Fixture;
 
@@ -63,6 +65,7 @@ internal static class RuleScenario
             Rules(Rule(more: ", sum: source.port, distinct: user.name")), Rules(Rule().Replace("event.outcome", "no.such")),
             Rules(Rule().Replace("failure", "failed")), Rules(Rule().Replace("source.ip", "no.such")), Rules(Rule()) + "replaces: abc\n",
             Reacting("mode: maybe"), Reacting("mode: on", "5s"), Reacting("mode: on", "31d"), Reacting("edges: some"),
+            Reacting("mode: on, edges: [edge9]"),
             Reacting("mode: on").Replace("deny: source.ip", "deny: user.name"),
         ];
         foreach (var text in texts) s.Reject("ann", "rules", text);
@@ -74,7 +77,6 @@ internal static class RuleScenario
         string[] reactions =
         [
             "mode: off", "mode: simulated", "mode: on, approval: true", "mode: on, edges: origin", "mode: on, edges: [edge2]",
-            "mode: on, edges: [edge9]", // Only the API rejects an unknown edge.
             "mode: on, at_least: 10", "mode: on, except: [203.0.113.0/24]", "mode: on",
         ];
         foreach (var reaction in reactions)
@@ -121,8 +123,11 @@ internal static class RuleScenario
         s.Reject("bob", "rules", Rules(Rule("two")), -1);
         s.Reject("bob", "rules", Rules(Rule("two")), -100);
         s.Submit(signed, Outcome.Rejected);
+        var replacing = new RulesDecision(Rules(Rule("two")), RulesDecision.HashOf(Rules(Rule("one")))).ToString();
+        s.Apply("bob", "rules", replacing, -100);
+        s.Reject("ann", "rules", replacing);
         s.Cut("days pass", 3 * 86_400);
-        s.Apply("bob", "rules", Rules(Rule("two")), -2 * 86_400); // Rules have no maximum age.
+        s.Reject("bob", "rules", Rules(Rule("two")), -2 * 86_400);
         s.Reject("ann", "rules", Rules(Rule("three")), 301);
         s.Apply("ann", "rules", Rules(Rule("three")), 300);
         s.Restore();

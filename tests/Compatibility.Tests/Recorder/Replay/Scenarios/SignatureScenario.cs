@@ -8,6 +8,7 @@ internal static class SignatureScenario
 {
     public static void Run(Scenario s)
     {
+        s.SignsPrecisely = false;
         s.Start();
         var text = CommandScenario.Deny("203.0.113.1");
         var good = s.Sign("ann", "commands", text);
@@ -27,7 +28,9 @@ internal static class SignatureScenario
         foreach (var decision in malformed) s.Submit(decision, Outcome.Unordered);
         foreach (var kind in new[] { "", "unknown", "Commands", "command", "5", "users", "user", "upgrade", "statement", "liveness" })
         {
-            foreach (var signer in new[] { "ann", "web/ada", "core1" }) s.Submit(s.Sign(signer, kind, text), Outcome.Unordered);
+            var outcome = kind.Length > 0 && kind.All(char.IsAsciiLetterLower) ? Outcome.Rejected : Outcome.Unordered;
+            foreach (var signer in new[] { "ann", "web/ada" }) s.Submit(s.Sign(signer, kind, text), outcome);
+            s.Submit(s.Sign("core1", kind, text), Outcome.Unordered);
         }
 
         s.Offer("invalid UTF-8", [0xff, .. Encoding.UTF8.GetBytes(good)]);
