@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using Massif.Client;
+using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge;
@@ -8,10 +9,16 @@ using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.Upgrade;
 
-/// <summary>A domain that release 0.1.0 created and ran is upgraded one process at a time, under load.</summary>
 [Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
-public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime, IDisposable
+public sealed class RollingUpgradeFrom010Tests(ITestOutputHelper log) : RollingUpgradeTests("0.1.0", "c4d7cc44", 1, log);
+
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.Deep)]
+public sealed class RollingUpgradeFrom020Tests(ITestOutputHelper log) : RollingUpgradeTests("0.2.0", "f642116a", 2, log);
+
+/// <summary>A domain that a release created at its feature level and ran is upgraded one process at a time, under load.</summary>
+public abstract class RollingUpgradeTests(string version, string commit, int level, ITestOutputHelper log) : IAsyncLifetime, IDisposable
 {
     private readonly TemporaryDirectory _scratch = new();
     private int _attacks;
@@ -22,11 +29,13 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
 
     private SteadyLoad Load { get; set; } = null!;
 
+    private bool HasNewerLevel => level < FeatureLevels.Newest;
+
     private IEnumerable<string> Nodes => Domain.Description.Nodes.Select(node => node.Id);
 
     public async Task InitializeAsync()
     {
-        Old = await OldRelease.GetAsync(_scratch.Path);
+        Old = await OldRelease.GetAsync(version, commit, _scratch.Path);
         Domain = await LiveDomain.CreateAsync(async home =>
         {
             var init = await Old.RunAsync("init", home, "--edges", "2", "--gateways", "1", "--address", OwnAddress.Value.ToString());
@@ -47,7 +56,11 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         await Domain.DisposeAsync();
     }
 
-    public void Dispose() => _scratch.Dispose();
+    public void Dispose()
+    {
+        _scratch.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     [ToolFact("git")]
     public async Task No_event_is_lost_or_doubled_and_all_cores_have_equal_alarms()
@@ -57,8 +70,9 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         var file = new NumberedOutput(Domain.At("out/events.jsonl"), SteadyLoad.Marker);
         await OldClientAsync("output", "add", "archive", "--to", "file", $"path={file.Path}");
         await SendToAsync("edge1");
-        await AttackAsync();
-        await ReportAsync("0.1.0 on all nodes");
+        var first = await AttackAsync();
+        if (level >= FeatureLevels.Level2) await OldClientAsync("incident", "keep", first);
+        await ReportAsync($"{version} on all nodes");
 
         foreach (var id in new[] { "gateway1", "core1", "relay1", "edge2", "core2" }) await RestartAsync(id);
         await UseBothClientsAsync();
@@ -66,25 +80,26 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         await AttackAsync();
         await RestartAsync("core1");
         foreach (var id in new[] { "core3", "relay2" }) await RestartAsync(id);
-        await ExpectRefusalAsync("core4", "edge1");
+        if (HasNewerLevel) await ExpectRefusalAsync("core4", "edge1");
         await RestartAsync("core4");
-        await ExpectRefusalAsync("edge1");
+        if (HasNewerLevel) await ExpectRefusalAsync("edge1");
         await SendToAsync("edge2");
         await RestartAsync("edge1");
         await UseBothClientsAsync();
         await UntilCheckpointsAreEqualAsync();
         await Load.StopSendingAsync();
-        await UntilStatesAreEqualAsync(level: 1);
+        await UntilStatesAreEqualAsync(level);
 
         await SendToAsync("edge1");
         await NewClientAsync("domain", "upgrade", "--yes");
         await Domain.ReadyAsync(Nodes);
         await AttackAsync();
         await ReportAsync("massif domain upgrade");
-        await ExpectNoDowngradeAsync("core2");
+        if (HasNewerLevel) await ExpectNoDowngradeAsync("core2");
+        else await RestartAsync("core2", Old.Command);
 
         await Load.StopSendingAsync();
-        await UntilStatesAreEqualAsync(level: 2);
+        await UntilStatesAreEqualAsync(FeatureLevels.Newest);
         await Load.CatchUpAsync();
         Assert.Equal(Enumerable.Range(1, Load.Sent), Load.Received.Order());
         await Wait.UntilAsync(() => file.All().Count >= Load.Sent);
@@ -105,7 +120,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         Domain.StartWith(program, id);
         await Domain.ReadyAsync(id);
         await UntilAsync(status => status.Replicas.All(core => core.Report is { VoteLog: "ok" } report && report.Peers.All(p => p.Up)));
-        await ReportAsync($"{id} to {(program is null ? "the current version" : "0.1.0")}");
+        await ReportAsync($"{id} to {(program is null ? "the current version" : version)}");
     }
 
     private async Task StopAsync(string id)
@@ -141,7 +156,21 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         await NewClientAsync("alarm", "ack", await AttackAsync());
         Assert.Contains("acknowledged", await OldClientAsync("history"), StringComparison.Ordinal);
         Assert.Contains("acknowledged", await NewClientAsync("history"), StringComparison.Ordinal);
+        if (level >= FeatureLevels.Level2) await UseEvidenceAsync();
         await ReportAsync("clients of both versions");
+    }
+
+    /// <summary>Each version keeps an incident, and the other reads it and proves its alarm.</summary>
+    private async Task UseEvidenceAsync()
+    {
+        Func<string[], Task<string>>[] clients = [OldClientAsync, NewClientAsync];
+        foreach (var (keeper, reader) in clients.Zip(clients.Reverse()))
+        {
+            var alarm = await AttackAsync();
+            await keeper(["incident", "keep", alarm]);
+            await reader(["evidence", "show", alarm]);
+            await reader(["ledger", "prove", alarm]);
+        }
     }
 
     private async Task ExpectRefusalAsync(params string[] outdated)
@@ -149,7 +178,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         var (code, _, error) = await CommandLineTests.Run("domain", "upgrade", "--yes", "--domain", Domain.Home);
         Assert.Equal(1, code);
         Assert.Equal(
-            outdated.Select(id => $"  {id} runs a version that supports only feature level 1"),
+            outdated.Select(id => $"  {id} runs a version that supports only feature level {level}"),
             error.Split('\n').Where(line => line.StartsWith("  ", StringComparison.Ordinal)));
     }
 
@@ -161,7 +190,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         foreach (var command in commands)
         {
             var result = await Old.RunAsync(command);
-            log.WriteLine($"0.1.0 {command[0]}: {result.Error}");
+            log.WriteLine($"{version} {command[0]}: {result.Error}");
             Assert.Equal(2, result.Code);
             Assert.Contains("feature_level", result.Error, StringComparison.Ordinal);
         }
@@ -189,10 +218,10 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
         () => "the cores have no common checkpoints");
 
     /// <summary>Waits until all cores have hashed their state after the same cut, with the same result.</summary>
-    private Task UntilStatesAreEqualAsync(int level) => Wait.UntilAsync(
-        async () => await Domain.Client.GetFeaturesAsync(CancellationToken.None) is var features && features.ActiveLevel == level
+    private Task UntilStatesAreEqualAsync(int active) => Wait.UntilAsync(
+        async () => await Domain.Client.GetFeaturesAsync(CancellationToken.None) is var features && features.ActiveLevel == active
             && features.Responses.Select(core => core.Features?.States is [.., var last] ? last : null).Distinct().ToList() is [not null],
-        () => $"the cores do not have equal states at level {level}");
+        () => $"the cores do not have equal states at level {active}");
 
     private Task UntilAsync(Func<DomainStatus, bool> holds) => Wait.UntilAsync(
         async () => holds(await Domain.Client.GetStatusAsync(CancellationToken.None)), () => "the domain does not recover");
@@ -200,7 +229,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper log) : IAsyncLifetime,
     private async Task<string> OldClientAsync(params string[] arguments)
     {
         var result = await Old.RunAsync([.. arguments, "--domain", Domain.Home]);
-        Assert.True(result.Code == 0, $"0.1.0 {arguments[0]}: {result.Output}{result.Error}");
+        Assert.True(result.Code == 0, $"{version} {arguments[0]}: {result.Output}{result.Error}");
         return result.Output;
     }
 
