@@ -177,9 +177,12 @@ public sealed class CoreHost
         var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
         if (Claim.Is(text, _domain)) return _admission.CheckClaim(text, sender, time) ?? _replica.Order.Submit(decision);
         if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
-        if (text.Kind == DecisionKind.Domain) _replica.Start.IsHeld = false; // An administrator goes on without a backup.
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
-        return _admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision);
+        if ((_admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision)) is { } rejected) return rejected;
+        // An administrator goes on without a backup. Anybody else could replay a description that the lost domain had ordered.
+        if (text.Kind == DecisionKind.Domain && sender.EndsWith($"/{DomainTrust.OperatorRole}/{text.Operator}", StringComparison.Ordinal))
+            _replica.Start.IsHeld = false;
+        return null;
     }
 
     /// <summary>

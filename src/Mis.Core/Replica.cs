@@ -28,7 +28,7 @@ public sealed class Replica
         ArgumentNullException.ThrowIfNull(deliveries);
         ArgumentNullException.ThrowIfNull(state);
         Kernel = new(parts);
-        Start = Kernel.Add(new StartProtocol(Kernel));
+        Start = Kernel.Add(new StartProtocol(Kernel) { HasHistory = () => Order!.Core.Agreed.Height > 0 });
         Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));
         Transfer = Kernel.Add(new TransferProtocol(Kernel, Broadcast));
         Past = Kernel.Add(new PastEpochs(Kernel));

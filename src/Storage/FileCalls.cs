@@ -84,8 +84,10 @@ internal class FileCalls
         }
     }
 
-    private static IOException Failure(string call, string what) =>
-        new($"{call} of {what}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
+    private static IOException Failure(string call, string what) => Failure(call, what, Marshal.GetLastPInvokeError());
+
+    private static IOException Failure(string call, string what, int error) =>
+        new($"{call} of {what}: {new Win32Exception(error).Message}", error);
 
     private static class Native
     {

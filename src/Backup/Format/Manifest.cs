@@ -21,6 +21,9 @@ internal sealed record Manifest(
     /// <summary>Gets the lowest position of the feed that the backup has ever had, or should have.</summary>
     public long FirstPosition { get; init; } = long.MaxValue;
 
+    /// <summary>Gets whether the cores have reported a gap in their archives since before the first run.</summary>
+    public bool StartsAtGap { get; init; }
+
     /// <summary>Gets the indexes of the leaves that an erasure names.</summary>
     public IReadOnlyList<long> Erased { get; init; } = [];
 
@@ -31,7 +34,12 @@ internal sealed record Manifest(
     public IEnumerable<Part> PartsOf(string kind) => Parts.Where(part => part.Kind == kind).OrderBy(part => part.First);
 
     /// <summary>Returns everything that the backup lacks, one sentence each.</summary>
-    public IReadOnlyList<string> Gaps() => [.. Coverage.DescribeGaps(this), .. Shortfalls];
+    public IReadOnlyList<string> Gaps() =>
+    [
+        .. Coverage.DescribeGaps(this),
+        .. StartsAtGap ? ["Earlier events are missing: the cores' archives have a gap. See: massif status"] : Array.Empty<string>(),
+        .. Shortfalls,
+    ];
 }
 
 /// <summary>How far a state has got.</summary>
@@ -63,8 +71,11 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
     /// <summary>Gets the ID of its record or of its sharing of the evidence key, or how many of its bodies are erased.</summary>
     public string? Id { get; init; }
 
-    /// <summary>Gets the number of its events, or of the bodies that it lacks.</summary>
+    /// <summary>Gets the number of its events or shares, or of the bodies that it lacks.</summary>
     public long? Count { get; init; }
+
+    /// <summary>Gets the sum of the indexes of the bodies that it lacks, which tells two such sets apart.</summary>
+    public long? Lacking { get; init; }
 
     /// <summary>Gets the only channel of its events.</summary>
     public string? Only { get; init; }

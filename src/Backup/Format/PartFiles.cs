@@ -12,6 +12,7 @@ namespace Massif.Backup;
 internal sealed class PartFiles(string directory)
 {
     private const string Folder = "parts";
+    private const int ReservePercent = 6; // Nodes on the same file system pause at 5 %.
 
     private readonly HashSet<string> _unsynced = [];
 
@@ -27,9 +28,10 @@ internal sealed class PartFiles(string directory)
     /// <summary>Gets the keys to decrypt with; null if the parts are not encrypted.</summary>
     public IReadOnlyList<Key>? Identities { get; init; }
 
-    /// <summary>Returns whether the directory has nothing that a backup would not write.</summary>
-    public bool HasOnlyOwnFiles() => !Directory.Exists(directory) || Directory.EnumerateFileSystemEntries(directory).All(path =>
-        Path.GetFileName(path) is Folder or "manifest" or "manifest.new" or "progress" or "progress.new" or "lock" or "lost+found");
+    /// <summary>Returns whether the directory is a backup, or has nothing but hidden files and what a first run has left.</summary>
+    public bool IsUsable() => !Directory.Exists(directory) || File.Exists(ManifestPath) || Directory.EnumerateFileSystemEntries(directory)
+        .Select(Path.GetFileName)
+        .All(name => name is Folder or "manifest.new" or "progress" or "progress.new" or "lock" or "lost+found" or ['.', ..]);
 
     /// <summary>Returns whether the directory has any part.</summary>
     public bool HasParts() => All().Any();
@@ -46,6 +48,8 @@ internal sealed class PartFiles(string directory)
 
         var bytes = stored.GetBuffer().AsSpan(0, (int)stored.Length);
         part = part with { Sha256 = Convert.ToHexStringLower(SHA256.HashData(bytes)), Bytes = bytes.Length };
+        if (new DriveInfo(directory) is var disk && disk.AvailableFreeSpace - bytes.Length < disk.TotalSize / 100 * ReservePercent)
+            throw new BackupException($"the disk of {directory} is full: no space is left above the reserve of {ReservePercent} %");
         var (path, temporary) = (PathOf(part), Path.Combine(directory, Folder, "new"));
         OwnerOnly.CreateDirectory(Path.Combine(directory, Folder));
         OwnerOnly.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -55,7 +59,7 @@ internal sealed class PartFiles(string directory)
             using (var file = OwnerOnly.CreateFile(temporary))
             {
                 file.Write(bytes);
-                file.Flush(flushToDisk: true);
+                file.Sync();
             }
 
             File.Move(temporary, path, overwrite: true);

@@ -52,10 +52,10 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             session.Output.WriteLine(Invariant($"Continuing the restore that began epoch {pending.Epoch + 1}."));
         else if (await BeginAsync(cancel) is var code and not ExitCodes.Ok)
             return code;
-        await new RestoreUpload(session, backup).RunAsync(cancel);
-        PendingRestore.Delete(session);
+        var hasEvents = await new RestoreUpload(session, backup).RunAsync(cancel);
+        if (hasEvents) PendingRestore.Delete(session);
         foreach (var line in backup.Manifest.Gaps()) session.Say(line);
-        var isWhole = backup.Manifest.Gaps().Count == 0;
+        var isWhole = hasEvents && backup.Manifest.Gaps().Count == 0;
         session.Output.WriteLine(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
         session.Output.WriteLine(
             "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");

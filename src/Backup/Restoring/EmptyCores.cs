@@ -25,7 +25,13 @@ internal sealed class EmptyCores(DomainSession session, OpenBackup backup, IRead
             var points = await client.GetPointsAsync(cancel);
             RequireNoState([.. points.Where(one => one.Point?.Height > 0).Select(one => one.Replica)]);
             var waiting = points.Where(one => !replaced.Contains(one.Replica) && one.Point?.Epoch != session.Domain.Epoch).ToList();
-            if (waiting.Count == 0) return;
+            if (waiting.Count == 0)
+            {
+                if (points.Where(one => one.Point is null).Select(one => one.Replica).ToList() is [_, ..] silent)
+                    session.Say($"WARNING: no response from {string.Join(", ", silent)}. Continue only if the old cores are gone for good.");
+                return;
+            }
+
             if (TimeProvider.System.GetElapsedTime(progress) > Longest)
                 throw new BackupException(string.Join(". ", waiting.Select(Explain)));
             foreach (var (core, point, _) in waiting.Where(one => one.Point?.Epoch < session.Domain.Epoch))

@@ -19,9 +19,9 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
 
     private Manifest Manifest => backup.Manifest;
 
-    /// <summary>Uploads the backup.</summary>
+    /// <summary>Uploads the backup. Returns false if the cores lack events that are within their days of retention.</summary>
     /// <exception cref="BackupException">Too few cores take it. The restore can be continued.</exception>
-    public async Task RunAsync(CancellationToken cancel)
+    public async Task<bool> RunAsync(CancellationToken cancel)
     {
         using var client = session.Connect();
         var cores = new CoreUploads(session, client);
@@ -30,11 +30,12 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         session.Output.WriteLine(
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
         await SendEvidenceAsync(cores, cancel);
-        await SendEventsAsync(cores, client, cancel);
+        var hasEvents = await SendEventsAsync(cores, client, cancel);
         await ConfirmEvidenceAsync(client, cancel);
         await new LedgerClient(client, session.Domain).GetCheckpointAsync(cancel);
         foreach (var failure in cores.Failures())
             session.Say($"WARNING: {failure}. Once it runs, it copies the rest from the other cores.");
+        return hasEvents;
     }
 
     // The cores that stay have it from the restart. If all are new, none does.
@@ -94,8 +95,9 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
                     return (core.Id, (await cores.PostAsync(core.Id, BackupApi.RestoreShare.Path, body, cancel)).Error);
                 }));
             accepted.UnionWith(errors.Where(one => one.Error is null).Select(one => one.Id));
-            if (accepted.Count > backup.State.Key!.Round.Faults) return;
-            if (TimeProvider.System.GetElapsedTime(began) > Longest)
+            var (faults, isLate) = (backup.State.Key!.Round.Faults, TimeProvider.System.GetElapsedTime(began) > Longest);
+            if (accepted.Count > (isLate ? faults : Math.Min(shares.Count - 1, 2 * faults))) return; // f of them may lie.
+            if (isLate)
             {
                 throw new BackupException("fewer than f + 1 custodians took their shares of the evidence key ("
                     + $"{string.Join("; ", errors.Select(one => $"{one.Id}: {one.Error}"))}). {CoreUploads.Again}");
@@ -105,11 +107,11 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         }
     }
 
-    private async Task SendEventsAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
+    private async Task<bool> SendEventsAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
     {
         var missing = new ConcurrentDictionary<string, ulong>();
         var parts = Manifest.PartsOf(Part.Events).OrderByDescending(part => part.Last).ToList();
-        if (parts.Count == 0) return;
+        if (parts.Count == 0) return true;
         foreach (var part in parts)
         {
             var (span, content) = (part.ToSpan(), new Lazy<ReadOnlyMemory<byte>>(() => backup.Read(part)));
@@ -130,11 +132,14 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
                 cancel);
         }
 
-        ReportEvents(parts, await new ArchiveClient(client).GetRangesAsync(cancel));
+        var ranges = await new ArchiveClient(client).GetRangesAsync(cancel);
+        var hasExpired = missing.Count(one => one.Value == 0) >= client.Options.OneCorrect
+            && ranges.Count(range => range.Evicted is not { Count: > 0 }) >= client.Options.OneCorrect;
+        return ReportEvents(parts, ranges, hasExpired);
     }
 
     /// <summary>Reports what f + 1 cores can search.</summary>
-    private void ReportEvents(List<Part> parts, IReadOnlyList<ArchiveResponse> ranges)
+    private bool ReportEvents(List<Part> parts, IReadOnlyList<ArchiveResponse> ranges, bool hasExpired)
     {
         var total = parts.Sum(part => part.Count ?? 0);
         var searchable = parts.Where(part => (ulong)part.First >= ranges
@@ -142,8 +147,14 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
             .Order().ElementAt(session.Domain.Quorums.Faults)).Sum(part => part.Count ?? 0);
         session.Output.WriteLine(searchable == total
             ? $"Restored {BackupSummary.Count(total, "event", "events")}."
-            : Invariant($"Restored at least {searchable:N0} of {total:N0} events. The older ones precede a gap, or exceed the cores' ")
-                + "retention. To read them, run: massif archive export");
+            : Invariant($"Restored at least {searchable:N0} of {total:N0} events. Older ones can be read with: massif archive export"));
+        if (searchable < total)
+        {
+            session.Say(hasExpired ? "They are older than the cores' archive days."
+                : "They precede a gap, or the cores' limit_gib or channels differ from before. Correct that, and run this command again.");
+        }
+
+        return searchable == total || hasExpired;
     }
 
     private async Task ConfirmEvidenceAsync(VotingClient client, CancellationToken cancel)

@@ -23,10 +23,18 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     public long FirstPosition { get; set; } = start.FirstPosition;
 
+    public bool StartsAtGap { get; set; } = start.StartsAtGap;
+
     public long CopiedEvents { get; private set; }
 
-    private Manifest Current =>
-        start with { Parts = _parts, Erased = [.. Erased], FirstPosition = FirstPosition, Shortfalls = _shortfalls };
+    private Manifest Current => start with
+    {
+        Parts = _parts,
+        Erased = [.. Erased],
+        FirstPosition = FirstPosition,
+        StartsAtGap = StartsAtGap,
+        Shortfalls = _shortfalls,
+    };
 
     public IEnumerable<Part> PartsOf(string kind) => _parts.Where(part => part.Kind == kind);
 

@@ -19,12 +19,14 @@ internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Rec
 /// <param name="options">The options.</param>
 internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptions options)
 {
+    private static readonly TimeSpan SlowLinkTimeout = TimeSpan.FromSeconds(30);
+
     /// <summary>Runs the backup. If it throws, the previous one is still whole.</summary>
     /// <exception cref="IOException">The directory cannot be used, or the cores do not provide what is needed.</exception>
     public async Task<BackupSummary> RunAsync(CancellationToken cancel)
     {
         var files = new PartFiles(options.Directory);
-        if (!files.HasOnlyOwnFiles()) throw new BackupException($"{options.Directory} is not empty, and is not a backup of a domain");
+        if (!files.IsUsable()) throw new BackupException($"{options.Directory} is not empty, and is not a backup of a domain");
         OwnerOnly.CreateDirectory(options.Directory);
         using var exclusive = Lock();
         var (committed, progress) = (ReadTrusted(files.ManifestPath), ReadProgress(files.ProgressPath));
@@ -35,7 +37,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
 
         var attested = await StateFetcher.FetchAsync(session, cancel);
         var (domain, state) = (session.Domain, new SavedState(session.Domain, attested.Bytes));
-        using var client = session.Connect();
+        using var client = new VotingClient(session.Client with { LongestTimeout = SlowLinkTimeout });
         var ledger = await OpenLedgerAsync(client, state.Point, cancel);
         if (committed is not null && !await ContinuesAsync(committed))
         {
@@ -50,6 +52,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             [.. IntactParts(files, earlier)])
         {
             FirstPosition = earlier?.FirstPosition ?? long.MaxValue,
+            StartsAtGap = earlier?.StartsAtGap ?? true,
             Erased = earlier?.Erased ?? [],
         });
         try
@@ -86,8 +89,8 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
     {
         var evidence = new EvidenceSaver(run, state, new(client), session.Domain, session.Say);
         if (isEncrypted) await evidence.SaveSharesAsync(admin, cancel); // First, because the custodians keep only the current sharing.
-        var saver = new LedgerSaver(run, ledger);
-        await saver.SaveChainAsync(client, session.Domain, cancel);
+        var saver = new LedgerSaver(run, ledger, client, session.Domain);
+        await saver.SaveChainAsync(cancel);
         await saver.SaveAsync(cancel);
         await new EventSaver(run, client, session.Domain, ledger, session.Say).SaveAsync(cancel);
         if (isEncrypted)

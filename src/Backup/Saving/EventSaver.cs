@@ -32,6 +32,7 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
             {
                 var saved = Coverage.EventsOf(run.Parts, null).Select(part => part.First);
                 run.FirstPosition = saved.Append(first).Append(run.FirstPosition).Min();
+                run.StartsAtGap = run.StartsAtGap && run.FirstPosition > 1 && await ReportsGapAsync(cancel);
                 foreach (var channel in spans.Select(span => span.Channels.Only).OfType<string>().Distinct())
                     run.AddShortfall($"Events of the channel {channel} could not be fetched or verified.");
                 return;
@@ -41,8 +42,13 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
             foreach (var span in spans) await Task.Run(() => Save(fetcher, span, cancel), cancel);
         }
 
+        run.StartsAtGap = false;
         warn("WARNING: the cores have no archive, so the backup has no events.");
     }
+
+    // An archive begins after its newest gap, just as it would after expiry. Only the status tells the two apart.
+    private async Task<bool> ReportsGapAsync(CancellationToken cancel) => (await client.GetStatusAsync(cancel)).Replicas
+        .Count(core => core.Report?.Archive?.Gaps?.Any(gap => gap.First < (ulong)run.FirstPosition) != false) >= client.Options.AllCorrect;
 
     /// <summary>Returns the ranges of the archives once f + 1 have reached the state; null if the cores keep none.</summary>
     private async Task<IReadOnlyList<ArchiveResponse>?> WaitForArchivesAsync(CancellationToken cancel)
@@ -67,12 +73,15 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         var starts = ranges.SelectMany(range => range.Channels?.Keys.Where(Person.IsChannel) ?? []).CountBy(name => name)
             .Where(named => named.Value > Faults).Take(MaxChannels).Select(named => named.Key)
             .ToDictionary(name => name, name => Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
+        // Where an earlier run has saved a channel alone, the shared parts leave it out.
+        var shared = starts.ToDictionary(one => one.Key, one => run.Parts.Where(part => part.Only == one.Key)
+            .Select(part => part.Last + 1).Append(one.Value).Max());
         foreach (var (low, high) in Coverage.Holes(Coverage.EventsOf(run.Parts, null), first, last).AsEnumerable().Reverse())
         {
             for (var end = high; end >= low;)
             {
-                var start = starts.Values.Where(position => position <= end).Append(low).Max();
-                string[] expired = [.. starts.Where(one => one.Value > end).Select(one => one.Key).Order(StringComparer.Ordinal)];
+                var start = shared.Values.Where(position => position <= end).Append(low).Max();
+                string[] expired = [.. shared.Where(one => one.Value > end).Select(one => one.Key).Order(StringComparer.Ordinal)];
                 spans.Add(new(new(null, expired), (ulong)start, (ulong)end));
                 end = start - 1;
             }

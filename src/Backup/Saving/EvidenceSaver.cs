@@ -41,7 +41,9 @@ internal sealed class EvidenceSaver(BackupRun run, SavedState state, BackupClien
     /// <exception cref="BackupException">They are not available, and the new state would make the saved ones useless.</exception>
     public async Task SaveSharesAsync(Key admin, CancellationToken cancel)
     {
-        if (state.Key is not { } key || run.PartsOf(Part.Shares).Any(part => part.Id == SavedShares.IdOf(key))) return;
+        if (state.Key is not { } key) return;
+        var saved = run.PartsOf(Part.Shares).FirstOrDefault(part => part.Id == SavedShares.IdOf(key))?.Count ?? 0;
+        if (saved >= key.Round.Custodians.Count - key.Round.Faults) return;
         using var reader = Key.Create(KeyAgreementAlgorithm.X25519);
         var responses = await Task.WhenAll(domain.Replicas.Select(async core =>
         {
@@ -50,18 +52,20 @@ internal sealed class EvidenceSaver(BackupRun run, SavedState state, BackupClien
             return (Core: core.Id, response.Error, Share: ShareTransfers.Open(key, core.Id, reader, response.Bytes));
         }));
         var shares = responses.Where(one => one.Share is not null).ToDictionary(one => one.Core, one => one.Share!.Secret);
+        if (saved > 0 && shares.Count <= saved) return;
         if (shares.Count > key.Round.Faults)
         {
-            run.Remove(part => part.Kind == Part.Shares);
-            run.Add(new(Part.Shares) { Id = SavedShares.IdOf(key) }, Encoding.UTF8.GetBytes(ApiJson.Write(new SavedShares(shares))));
+            run.Remove(IsOfKey); // The shares of a key that was given up may be its last copy.
+            var part = new Part(Part.Shares) { Id = SavedShares.IdOf(key), Count = shares.Count };
+            run.Add(part, Encoding.UTF8.GetBytes(ApiJson.Write(new SavedShares(shares))));
             return;
         }
 
         var errors = responses.Where(one => one.Share is null).Select(one => $"{one.Core}: {one.Error ?? "a false share"}");
         var reason = $"fewer than f + 1 custodians sent their shares of the evidence key ({string.Join("; ", errors)})";
-        if (!state.IsKeyLost
-            && run.PartsOf(Part.Shares).Any(part => part.Id!.StartsWith(SavedShares.PrefixOf(key), StringComparison.Ordinal)))
-            throw new BackupException(reason);
+        if (!state.IsKeyLost && run.Parts.Any(IsOfKey)) throw new BackupException(reason);
         run.AddShortfall($"Kept evidence cannot be restored: {reason}.");
+
+        bool IsOfKey(Part part) => part.Kind == Part.Shares && part.Id!.StartsWith(SavedShares.PrefixOf(key), StringComparison.Ordinal);
     }
 }

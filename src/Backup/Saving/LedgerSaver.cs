@@ -12,8 +12,12 @@ namespace Massif.Backup;
 /// <summary>Copies the leaves and bodies of the ledger, and the signed descriptions, that a backup lacks.</summary>
 /// <param name="run">The backup.</param>
 /// <param name="ledger">The cores' ledger, which extends that of the state.</param>
-internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger)
+/// <param name="client">The cores.</param>
+/// <param name="domain">The domain.</param>
+internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClient client, DomainDescription domain)
 {
+    private (long Bundle, ILookup<long, Body>? Bodies) _seals = (-1, null);
+
     private long Last => run.Point.LedgerSize - 1;
 
     /// <summary>Returns whether the cores' history continues from a point.</summary>
@@ -28,7 +32,7 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger)
     }
 
     /// <summary>Copies the descriptions that follow the epochs before that of the state, as far as the cores have them.</summary>
-    public async Task SaveChainAsync(VotingClient client, DomainDescription domain, CancellationToken cancel)
+    public async Task SaveChainAsync(CancellationToken cancel)
     {
         foreach (var (first, last) in Coverage.Holes(run.PartsOf(Part.Chain), 1, run.Point.Epoch - 1))
         {
@@ -89,8 +93,10 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger)
     private async Task ReplaceAsync(Part old, CancellationToken cancel)
     {
         var fetched = await FetchBodiesAsync(Part.Bodies, old.First, old.Last, cancel).ToListAsync(cancel);
-        if (fetched.Sum(one => one.Part.Count) > old.Count)
+        var (count, lacking) = (fetched.Sum(one => one.Part.Count), fetched.Sum(one => one.Part.Lacking ?? 0));
+        if (count > 0 && (count != old.Count || lacking != old.Lacking))
         {
+            if (old.Id == ErasuresIn(old.First, old.Last)) return;
             run.AddShortfall(Invariant($"Erased bodies among the ledger entries {old.First} to {old.Last} are still in the backup."));
             return;
         }
@@ -102,22 +108,40 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger)
     private async IAsyncEnumerable<(Part Part, ReadOnlyMemory<byte> Content)> FetchBodiesAsync(
         string kind, long first, long last, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var (content, missing, ofSeals) = (new ArrayBufferWriter<byte>(), 0L, kind == Part.Seals);
+        var (content, missing, ofSeals) = (new ArrayBufferWriter<byte>(), (Count: 0L, Sum: 0L), kind == Part.Seals);
         await foreach (var (index, leaf, body) in ledger.ReadAsync(first, leaf => leaf.Kind == LeafKind.Seal == ofSeals, cancel))
         {
             if (index > last) break;
             if (leaf.Commitment is null || (leaf.IsErasable && run.Erased.Contains(index))) continue;
-            if (body is { } present) present.Write(content);
-            else if (!ofSeals) missing++; // Those of seals expire with their events.
+            if ((body ?? (ofSeals ? await FindSealAsync(index, leaf, cancel) : null)) is { } present) present.Write(content);
+            else if (!ofSeals) missing = (missing.Count + 1, missing.Sum + index);
             if (content.WrittenCount < Part.TargetBytes || index == last) continue;
             yield return Close(index);
-            (content, missing, first) = (new(), 0, index + 1);
+            (content, missing, first) = (new(), default, index + 1);
         }
 
         yield return Close(last);
 
-        (Part, ReadOnlyMemory<byte>) Close(long end) =>
-            (new(kind, first, end) { Count = missing, Id = ofSeals ? null : ErasuresIn(first, end) }, content.WrittenMemory);
+        (Part, ReadOnlyMemory<byte>) Close(long end) => (
+            ofSeals ? new(kind, first, end)
+                : new(kind, first, end) { Count = missing.Count, Lacking = missing.Sum, Id = ErasuresIn(first, end) },
+            content.WrittenMemory);
+    }
+
+    /// <summary>Asks all cores for the body of a seal. Null if n - f respond without it: it has then expired with its events.</summary>
+    private async Task<Body?> FindSealAsync(long index, Leaf seal, CancellationToken cancel)
+    {
+        // A response that has bodies may have ended before this one.
+        if (_seals.Bundle != index / Tile.FullWidth || (_seals.Bodies!.Count > 0 && !_seals.Bodies.Contains(index)))
+        {
+            var path = LedgerApi.Bodies.PathFor(new(index, "seals"));
+            var responses = await Task.WhenAll(domain.Replicas.Select(core => new BackupClient(client).GetAsync(core.Id, path, cancel)));
+            if (responses.Count(one => one.Bytes is not null) < client.Options.AllCorrect)
+                throw new BackupException($"too few cores sent the ledger's seals ({responses.First(one => one.Bytes is null).Error})");
+            _seals = (index / Tile.FullWidth, responses.SelectMany(one => Body.ReadAll(one.Bytes) ?? []).ToLookup(body => body.Index));
+        }
+
+        return _seals.Bodies![index].Where(body => body.Matches(seal)).Cast<Body?>().FirstOrDefault();
     }
 
     private string ErasuresIn(long first, long last) => Invariant($"{run.Erased.GetViewBetween(first, last).Count} erased");

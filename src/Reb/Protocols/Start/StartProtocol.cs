@@ -52,6 +52,9 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     /// <remarks>If all replicas are restored, none remembers another's start. In epoch 1 they would found an empty domain.</remarks>
     public bool IsHeld { get; set; }
 
+    /// <summary>Gets what returns whether the journal has a cut. Then it has survived, or peers have judged its votes.</summary>
+    public Func<bool> HasHistory { get; init; } = static () => false;
+
     /// <summary>Gets the counter of this start.</summary>
     public ulong Counter => _core.Mark.Counter;
 
@@ -61,6 +64,7 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     /// <inheritdoc />
     public void Start(in ClockReading now)
     {
+        IsHeld &= !HasHistory();
         if (_kernel.Journal.WasDamaged) _core.RestoreEchoForbidden(); // A vote may be missing.
         _core.Begin(_kernel.Parts.NextNonce(), now.Now, this);
     }
