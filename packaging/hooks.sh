@@ -74,7 +74,7 @@ stop_units() {
   units=$(systemctl list-units --plain --no-legend --state=active,activating 'massif-*@*.service' 'massif-*@*.timer' massif-agent.service |
     cut -d ' ' -f 1 | sed '/^massif-supervised@/d') # Wardens stop and start these.
   [ -n "$units" ] || return 0
-  echo "$units" >>"$stopped_units"
+  echo "$units" | sed '/^massif-backup@.*\.service$/d' >>"$stopped_units" # Its timer starts the next backup.
   echo "$units" | xargs echo "massif: stopping"
   echo "$units" | xargs systemctl stop
 }
