@@ -20,7 +20,7 @@ internal sealed record UnlistedEvents(IReadOnlyDictionary<string, int> Found, lo
 /// <param name="known">All alarms of the domain.</param>
 internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IReadOnlyList<AlarmInfo> known)
 {
-    private const int MaxEvents = 1_000_000, MaxOptionalSearches = 32, PageSize = 2_000;
+    private const int MaxEvents = 1_000_000, PageSize = 2_000;
 
     // The archive follows the alarms, normally within milliseconds.
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2), LagTimeout = TimeSpan.FromSeconds(30);
@@ -35,8 +35,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
     public async Task<UnlistedEvents> FindAsync(IReadOnlyList<AlarmInfo> alarms, CancellationToken cancel)
     {
         // An alarm that omits nothing can still have events: those since its last revision, and repeats of a distinct value.
-        var recent = alarms.OrderByDescending(alarm => alarm.Last, StringComparer.Ordinal).Take(MaxOptionalSearches);
-        foreach (var alarm in alarms.Where(OmitsEvents).Union(recent)) await SearchAsync(alarm, cancel);
+        foreach (var alarm in alarms) await SearchAsync(alarm, cancel);
         foreach (var id in alarms.SelectMany(alarm => alarm.Events)) _found.Remove(id);
 
         // Lost events have no IDs to compare. Alarms that share a listed event are taken to lack the same ones.
@@ -110,11 +109,12 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
                 || chain.Key.All(key => other.Target?.Value == key.Value || other.Key.Any(field => field.Value == key.Value))))];
     }
 
-    /// <summary>Returns how many unlisted events match, how many lines they aggregate, and the last response.</summary>
+    /// <summary>Returns how many unlisted events match up to the last revision, their lines, and the last response.</summary>
     private async Task<(long Events, long Weight, SearchAnswer? Answer)> ReadAsync(
         SearchRequest request, AlarmInfo alarm, CancellationToken cancel)
     {
         var (listed, events, weight) = (alarm.Events.ToHashSet(), 0L, 0L);
+        var last = TimeOf(alarm.Last).AddTicks(1);
         while (true)
         {
             var answer = await cores.SearchAsync(request, cancel);
@@ -129,6 +129,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
                 var id = one.GetProperty("event.id").GetString()!;
                 if (listed.Contains(id) || (_found.Count >= MaxEvents && !_found.ContainsKey(id))) continue;
                 _found[id] = JsonMarshal.GetRawUtf8Value(one).Length;
+                if (one.GetProperty("event.created").GetDateTimeOffset() > last) continue; // It must not make up for a lost one.
                 events++;
                 weight += one.TryGetProperty("massif.count", out var count) ? count.GetInt64() : 1;
             }
