@@ -28,7 +28,7 @@ internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
         DecisionApi.RuleVersion, DecisionApi.Users, DecisionApi.NextDescription, DecisionApi.Chain,
         AlarmApi.List, AlarmApi.Cases, CommandApi.List, ProcessApi.List, PolicyApi.Get, WorkspaceApi.Get, AssetApi.Get, TopicApi.Get,
         CustodyApi.State, CustodyApi.Answers, SigningApi.Get, EvidenceApi.List, EvidenceApi.Status, EvidenceApi.Risk, EvidenceApi.Get,
-        AttestationApi.Get, RenewalApi.State, RenewalApi.Permit, DiversityApi.Get,
+        AttestationApi.Get, RenewalApi.State, RenewalApi.Permit, DiversityApi.Get, BackupApi.Snapshot, BackupApi.Transfer,
         IntelApi.Lists, IntelApi.Entries, IntelApi.Lookup, ScanApi.Summary, ScanApi.Records,
     ];
 

@@ -44,7 +44,7 @@ public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
         ApiEndpoint[] recorded =
         [
             SearchApi.Search, SearchApi.Copy, FeedApi.Page, FeedApi.Follow, FeedApi.Event, FeedApi.Batches, AlarmApi.Get, AlarmApi.Events,
-            LedgerApi.Proof, LedgerApi.Entries, RestartApi.State, EvidenceApi.Piece,
+            LedgerApi.Proof, LedgerApi.Entries, RestartApi.State, EvidenceApi.Piece, BackupApi.State, BackupApi.Piece, BackupApi.Share,
         ];
         var reads = _api.Endpoints.Where(endpoint => endpoint.Body is null).ToList();
         Assert.Equal(
