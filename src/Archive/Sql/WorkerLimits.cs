@@ -16,7 +16,8 @@ internal static partial class WorkerLimits
     {
         // If the parent has died before this, the input ends before a table is complete, so no statement runs.
         Check(ControlProcess(SetParentDeathSignal, KillSignal, 0, 0, 0), "prctl");
-        Lower(CoreSize, 0); // A dump would have events in it.
+        // A dump would have events in it. A crash handler would ignore the limit 0, but the kernel calls none at the limit 1.
+        if (SetLimit(CoreSize, [1, 1]) != 0) Lower(CoreSize, 0);
         foreach (var path in Directory.GetFileSystemEntries("/proc/self/fd"))
         {
             // The runtime opens everything with close-on-exec, so a descriptor without that flag is inherited.

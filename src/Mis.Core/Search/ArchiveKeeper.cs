@@ -195,6 +195,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             if (Exchange(archive)) tidied = null;
             if (reading is null && (archive.HasFullFile || tidied is null || time.GetElapsedTime(tidied.Value) >= TidyPause))
             {
+                OnOutOfSpace(archive.IsOutOfSpace); // First, because a full disk can make the next step fail.
                 Tidy(archive);
                 var days = settings.Channels.Select(one => one.Days).Append(settings.Days).Max();
                 lock (_gapGate) gaps.Expire(archive.Cutoff(time.GetUtcNow(), days));
