@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Storage;
 
 namespace Massif.Archive;
 
@@ -13,7 +14,7 @@ public static class AtomicFile
         using (var file = File.Create(next))
         {
             file.Write(Encoding.UTF8.GetBytes(text));
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
 
         File.Move(next, path, overwrite: true);

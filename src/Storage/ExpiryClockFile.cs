@@ -70,7 +70,7 @@ public sealed class ExpiryClockFile(string path, TimeProvider time)
         using (var file = File.Create(path + ".next"))
         {
             file.Write(bytes);
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
 
         File.Move(path + ".next", path, overwrite: true);

@@ -1,3 +1,4 @@
+using Massif.Storage;
 using Microsoft.Win32.SafeHandles;
 
 namespace Massif.Admin;
@@ -70,7 +71,7 @@ internal sealed class SpoolCopy : IDisposable
                 var length = RandomAccess.GetLength(file);
                 _files.Add((path, file, length));
                 // After a power failure the edge could otherwise use the seq of a batch again that only the backup has.
-                RandomAccess.FlushToDisk(file);
+                file.Sync();
             }
             catch (FileNotFoundException)
             {

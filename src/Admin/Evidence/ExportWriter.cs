@@ -23,7 +23,7 @@ internal static class ExportWriter
             {
                 using var file = OwnerOnly.CreateFile(Path.Combine(staging, name));
                 file.Write(content.Span);
-                file.Flush(flushToDisk: true);
+                file.Sync();
             }
 
             if (Path.GetDirectoryName(staging) is { } parent && parent != path)
@@ -71,7 +71,7 @@ internal static class ExportWriter
                     }
                 }
 
-                file.Flush(flushToDisk: true);
+                file.Sync();
             }
 
             File.Move(staging, path, overwrite: true);

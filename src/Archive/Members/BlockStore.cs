@@ -149,7 +149,7 @@ public sealed class BlockStore
             using (var file = File.OpenHandle(path + Temporary, FileMode.Create, FileAccess.Write))
             {
                 RandomAccess.Write(file, blocks, 0);
-                RandomAccess.FlushToDisk(file);
+                file.Sync();
             }
 
             cancel.ThrowIfCancellationRequested(); // The core has given up, so the file would be an orphan.

@@ -155,7 +155,7 @@ internal sealed class Catalog
         using var file = File.OpenHandle(_path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
         if (RandomAccess.GetLength(file) > _length) RandomAccess.SetLength(file, _length); // A torn record.
         RandomAccess.Write(file, record, _length);
-        RandomAccess.FlushToDisk(file);
+        file.Sync();
         _length += record.Length;
     }
 
@@ -168,7 +168,7 @@ internal sealed class Catalog
             file.Write(Record(_series, [], []));
             foreach (var files in _files.Values.Chunk(FilesPerRecord)) file.Write(Record([], [], files));
             file.Write(Record([], [], [])); // So that damage to the record before it does not look like a torn write.
-            file.Flush(flushToDisk: true);
+            file.Sync();
             (_length, _entries) = (file.Length, _files.Count);
         }
 

@@ -3,6 +3,7 @@ using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
+using Massif.Storage;
 using Massif.Vault;
 using NSec.Cryptography;
 
@@ -99,7 +100,7 @@ internal static class BackupCommand
         try
         {
             var manifest = backup.Write(withSpool, output);
-            output.Flush(flushToDisk: true);
+            output.Sync();
             return manifest;
         }
         catch

@@ -5,6 +5,7 @@ using System.Text;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Storage;
 using NSec.Cryptography;
 
 namespace Massif.Cli;
@@ -122,7 +123,7 @@ internal sealed class ClientCredentials(TopicAction action)
             if (KeyFile is null) return;
             using var file = OwnerOnly.CreateFile(KeyFile);
             file.Write(Encoding.ASCII.GetBytes(Pem));
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Contracts;
+using Massif.Storage;
 
 namespace Massif.Client;
 
@@ -128,7 +129,7 @@ public sealed class AuditQueue(TimeProvider clock)
                 if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
                 using var stream = new FileStream(file, options);
                 JsonSerializer.Serialize(stream, saved, ApiJson.Options);
-                stream.Flush(flushToDisk: true);
+                stream.Sync();
                 return null;
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -38,7 +38,7 @@ public sealed class ShareFile(string directory)
         using (var next = new FileStream(Location + ".new", options))
         {
             next.Write(Encoding.UTF8.GetBytes(ApiJson.Write(secrets)));
-            next.Flush(flushToDisk: true);
+            next.Sync();
         }
 
         if (Load() is null) File.Move(Location, Location + ".damaged", overwrite: true); // Its secret may be intact.
@@ -46,6 +46,6 @@ public sealed class ShareFile(string directory)
         File.Move(Location + ".new", Location, overwrite: true);
         DirectoryEntries.Sync(directory);
         old?.Write(new byte[old.Length]);
-        old?.Flush(flushToDisk: true);
+        old?.Sync();
     }
 }

@@ -58,7 +58,7 @@ public sealed class DescriptionFiles(string dataDirectory)
             using (var stream = new FileStream(file + ".new", FileMode.Create, FileAccess.Write, FileShare.None))
             {
                 stream.Write(content);
-                stream.Flush(flushToDisk: true);
+                stream.Sync();
             }
 
             File.Move(file + ".new", file, overwrite: true);

@@ -78,7 +78,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
         Replace(name, file =>
         {
             file.Write(bytes.Span);
-            file.Flush(flushToDisk: true);
+            file.Sync();
         });
         Sync();
     }
@@ -140,7 +140,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
             Replace(name, file =>
             {
                 BodyFile.Write(file, ReadBodies(bundle, ofSeals).Where(keep));
-                file.Flush(flushToDisk: true); // The bodies that stay were durable before.
+                file.Sync(); // The bodies that stay were durable before.
             });
             if (new FileInfo(PathOf(name)).Length == 0) File.Delete(PathOf(name));
             Delete(SubjectsOf(bundle));
@@ -192,7 +192,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
             lock (Gate)
             {
                 using var file = File.Exists(path) ? File.OpenHandle(path, access: FileAccess.Write, share: FileShare.ReadWrite) : null;
-                if (file is not null) RandomAccess.FlushToDisk(file);
+                if (file is not null) file.Sync();
             }
 
             for (var folder = Path.GetDirectoryName(path); folder?.Length >= directory.Length; folder = Path.GetDirectoryName(folder))

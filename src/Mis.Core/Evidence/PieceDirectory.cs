@@ -42,7 +42,7 @@ internal sealed class PieceDirectory(string dataDirectory, int stopAtFreePercent
         using (var file = File.Create(next))
         {
             file.Write(bytes);
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
 
         File.Move(next, Path.Combine(_directory, name), overwrite: true);

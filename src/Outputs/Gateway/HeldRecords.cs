@@ -104,6 +104,6 @@ internal sealed class HeldRecords(string directory, string output)
         file.SetLength(end); // A crash can leave part of a line.
         file.Position = end;
         foreach (var record in records) file.Write(record.Line);
-        file.Flush(flushToDisk: true);
+        file.Sync();
     }
 }

@@ -139,7 +139,7 @@ internal sealed class RefusedRecords(string directory, string output)
         try
         {
             file.Write(_waiting.WrittenSpan);
-            file.Flush(flushToDisk: true);
+            file.Sync();
             return true;
         }
         catch (IOException)

@@ -145,7 +145,7 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
         {
             if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(next, UnixFileMode.UserRead | UnixFileMode.UserWrite);
             file.Write(_notifier!.State.ToJson());
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
 
         File.Move(next, _path, overwrite: true);

@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Storage;
 using NSec.Cryptography;
 using static System.FormattableString;
 
@@ -153,7 +154,7 @@ public static class Joiner
         foreach (var path in Directory.GetFiles(directory))
         {
             using var file = File.OpenHandle(path, access: FileAccess.Write);
-            RandomAccess.FlushToDisk(file);
+            file.Sync();
         }
 
         Storage.DirectoryEntries.Sync(directory);

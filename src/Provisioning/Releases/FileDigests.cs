@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Massif.Storage;
 
 namespace Massif.Provisioning;
 
@@ -31,7 +32,7 @@ internal static class FileDigests
         using (var stream = new FileStream(file + ".new", FileMode.CreateNew))
         {
             stream.Write(contents);
-            stream.Flush(flushToDisk: true);
+            stream.Sync();
         }
 
         File.Move(file + ".new", file, overwrite: true);

@@ -31,7 +31,7 @@ internal sealed class InstanceDirectories(WardenOptions options)
         }
 
         using var file = File.OpenHandle(entry.FullName, access: FileAccess.Write);
-        RandomAccess.FlushToDisk(file);
+        file.Sync();
     }
 
     /// <summary>Writes <see cref="Next"/> from the warden's own files.</summary>

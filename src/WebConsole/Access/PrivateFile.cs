@@ -1,3 +1,5 @@
+using Massif.Storage;
+
 namespace Massif.WebConsole.Access;
 
 /// <summary>Files that only the owner of the console can read.</summary>
@@ -16,7 +18,7 @@ internal static class PrivateFile
         using (var stream = new FileStream(next, how))
         {
             stream.Write(content);
-            stream.Flush(flushToDisk: true);
+            stream.Sync();
         }
 
         File.Move(next, file, overwrite: true);

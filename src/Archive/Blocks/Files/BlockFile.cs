@@ -44,7 +44,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
             using (var file = File.Create(temporary))
             {
                 foreach (var block in blocks) file.Write(block);
-                file.Flush(flushToDisk: true);
+                file.Sync();
             }
 
             File.Move(temporary, path, overwrite: true);
@@ -83,7 +83,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
         try
         {
             RandomAccess.Write(_file, block, Length);
-            RandomAccess.FlushToDisk(_file);
+            _file.Sync();
         }
         catch (IOException)
         {

@@ -34,7 +34,7 @@ internal sealed class StateFile(string directory, string name = "position")
         {
             if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(next, UnixFileMode.UserRead | UnixFileMode.UserWrite);
             file.Write(state);
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
 
         File.Move(next, Path, overwrite: true);

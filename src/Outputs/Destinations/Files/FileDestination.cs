@@ -93,7 +93,7 @@ internal sealed class FileDestination(FileDestinationOptions options) : IDestina
             if (_length >= options.RotateMebibytes * 1024L * 1024) Rotate();
             if (_file.Length > _length) _file.SetLength(_length); // An attempt that failed may have written a part.
             RandomAccess.Write(_file.SafeFileHandle, rest.Span, _length);
-            RandomAccess.FlushToDisk(_file.SafeFileHandle);
+            _file.SafeFileHandle.Sync();
             _length += rest.Length;
             _repeated = null;
         });

@@ -49,7 +49,7 @@ internal sealed class S3Spool : IDisposable
             file.SetLength(file.Length - DiscardedBytes);
         }
 
-        file.Flush(flushToDisk: true); // The earlier run may have ended before it synced.
+        file.Sync(); // The earlier run may have ended before it synced.
         DirectoryEntries.Sync(directory);
     }
 
@@ -90,7 +90,7 @@ internal sealed class S3Spool : IDisposable
     }
 
     /// <summary>Makes the appended entries durable.</summary>
-    public void Sync() => _open?.Flush(flushToDisk: true);
+    public void Sync() => _open?.Sync();
 
     /// <summary>Fixes the contents of the next object, and returns its entries.</summary>
     public IEnumerable<SpoolEntry> Seal()
@@ -119,7 +119,7 @@ internal sealed class S3Spool : IDisposable
                 file.Write(bytes);
             }
 
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
 
         File.Move($"{RecentPath}.new", RecentPath, overwrite: true);
@@ -161,7 +161,7 @@ internal sealed class S3Spool : IDisposable
         {
             file.Position = 0;
             file.CopyTo(copy);
-            copy.Flush(flushToDisk: true);
+            copy.Sync();
         }
 
         File.Move(temporary, path, overwrite: true);
