@@ -23,6 +23,15 @@ public sealed class SqlWorkerTests
     }
 
     [Fact]
+    public void A_chain_of_casts_that_cannot_fit_is_not_evaluated()
+    {
+        using var worker = new SqlProcess(default);
+        worker.Request.WriteText($"SELECT {Chain(10)}");
+        worker.Send();
+        Assert.Equal(SqlWire.OutOfMemory, Assert.Throws<SearchException>(() => worker.Read()).Message);
+    }
+
+    [Fact]
     public void A_value_that_no_client_accepts_does_not_reach_the_core()
     {
         using var archive = new TestArchive(2);

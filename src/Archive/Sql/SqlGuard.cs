@@ -14,6 +14,9 @@ internal static class SqlGuard
 {
     private const int DepthMax = 1_000;
 
+    // Each ::BLOB::BIT::VARCHAR makes a text eight times as long, so ten of them turn one character into a gigabyte.
+    private const int MaxBitExpansions = 9;
+
     private static readonly HashSet<string> Functions = new(
         """
         + - * / // % ^ ** & | << >> -> ->> ~~ !~~ ~~* !~~* ~~~ like_escape not_like_escape ilike_escape not_ilike_escape
@@ -59,7 +62,21 @@ internal static class SqlGuard
         if (Word(part, "id") is "ARRAY" or "LIST") throw new SearchException("lists and arrays are not allowed here");
         if (Word(part, "class") == "WINDOW" && Word(part, "function_name") == "string_agg")
             throw new SearchException("string_agg with OVER is not allowed here");
+
+        // The memory limit stops this too, but slowly: the optimizer evaluates a failed constant again for each of its casts.
+        if (CountBitExpansions(part) > MaxBitExpansions) throw new SearchException(SqlWire.OutOfMemory);
     }
+
+    /// <summary>Counts the casts from BLOB to BIT in a chain of casts.</summary>
+    private static int CountBitExpansions(JsonElement part)
+    {
+        var count = 0;
+        for (; CastTypeOf(part) is { } type; part = part.GetProperty("child"))
+            if (type == "BIT" && CastTypeOf(part.GetProperty("child")) == "BLOB") count++;
+        return count;
+    }
+
+    private static string? CastTypeOf(JsonElement part) => Word(part, "class") == "CAST" ? Word(part.GetProperty("cast_type"), "id") : null;
 
     private static JsonDocument Parse(string json)
     {
