@@ -92,7 +92,7 @@ public sealed class AuditTrailTests
         await ChangeAsync(it, "apply", it.At("next.yaml"));
         await Senders.SendAsync(it.Listener("syslog-tcp"), ["<13>1 - db-1 app - - - secret"]);
         await Wait.UntilAsync(
-            async () => (await it.CommandAsync("ledger", "ls", "--kind", "event")).Output.Contains("secret", StringComparison.Ordinal),
+            async () => (await RunAsync(it, "ledger", "ls", "--kind", "event")).Contains("edge1/", StringComparison.Ordinal),
             () => "the event");
         await Wait.UntilAsync(
             async () => (await ListAsync(it)).Exists(entry => entry.Record.Details?.GetValueOrDefault("route") == LedgerApi.Bodies.Path),

@@ -85,8 +85,13 @@ public sealed class WholeEvidenceTests
         await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
         await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
         await File.WriteAllTextAsync(it.At("new.yaml"), Rules);
-        Assert.Equal(0, (await it.CommandAsync("rules", "apply", it.At("new.yaml"), "--yes")).Code);
-        Assert.Equal(0, (await it.CommandAsync("domain", "add", "operator", "ann", "--role", "analyst", "--yes")).Code);
+        string[][] commands = [["rules", "apply", it.At("new.yaml")], ["domain", "add", "operator", "ann", "--role", "analyst"]];
+        foreach (var command in commands)
+        {
+            var (code, output, error) = await CommandLineTests.Run([.. command, "--yes", "--domain", it.Home]);
+            Assert.True(code == 0, output + error);
+        }
+
         it.ReadDescription();
         await it.InEpochAsync();
         return it;
