@@ -14,7 +14,7 @@ public sealed record ConfigError(string File, int Line, string Key, string Messa
     public string? Suggestion { get; init; }
 
     /// <summary>Gets the number of mistakes for which this one stands at the end of a list; 0 for a real one.</summary>
-    internal int Omitted { get; init; }
+    public int Omitted { get; internal init; }
 
     /// <summary>Returns the text for a user: like <see cref="ToString"/>, but a suggestion replaces the list of allowed keys.</summary>
     public string Explain() => Suggestion is null ? ToString() : $"{this with { AllowedRange = null }}. Did you mean {Suggestion}?";

@@ -14,7 +14,7 @@ internal static class Report
         if (errors.Count == 0) return null;
         var error = parse.InvocationConfiguration.Error;
         foreach (var mistake in errors) error.WriteLine(Output.Printable(mistake.Explain())); // It may quote what others wrote.
-        if (errors.Count > 1) error.WriteLine($"{errors.Count} errors.");
+        if (errors.Count > 1) error.WriteLine($"{errors.Sum(one => Math.Max(1, one.Omitted))} errors.");
         return ExitCodes.Usage;
     }
 }
