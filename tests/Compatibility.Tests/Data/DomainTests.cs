@@ -21,27 +21,36 @@ public sealed partial class DomainTests
         await using var domain = new RecordedDomain(release);
 
         // Two of four cores can answer a client, but cannot order anything, so the state stays as it was recorded.
+        await domain.StartMembersAsync();
         await domain.StartAsync("dom/nodes/core1", "dom/nodes/core2");
         await WaitForSearchAsync(domain, Written().Count);
         string[] differences = [.. await CompareResponsesAsync(release), .. await CompareCommandsAsync(release)];
         Assert.True(differences.Length == 0, string.Join(Environment.NewLine, differences));
 
-        await AssertSucceedsAsync("restore", "edge2-backup.tgz", "dom/nodes/edge2");
+        await RecordedDomain.SucceedAsync("restore", "edge2-backup.tgz", "dom/nodes/edge2");
         RecordedDomain.Relocate("dom/nodes/edge2");
-        await AssertSucceedsAsync(["check-config", .. Directory.GetFiles("dom", "node.yaml", SearchOption.AllDirectories)]);
+        await RecordedDomain.SucceedAsync(
+            ["check-config", "dom/partners/edge1/node.yaml", .. Directory.GetDirectories("dom/nodes").SelectMany(NodeFilesIn)]);
+
+        // Without core3, an export of evidence needs the share of the signing key of each other core, or of its warden.
+        await domain.StartAsync("dom/nodes/core4");
+        if (Corpus.ReleasesWith("succeeding.txt").Contains(release))
+            foreach (var command in Corpus.Lines(release, "succeeding.txt")) await WaitForSuccessAsync(domain, command);
+
         await domain.StartAsync(
-            "dom/nodes/core3", "dom/nodes/core4", "dom/nodes/relay1", "dom/nodes/gateway1",
-            "dom/nodes/edge1", "dom/partners/edge1", "dom/nodes/edge2");
+            "dom/nodes/core3", "dom/nodes/relay1", "dom/nodes/gateway1", "dom/nodes/edge1", "dom/partners/edge1", "dom/nodes/edge2");
         await domain.StartAgentAsync("agent/agent.yaml");
 
         var sent = await File.ReadAllLinesAsync("lines.txt");
         await domain.WaitAsync(
             () => Task.FromResult(!sent.Except(Written()).Any()), () => $"Not delivered: {string.Join(' ', sent.Except(Written()))}");
         await WaitForSearchAsync(domain, sent.Length);
-        await AssertSucceedsAsync("people", "set", "carol", "analyst", "--domain", "dom");
+        await RecordedDomain.SucceedAsync("people", "set", "carol", "analyst", "--domain", "dom");
         await SignInAsync(domain);
         Assert.Equal(sent.Order(StringComparer.Ordinal), Written().Order(StringComparer.Ordinal));
     }
+
+    private static string[] NodeFilesIn(string directory) => Directory.GetFiles(directory, "node.yaml");
 
     private static async Task<List<string>> CompareResponsesAsync(string release)
     {
@@ -132,10 +141,19 @@ public sealed partial class DomainTests
             () => $"A search should count {count} events: {last}");
     }
 
-    private static async Task AssertSucceedsAsync(params string[] arguments)
+    private static async Task WaitForSuccessAsync(RecordedDomain domain, string command)
     {
-        var (code, _, error) = await RecordedDomain.RunAsync(arguments);
-        Assert.True(code == 0, $"massif {string.Join(' ', arguments)}: {error}");
+        (int Code, string Output, string Error) last = default;
+        await domain.WaitAsync(
+            async () =>
+            {
+                // An export that is incomplete leaves its directory behind.
+                var arguments = command.Split(' ');
+                if (arguments.SkipWhile(one => one != "--out").ElementAtOrDefault(1) is { } written && Directory.Exists(written))
+                    Directory.Delete(written, recursive: true);
+                return (last = await RecordedDomain.RunAsync(arguments)).Code == 0;
+            },
+            () => $"massif {command}: {last}");
     }
 
     /// <summary>Returns the marker of each recorded line in the gateway's output file.</summary>

@@ -7,9 +7,11 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Massif.Cli;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core;
+using Massif.Mis.Core.Members;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Agent;
 using Massif.Outputs.Gateway;
@@ -28,6 +30,7 @@ internal sealed class RecordedDomain : IAsyncDisposable
     private readonly string _previous = Environment.CurrentDirectory;
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("massif-corpus-");
     private readonly List<NodeHost> _nodes = [];
+    private readonly List<Process> _wardens = [];
     private readonly ConcurrentQueue<string> _log = new();
 
     public RecordedDomain(string release)
@@ -69,14 +72,41 @@ internal sealed class RecordedDomain : IAsyncDisposable
         return (await CommandLine.RunAsync(arguments, output, error), output.ToString(), error.ToString());
     }
 
+    public static async Task SucceedAsync(params string[] arguments)
+    {
+        var (code, _, error) = await RunAsync(arguments);
+        Assert.True(code == 0, $"massif {string.Join(' ', arguments)}: {error}");
+    }
+
     public async Task StartAsync(params string[] directories)
     {
         foreach (var directory in directories)
         {
+            if (directory.Replace("nodes", "wardens", StringComparison.Ordinal) is var warden && File.Exists($"{warden}/warden.yaml"))
+            {
+                await StartWardenAsync(warden);
+                continue;
+            }
+
             var (config, errors) = NodeConfig.Load(Path.GetFullPath(Path.Combine(directory, "node.yaml")), EdgeOptions.Read);
             Assert.Empty(errors);
             var logger = new Logger(directory, _log);
             _nodes.Add(await NodeHost.StartAsync(config!.Self.Id, (actors, _) => StartAsync(config, actors, logger), logger));
+        }
+    }
+
+    /// <summary>Starts the members of cores, if the release had any.</summary>
+    public async Task StartMembersAsync()
+    {
+        foreach (var file in Directory.GetFiles(_root.FullName, MemberOptions.FileName, SearchOption.AllDirectories))
+        {
+            var (errors, logger) = (new ConfigErrors(), new Logger(file, _log));
+            var (options, certificate) = (MemberOptions.Load(file, errors), MemberOptions.LoadCertificate(file, errors));
+            Assert.Empty(errors.Items);
+            _nodes.Add(await NodeHost.StartAsync(
+                options!.Id,
+                (_, _) => Task.FromResult(CoreMember.Start(options, certificate!, MemberOptions.DataDirectoryOf(file), logger)),
+                logger));
         }
     }
 
@@ -94,12 +124,20 @@ internal sealed class RecordedDomain : IAsyncDisposable
         {
             if (_nodes.Find(node => node.Completion.IsCompleted) is { } stopped)
                 Assert.Fail($"A node has stopped: {stopped.Completion.Exception}{Environment.NewLine}{Log}");
+            if (_wardens.Exists(warden => warden.HasExited)) Assert.Fail($"A warden has stopped:{Environment.NewLine}{Log}");
             return holds();
         },
         () => $"{why()}{Environment.NewLine}{Log}");
 
     public async ValueTask DisposeAsync()
     {
+        foreach (var warden in _wardens)
+        {
+            warden.Kill(entireProcessTree: true);
+            await warden.WaitForExitAsync();
+            warden.Dispose();
+        }
+
         await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
         Environment.CurrentDirectory = _previous;
         _root.Delete(recursive: true);
@@ -112,6 +150,23 @@ internal sealed class RecordedDomain : IAsyncDisposable
         NodeRole.Gateway => GatewayNode.StartAsync(config, actors, logger),
         _ => RelayNode.StartAsync(config, actors, default, () => false, logger),
     };
+
+    /// <summary>Allows this build and the changed addresses, and starts the warden and its node as processes.</summary>
+    private async Task StartWardenAsync(string directory)
+    {
+        await SucceedAsync("release", "sign", AppContext.BaseDirectory, "--key", "dom/release.key", "--warden", directory);
+        await SucceedAsync("release", "accept", "--warden", directory);
+        string[] arguments = [Path.Combine(AppContext.BaseDirectory, "massif.dll"), "warden", "-c", $"{directory}/warden.yaml"];
+        var warden = Process.Start(
+            new ProcessStartInfo(SelfCommand.Line[0], arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        _wardens.Add(warden);
+        warden.OutputDataReceived += Add;
+        warden.ErrorDataReceived += Add;
+        warden.BeginOutputReadLine();
+        warden.BeginErrorReadLine();
+
+        void Add(object sender, DataReceivedEventArgs line) => _log.Enqueue($"{directory}: {line.Data}");
+    }
 
     /// <summary>An input knows a file by path and inode, which unpacking has changed. The recorded offset stays.</summary>
     private static void RelocateFollowedFile(string position, string file)

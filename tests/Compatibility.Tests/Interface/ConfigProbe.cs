@@ -36,6 +36,7 @@ internal static class ConfigProbe
         using var output = new StringWriter();
         await File.WriteAllTextAsync(path, text);
         await CommandLine.RunAsync(["check-config", path], output, output);
+        File.Delete(path); // A policy file reads the assets.yaml beside it.
         return output.ToString();
     }
 }

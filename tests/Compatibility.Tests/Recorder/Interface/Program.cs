@@ -21,6 +21,10 @@ var candidates = Directory.GetFiles(Path.Combine(checkout, "src"), "*.cs", Searc
     ("node.yaml", "role: edge; @"), ("domain.yaml", "nodes: []; @"), ("domain.yaml", "nodes: [{role: core, @}]"),
     ("agent.yaml", "send_to: edge.invalid:2514; @"), ("console.yaml", "listen: 127.0.0.1:7700; @"),
     ("pair.yaml", "@"), ("member.yaml", "@"), ("members.yaml", "@"), ("assets.yaml", "assets: [{@}]"), ("rules.yaml", "rules: [{@}]"),
+    ("node.yaml", "role: core; @"), ("node.yaml", "role: gateway; @"), ("warden.yaml", "@"), ("assets.yaml", "zones: []; @"),
+    ("policy.yaml", "organization: x; @"),
+    .. new[] { "roles", "views", "contexts" }.Select(section => ("policy.yaml", $"organization: x; {section}: {{a: {{@}}}}")),
+    ("policy.yaml", "organization: x; rules: [{prohibit: a, @}]"),
     ("probe.yaml", "probe: x; @"), ("probe.yaml", "probe: x; states: {start: {@}}"),
     ("probe.yaml", "probe: x; events: {e: exists message}; states: {start: {allow: {e: {@}}}}"),
     ("parser.yaml", "parser: x; @"), ("parser.yaml", "parser: x; messages: [{text: x, @}]"),
@@ -34,12 +38,17 @@ var lines = new List<string>();
 foreach (var (file, template) in roots)
 {
     // check-config takes a file with one of these top-level keys for another kind of file.
-    var words = file == "node.yaml" ? candidates.Except(["nodes", "rules", "probe", "parser", "listen", "send_to", "assets"]) : candidates;
+    string[] kinds =
+        ["nodes", "rules", "probe", "parser", "listen", "send_to", "assets", "zones", "trusts", "organization", "organisation"];
+    var words = file == "node.yaml" ? candidates.Except(kinds) : candidates;
     if (!await ExploreAsync(file, template, words)) Console.Error.WriteLine($"No keys for {file}: {template}");
 }
 
 // Its alias suppress_seconds hides this key.
 await ExploreAsync("rules.yaml", "rules: [{@}]", ["close_seconds"]);
+
+// check-config reads the file that the key model names, and stops if it cannot.
+await ExploreAsync("rules.yaml", "rules: [{process: {@}}]", candidates.Except(["model"]));
 
 // A pipeline step has exactly one of these keys.
 foreach (var step in steps)
