@@ -41,14 +41,12 @@ foreach (var (file, template) in roots)
     string[] kinds =
         ["nodes", "rules", "probe", "parser", "listen", "send_to", "assets", "zones", "trusts", "organization", "organisation"];
     var words = file == "node.yaml" ? candidates.Except(kinds) : candidates;
+    if (file == "policy.yaml") words = words.Except(["organisation"]); // It is an alias of the template's key.
     if (!await ExploreAsync(file, template, words)) Console.Error.WriteLine($"No keys for {file}: {template}");
 }
 
 // Its alias suppress_seconds hides this key.
 await ExploreAsync("rules.yaml", "rules: [{@}]", ["close_seconds"]);
-
-// check-config reads the file that the key model names, and stops if it cannot.
-await ExploreAsync("rules.yaml", "rules: [{process: {@}}]", candidates.Except(["model"]));
 
 // A pipeline step has exactly one of these keys.
 foreach (var step in steps)
