@@ -24,6 +24,9 @@ internal sealed class RetentionDriver(DomainWorld world, Prng prng) : IDisposabl
         if (world.Time.Now >= _freeAt || (world.HasHealed && _freeAt != long.MaxValue)) Free();
         if (!world.HasHealed && world.Time.Now >= _fillAt) Fill();
         if (!world.HasHealed && world.Time.Now >= _stepAt) Step();
+
+        // Batches wait for agreed time, which stalls while the clocks are behind. Those that are ahead stay wrong.
+        foreach (var core in world.Cores.Where(core => world.HasHealed && core.Clock.Jumped < 0)) core.Clock.Jump(-core.Clock.Jumped);
         foreach (var core in world.CorrectCores.Where(core => core.Host is not null))
             ArchiveOf(core).Work(position => Miss(core, position));
     }

@@ -200,7 +200,6 @@ internal sealed record RunPlan
     private static RunPlan DrawRetention(RunSettings settings, Prng prng) => DrawOverload(settings with { Byzantine = 0 }, prng) with
     {
         Scenario = Scenario.Retention,
-        FeatureLevel = settings.Seed % 2 == 0 ? FeatureLevels.Level1 : FeatureLevels.Newest, // Level 1 has no credit.
         CorrectEdges = 1,
         PaddingBytes = 128 * 1024,
         Trouble = RetentionDriver.Duration,

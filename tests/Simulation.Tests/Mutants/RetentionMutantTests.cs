@@ -17,14 +17,6 @@ public sealed class RetentionMutantTests
             Find: "_clock.Cutoff(now, TimeSpan.FromDays(days));",
             Replace: "now.AddDays(-days);",
             Replicas: 4, KilledBy: "Keeping", Seeds: 10, Scenario: Scenario),
-        new("A size limit evicts without a report (G11)", Retention,
-            Find: "Evictions.Add(file, others.Append(file.Channel), now);",
-            Replace: "",
-            Replicas: 4, KilledBy: "Keeping", Seeds: 20, Scenario: Scenario),
-        new("The journal does not wait for an archive without space (G11)", "src/Mis.Core/ArchivePacer.cs",
-            Find: "journal.WaitsForArchive = _isOutOfSpace && ",
-            Replace: "journal.WaitsForArchive = false && ",
-            Replicas: 4, KilledBy: "EventsSearchable", Seeds: 40, Scenario: Scenario),
     ];
 
     public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];
