@@ -1,6 +1,5 @@
 using Massif.Admin;
 using Massif.Client;
-using Massif.Domain;
 using Massif.Ledger;
 using Massif.Vault;
 using NSec.Cryptography;
