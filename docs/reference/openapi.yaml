@@ -774,6 +774,32 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/backup/piece:
+    get:
+      operationId: getBackupPiece
+      summary: Get this core's piece of a kept record for a backup
+      parameters:
+      - name: id
+        in: query
+        required: true
+        description: Its full ID.
+        schema:
+          type: string
+          maxLength: 32
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/status:
     get:
       operationId: getStatus
@@ -1666,6 +1692,374 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/backup/snapshot:
+    get:
+      operationId: takeSnapshot
+      summary: Take a snapshot of the replicated state, and sign it
+      description: The core waits for the cut, or until the order is idle. It keeps the snapshot for two minutes.
+      parameters:
+      - name: height
+        in: query
+        required: true
+        description: Its number. For a cut that has passed, the core only reports its height.
+        schema:
+          type: integer
+          minimum: 0
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SnapshotResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/backup/state:
+    get:
+      operationId: getSnapshot
+      summary: Download a snapshot
+      parameters:
+      - name: sha256
+        in: query
+        required: true
+        description: Its SHA-256 in hex.
+        schema:
+          type: string
+          maxLength: 64
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/backup/share:
+    get:
+      operationId: getBackupShare
+      summary: Get the custodian's share of the evidence key, sealed to a one-time key
+      parameters:
+      - name: reader_key
+        in: query
+        required: true
+        description: The X25519 key to seal it to, in base64.
+        schema:
+          type: string
+          maxLength: 44
+      - name: signature
+        in: query
+        required: true
+        description: The administrator's signature, in base64.
+        schema:
+          type: string
+          maxLength: 88
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/octet-stream: {}
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/custody/transfer:
+    get:
+      operationId: getShareTransfer
+      summary: Get the request for a key share that waits for this core's warden
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ShareTransfer'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/custody/reply:
+    post:
+      operationId: replyToShareTransfer
+      summary: Respond to that request, as this core's warden
+      parameters:
+      - name: signature
+        in: query
+        required: true
+        description: The signature of the request.
+        schema:
+          type: string
+          maxLength: 88
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The sealed share, or one byte if a share was stored. Empty if the request is rejected.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/descriptions:
+    post:
+      operationId: restoreDescriptions
+      summary: Bring a core without a state to a later epoch
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The JSON of /v1/domain/{epoch}/chain.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/state:
+    post:
+      operationId: restoreState
+      summary: Give a core the state that its description names
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The state.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/tiles:
+    post:
+      operationId: restoreTiles
+      summary: Add full tiles to the core's copy of the ledger
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: 'Upper levels first. For each tile: its level (4 bytes, -1 for entries), index (8) and length (4), little-endian,
+          and its bytes.'
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/bodies:
+    post:
+      operationId: restoreBodies
+      summary: Add bodies to the core's copy of the ledger
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Bodies, in the format of /v1/ledger/bodies.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/events:
+    post:
+      operationId: restoreEvents
+      summary: Fill gaps of the archive
+      parameters:
+      - name: first
+        in: query
+        required: true
+        description: The first position.
+        schema:
+          type: integer
+          minimum: 1
+      - name: last
+        in: query
+        required: true
+        description: The last position.
+        schema:
+          type: integer
+          minimum: 1
+      - name: only
+        in: query
+        required: false
+        description: Only the events of this channel.
+        schema:
+          type: string
+          maxLength: 64
+      - name: except
+        in: query
+        required: false
+        description: All events except those of these channels, separated by commas.
+        schema:
+          type: string
+          maxLength: 16384
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Batches, in the format of /v1/archive/copy.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RestoredEvents'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/record:
+    post:
+      operationId: restoreRecord
+      summary: Give a core its piece of a kept record
+      parameters:
+      - name: id
+        in: query
+        required: true
+        description: Its full ID.
+        schema:
+          type: string
+          maxLength: 32
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The ciphertext of the record.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/share:
+    post:
+      operationId: restoreShare
+      summary: Return its share of the evidence key to the custodian
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The JSON of /v1/custody/transfer.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
 components:
   securitySchemes:
     certificate:
@@ -2082,6 +2476,40 @@ components:
           additionalProperties:
             type: integer
           description: The last position that a size limit deleted, by channel. The empty name stands for all other channels.
+    ArchiveRetention:
+      type: object
+      description: The time that an archive covers, and what its size limits cost.
+      required: [days, bytes, limit_bytes, evicted_events, forecasts]
+      properties:
+        oldest:
+          type: string
+          format: date-time
+          description: When the oldest searchable block was ordered, among the channels with default retention. Absent if
+            empty.
+        span_seconds:
+          type: integer
+          description: The seconds from then to the newest block.
+        days:
+          type: integer
+          description: The configured retention of those channels.
+        bytes:
+          type: integer
+          description: Its size, including the files on members.
+        limit_bytes:
+          type: integer
+          description: Its size limit.
+        evicted_events:
+          type: integer
+          description: The number of events that a size limit has deleted within their retention, since the archive was opened.
+        last_eviction:
+          type: string
+          format: date-time
+          description: When a size limit last did that, also before a restart. Absent if never.
+        forecasts:
+          type: array
+          items:
+            $ref: '#/components/schemas/RetentionForecast'
+          description: A forecast for its size limit, and for that of each channel that has one.
     AssetsResponse:
       type: object
       description: The agreed assets.
@@ -3847,6 +4275,9 @@ components:
         archive:
           $ref: '#/components/schemas/ArchiveReport'
           description: The lag and the gaps of its archive. Absent if the archive is disabled.
+        retention:
+          $ref: '#/components/schemas/RetentionReport'
+          description: The time that its journal and archive cover. Absent in release 0.2.0 and earlier.
         order_trouble:
           type: string
           description: Why correlation receives no events. Absent if healthy.
@@ -3941,6 +4372,9 @@ components:
         votes_lost:
           type: boolean
           description: Whether this core lost its votes.
+        epoch:
+          type: integer
+          description: The epoch of the core. Absent before release 0.3.0.
     RestoreVote:
       type: object
       description: A custodian's statement that it holds a share of a later sharing.
@@ -3955,6 +4389,56 @@ components:
         until:
           type: integer
           description: Until when it waits for other votes, in nanoseconds since 1970 UTC.
+    RestoredEvents:
+      type: object
+      description: What an archive still lacks after an upload.
+      required: [unfilled, missing]
+      properties:
+        unfilled:
+          type: integer
+          description: The last missing position of the uploaded channels, unless it precedes the upload; otherwise 0.
+        missing:
+          type: integer
+          description: The last missing position of any channel; 0 if nothing is missing within the retention.
+    RetentionForecast:
+      type: object
+      description: What a size limit holds if events keep arriving as in the last 24 hours.
+      required: [limit_bytes, needed_bytes, days]
+      properties:
+        channel:
+          type: string
+          description: The channel that has this limit. Absent for the limit of the whole archive.
+        limit_bytes:
+          type: integer
+          description: The limit.
+        needed_bytes:
+          type: integer
+          description: The size that the configured retention needs.
+        days:
+          type: integer
+          description: The longest configured retention under this limit.
+        expected_span_seconds:
+          type: integer
+          description: The age at which the limit will delete events. Absent if it suffices.
+    RetentionReport:
+      type: object
+      description: How far back the stores of one core reach, and whether their size limits and disks suffice.
+      required: [disk_shortfall_bytes]
+      properties:
+        journal_oldest:
+          type: string
+          format: date-time
+          description: When the oldest batch in the journal was ordered. Absent if there is none, or if it is unknown.
+        journal_span_seconds:
+          type: integer
+          description: The seconds since then.
+        disk_shortfall_bytes:
+          type: integer
+          description: By how much the disks are too small for the journal and the archive at their size limits; 0 if they
+            suffice.
+        archive:
+          $ref: '#/components/schemas/ArchiveRetention'
+          description: The retention of the archive. Absent if it is disabled or not open.
     RuleHistoryResponse:
       type: object
       description: The retained versions of the rules.
@@ -4071,6 +4555,20 @@ components:
           type: integer
           description: 'Present if only some values were counted: none of the others occurs more often than this. The listed
             counts are exact, but `different` is an estimate.'
+    ShareTransfer:
+      type: object
+      description: An administrator's request to a custodian, which verifies it by itself.
+      required: [is_import, value, signature]
+      properties:
+        is_import:
+          type: boolean
+          description: Whether the custodian receives its share. Otherwise it sends it.
+        value:
+          type: string
+          description: 'In base64: the share, sealed to the custodian, or else the X25519 key to seal it to.'
+        signature:
+          type: string
+          description: The administrator's signature, in base64.
     SharedKey:
       type: object
       description: A committed sharing of the key.
@@ -4126,6 +4624,27 @@ components:
         deal_from:
           type: integer
           description: When dealing may begin, in nanoseconds since 1970 UTC. Absent until a quorum has joined.
+    SignedSnapshot:
+      type: object
+      description: A core's signed statement about a snapshot.
+      required: [time, state, bytes, description, signature]
+      properties:
+        time:
+          type: string
+          format: date-time
+          description: The agreed time of its last cut, in whole seconds.
+        state:
+          type: string
+          description: Its SHA-256 in hex.
+        bytes:
+          type: integer
+          description: Its length.
+        description:
+          type: string
+          description: The domain description of its epoch.
+        signature:
+          type: string
+          description: The signature over the time and the hashes of the state and the description, in base64.
     SigningDealing:
       type: object
       description: 'The text of a decision of the kind `signing`: an RSA key and its shares. Numbers are big-endian.'
@@ -4197,6 +4716,17 @@ components:
         cause:
           $ref: '#/components/schemas/Change'
           description: Why.
+    SnapshotResponse:
+      type: object
+      description: Describes the snapshot of one core.
+      required: [height]
+      properties:
+        height:
+          type: integer
+          description: The number of its last cut, or without a snapshot that of the core's last cut.
+        snapshot:
+          $ref: '#/components/schemas/SignedSnapshot'
+          description: Absent if the cut has passed.
     StateDigest:
       type: object
       description: The digest of the replicated state after a cut. Within an epoch, correct cores have one digest per chain.
