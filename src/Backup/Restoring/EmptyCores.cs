@@ -28,7 +28,7 @@ internal sealed class EmptyCores(DomainSession session, OpenBackup backup, IRead
             if (waiting.Count == 0)
             {
                 if (points.Where(one => one.Point is null).Select(one => one.Replica).ToList() is [_, ..] silent)
-                    session.Say($"WARNING: no response from {string.Join(", ", silent)}. Continue only if the old cores are gone for good.");
+                    session.Say($"WARNING: no response from {string.Join(", ", silent)}. Continue only if the old cores no longer exist.");
                 return;
             }
 

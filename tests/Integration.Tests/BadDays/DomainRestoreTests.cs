@@ -39,7 +39,8 @@ public sealed class DomainRestoreTests
         await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.Numbered("spooled", 50));
         await rig.FailsAsync("add --identity", "domain", "restore", rig.Backup, "--yes");
         Assert.Contains(
-            $"operator operator (admin): {KeyFingerprint.Of(it.Description.Operators[0])}", await rig.RunAsync(restore), StringComparison.Ordinal);
+            $"operator operator (admin): {KeyFingerprint.Of(it.Description.Operators[0])}", await rig.RunAsync(restore),
+            StringComparison.Ordinal);
         it.ReadDescription();
         await it.ReadyAsync(rig.Nodes);
 

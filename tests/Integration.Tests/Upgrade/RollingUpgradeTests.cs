@@ -10,14 +10,13 @@ using Xunit.Abstractions;
 namespace Massif.Integration.Tests.Upgrade;
 
 [Collection(BadDaysCollection.Name)]
-[Trait(Tier.Name, Tier.Deep)]
 public sealed class RollingUpgradeFrom010Tests(ITestOutputHelper log) : RollingUpgradeTests("0.1.0", "c4d7cc44", 1, log);
 
 [Collection(BadDaysCollection.Name)]
-[Trait(Tier.Name, Tier.Deep)]
 public sealed class RollingUpgradeFrom020Tests(ITestOutputHelper log) : RollingUpgradeTests("0.2.0", "f642116a", 2, log);
 
 /// <summary>A domain that a release created at its feature level and ran is upgraded one process at a time, under load.</summary>
+[Trait(Tier.Name, Tier.Deep)]
 public abstract class RollingUpgradeTests(string version, string commit, int level, ITestOutputHelper log) : IAsyncLifetime, IDisposable
 {
     private readonly TemporaryDirectory _scratch = new();
