@@ -48,6 +48,8 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
             }
 
             next = record is null ? view.Index.NextAbove(next) ?? view.Head + 1 : next + 1;
+            // A hole in the log ends the part. No backup has the positions after a restored state, so a gap there could not be filled.
+            if (record is null) break;
         }
 
         return new(next, isGap ?? false, found);

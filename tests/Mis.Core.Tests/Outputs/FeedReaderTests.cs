@@ -53,6 +53,20 @@ public sealed class FeedReaderTests
     }
 
     [Fact]
+    public async Task A_gap_does_not_include_the_decisions_that_follow_it()
+    {
+        var ahead = Open(new());
+        Deliver(ahead, 1, 100);
+        var feed = Restored(ahead, _disk);
+        feed.BeginCut(101 * Second);
+        feed.Add(new PastDecision(0, default, default, "operator", Massif.Domain.DecisionKind.Domain, 1, default));
+        feed.EndCut();
+        Deliver(feed, 101, 101);
+        Assert.Equal((101UL, true), await EndOfAsync(ReaderOf(feed), 1));
+        Assert.Equal((103UL, false), await EndOfAsync(ReaderOf(feed), 101));
+    }
+
+    [Fact]
     public async Task One_part_has_a_limited_size()
     {
         var feed = Open(_disk);
