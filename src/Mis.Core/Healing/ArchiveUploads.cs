@@ -29,16 +29,14 @@ internal sealed class ArchiveUploads
 
     /// <summary>Stores the waiting upload. Returns its result; null if there is none, or if it failed.</summary>
     /// <param name="archive">The archive.</param>
-    /// <param name="heal">Fills the gaps from one source, and reports rejected copies to a callback.</param>
-    public RestoredEvents? Store(EventArchive archive, Action<CopySource, Action<string, string>> heal)
+    /// <param name="heal">Fills the gaps from one source. It throws if the copy cannot be verified.</param>
+    public RestoredEvents? Store(EventArchive archive, Action<CopySource> heal)
     {
         if (Interlocked.Exchange(ref _waiting, null) is not var (span, copy, result)) return null;
         try
         {
             if (archive.Range.Last < span.Last) throw new IOException("the archive has not reached this position");
-            var rejection = default(string);
-            heal(SourceOf(span, copy), (_, reason) => rejection = reason);
-            if (rejection is not null) throw new InvalidDataException(rejection);
+            heal(SourceOf(span, copy));
             var gaps = archive.Repair.FindGaps();
             var unfilled = gaps.Where(gap => gap.Last >= span.First && span.Channels.Includes(gap.Channels));
             var restored = new RestoredEvents(

@@ -19,6 +19,9 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
     /// <summary>Gets or sets whether a fetch has failed for a reason that may pass: a source or the ledger was not available.</summary>
     public bool MayComeLater { get; set; }
 
+    /// <summary>Gets whether a copy that cannot be verified ends the fetch with an exception, which tells the cause.</summary>
+    public bool Throws { get; init; }
+
     /// <summary>Reads from the ledger who can be the only witness of old events. Returns the last position of a single core.</summary>
     /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
     public ulong ReadHistory(CancellationToken cancel)
@@ -96,7 +99,7 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
             var items = confirmed <= span.Last ? [] : seals.Describe(span, copy);
             return (seals.WithoutEventless(copy), confirmed, items);
         }
-        catch (Exception rejected) when (rejected is InvalidDataException or IOException)
+        catch (Exception rejected) when (rejected is InvalidDataException or IOException && !Throws)
         {
             _failed[source] = TimeProvider.System.GetTimestamp();
             onRejected(source.Name, rejected.Message);

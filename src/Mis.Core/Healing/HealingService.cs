@@ -110,9 +110,11 @@ internal sealed partial class HealingService(
             onProgress();
         }
 
-        void HealFrom(CopySource source, Action<string, string> onRejected) =>
-            new ArchiveHealer(archive, new([source], domain.Quorums.Faults, seals, onRejected), tidy, _time) { OnStored = healer.OnStored }
-                .Heal(cancel);
+        void HealFrom(CopySource source)
+        {
+            var only = new CopyFetcher([source], domain.Quorums.Faults, seals, OnRejected) { Throws = true };
+            new ArchiveHealer(archive, only, tidy, _time) { OnStored = healer.OnStored }.Heal(cancel);
+        }
 
         void Heal()
         {
