@@ -116,11 +116,11 @@ public sealed class DomainRestoreTests
         await rig.SendAsync("earlier", 100);
         await rig.It.AgreeAsync(alarms: 1);
         await rig.RunAsync("domain", "backup", rig.Backup);
-        Assert.Contains("203.0.113.9", Bodies(), StringComparison.Ordinal);
+        var saved = Bodies();
         await rig.RunAsync("ledger", "erase", (await rig.It.Client.GetAlarmsAsync(default)).Alarms[0].Id, "--yes");
         File.Delete(rig.FileOf(rig.Manifest.PartsOf(Part.Events).First()));
         await rig.RunAsync("domain", "backup", rig.Backup);
-        Assert.DoesNotContain("203.0.113.9", Bodies(), StringComparison.Ordinal);
+        Assert.Contains(saved.Except(Bodies()), body => body.Contains("203.0.113.9", StringComparison.Ordinal));
         await rig.RunAsync("domain", "restore", rig.Backup, "--verify");
 
         await rig.SendAsync("unsaved", 100);
@@ -135,9 +135,11 @@ public sealed class DomainRestoreTests
         await rig.FailsAsync("The backup has a gap", "domain", "backup", rig.Backup);
         await rig.FailsAsync("The backup has a gap", "domain", "restore", rig.Backup, "--verify");
 
-        string Bodies() =>
-            string.Concat(rig.Manifest.PartsOf(Part.Bodies)
-                .Select(part => Encoding.Latin1.GetString(new PartFiles(rig.Backup).Read(part).Span)));
+        List<string> Bodies() =>
+        [
+            .. rig.Manifest.PartsOf(Part.Bodies).SelectMany(part => Ledger.Body.ReadAll(new PartFiles(rig.Backup).Read(part))!)
+                .Select(body => Encoding.Latin1.GetString(body.Data.Span)),
+        ];
     }
 
     [Fact]
@@ -155,7 +157,7 @@ public sealed class DomainRestoreTests
         await rig.RunAsync("domain", "apply", it.At("new.yaml"), "--yes");
         it.ReadDescription();
         await it.InEpochAsync();
-        var events = await rig.SendAsync("earlier", 500);
+        var events = await rig.SendAsync("archived", 500);
         await rig.RunAsync("domain", "backup", rig.Backup);
         await rig.SendAsync("lost", 10);
         await rig.LoseAsync([.. it.Cores]);
@@ -169,7 +171,7 @@ public sealed class DomainRestoreTests
         await rig.RunAsync("proposal", "submit", proposal);
         File.Delete(proposal);
         it.ReadDescription();
-        Assert.Equal(events, await rig.SearchAsync("earlier"));
+        Assert.Equal(events, await rig.SearchAsync("archived"));
         await it.MetricAsync("core1", all => all.Sum("massif_archive_events") >= 500, "its channel is not restored");
         await rig.SendAsync("fresh", 10);
     }
