@@ -53,7 +53,7 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
         return new()
         {
             Oldest = usage.Oldest,
-            SpanSeconds = SecondsOf(usage.Newest - usage.Oldest),
+            SpanSeconds = SecondsOf((usage.Newest > now ? now : usage.Newest) - usage.Oldest), // A clock step can leave agreed time ahead.
             Days = settings.Days,
             Bytes = usage.Bytes,
             LimitBytes = settings.LimitBytes,
