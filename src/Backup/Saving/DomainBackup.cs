@@ -18,7 +18,7 @@ internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Rec
 /// <param name="options">The options.</param>
 internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptions options)
 {
-    private static readonly TimeSpan SlowLinkTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SlowLinkTimeout = TimeSpan.FromSeconds(30), MaxTimeAhead = TimeSpan.FromMinutes(5);
 
     /// <summary>Runs the backup. If it throws, the previous one is still whole.</summary>
     /// <exception cref="IOException">The directory cannot be used, or the cores do not provide what is needed.</exception>
@@ -36,6 +36,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
 
         var attested = await StateFetcher.FetchAsync(session, cancel);
         var (domain, state) = (session.Domain, new SavedState(session.Domain, attested.Bytes));
+        RequireCurrentTime(attested.Attestation.Time);
         using var client = new VotingClient(session.Client with { LongestTimeout = SlowLinkTimeout });
         var ledger = await OpenLedgerAsync(client, state.Point, cancel);
         if (committed is not null && !await ContinuesAsync(committed))
@@ -69,6 +70,14 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
 
         async Task<bool> ContinuesAsync(Manifest manifest) => manifest.Point.LedgerSize <= state.Point.LedgerSize
             && manifest.Point.Position <= state.Point.Position && await LedgerSaver.ExtendsAsync(ledger, manifest.Point, cancel);
+    }
+
+    // The ledger seals nothing until the clocks reach that time, and a domain that is restored from such a state would inherit it.
+    private static void RequireCurrentTime(DateTimeOffset agreed)
+    {
+        if (agreed - TimeProvider.System.GetUtcNow() < MaxTimeAhead) return;
+        throw new BackupException(FormattableString.Invariant($"the cores' agreed time, {agreed.UtcDateTime:u}, is ahead of this ")
+            + "machine's clock. Either this clock is wrong, or those of the cores have been. The backup keeps its previous state");
     }
 
     private static void TrySaveProgress(BackupRun run)
