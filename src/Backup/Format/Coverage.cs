@@ -39,6 +39,8 @@ internal static class Coverage
     }
 
     private static string Text(List<(long First, long Last)> holes) =>
-        "positions " + string.Join(", ", holes.Take(MaxListed).Select(hole => Invariant($"{hole.First} to {hole.Last}")))
+        "positions " + string.Join(", ", holes.Take(MaxListed).Select(hole => Format(hole.First, hole.Last)))
         + (holes.Count > MaxListed ? Invariant($" and in {holes.Count - MaxListed} more ranges") : "");
+
+    private static string Format(long first, long last) => first == last ? Invariant($"{first}") : Invariant($"{first} to {last}");
 }

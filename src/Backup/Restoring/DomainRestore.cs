@@ -74,7 +74,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             foreach (var node in replaced)
             {
                 made.Add(NewNode.InPlaceOf(session.Domain.Find(node)!, session.Directory.NodeText(node)
-                    ?? throw new BackupException($"nodes/{node}/node.yaml is missing in {session.Home}, so {node} cannot get new keys")));
+                    ?? throw new BackupException($"nodes/{node}/node.yaml is missing in {session.Home}. Copy the configuration of "
+                        + $"{node} there; the new node starts with it")));
             }
 
             var (present, state) = (session.Domain, backup.State.For(session.Domain.Quorums));

@@ -131,7 +131,7 @@ internal static class DomainBackupCommands
     private static int Print(DomainSession session, BackupSummary summary, bool json, string line)
     {
         session.Output.WriteLine(json ? ApiJson.Write(summary) : line);
-        foreach (var gap in summary.Gaps) session.Say($"The backup has a gap. {gap}");
+        if (summary.Gaps.Count > 0) session.Say($"The backup has a gap. {string.Join(' ', summary.Gaps)}");
         return summary.Complete ? ExitCodes.Ok : ExitCodes.Failed;
     }
 
