@@ -4251,6 +4251,9 @@ components:
         vote_log:
           type: string
           description: 'The state of its own votes: `ok`, `lost` or `checking`.'
+        lacks_state:
+          type: boolean
+          description: Whether it lacks the agreed state, and so reports no rules, alarms or outputs. Absent if it has it.
         rules_digest:
           type: string
           description: The SHA-256 of its rules in hex.

@@ -138,6 +138,9 @@ public sealed class CoreHost
     /// <summary>Gets whether this core has no state, and the cores have no quorum.</summary>
     internal bool AwaitsRestore => LacksState && _replica.Voters.Health.Trouble is not null;
 
+    /// <summary>Gets why the cores cannot agree on new events, with the remedy; null if they can.</summary>
+    internal string? AgreementTrouble => AwaitsRestore ? _replica.Voters.Health.Trouble + RestoreHint : _replica.Voters.Health.Trouble;
+
     /// <summary>Gets the time of the latest input.</summary>
     internal Instant Now { get; private set; }
 
@@ -233,6 +236,7 @@ public sealed class CoreHost
             StartCounter = _replica.StartCounter,
             Epoch = _domain.Epoch,
             VoteLog = _replica.Start.EchoForbidden ? "lost" : _replica.IsSettled ? "ok" : "checking",
+            LacksState = LacksState ? true : null,
             RulesDigest = Convert.ToHexStringLower(Correlation.Rules.Digest.AsSpan()),
             Alarms = Correlation.Store.Alarms,
             AlarmsChanging = Correlation.ChangedAlarms,
@@ -240,7 +244,7 @@ public sealed class CoreHost
             JournalBytes = _replica.Kernel.Journal.TotalBytes,
             DiskTrouble = _replica.Kernel.Journal.Trouble,
             OrderTrouble = _replica.Order.Trouble,
-            AgreementTrouble = _replica.Voters.Health.Trouble + (AwaitsRestore ? RestoreHint : null) is [_, ..] trouble ? trouble : null,
+            AgreementTrouble = AgreementTrouble,
             StreamTroubles = _replica.Voters.Health.Trouble is null ? [.. _replica.Broadcast.Missing.Select(TroubleOf)] : [],
             Warnings =
             [

@@ -200,7 +200,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private string? Trouble()
     {
         var replica = _host.Replica;
-        if (replica.Voters.Health.Trouble is { } agreement) return agreement;
+        if (_host.AgreementTrouble is { } agreement) return agreement;
         // Whoever restarts the cores one by one must wait for this one before the next.
         if (replica.Voters.Own == VoterState.Starting) return "this replica has just started and does not vote yet";
         return replica.Kernel.Journal.Trouble is { } disk ? $"this replica cannot store new batches: {disk}" : replica.Order.Trouble;

@@ -176,6 +176,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
 
     private static ReplicaReport WithEverything(ReplicaReport status) => status with
     {
+        LacksState = true,
         DiskTrouble = "full",
         ArchiveTrouble = "full",
         Archive = new() { LagEvents = 5, LagSeconds = 2, Gaps = [new(1, 2, 3, DateTimeOffset.UnixEpoch)] },

@@ -45,7 +45,7 @@ internal sealed record CheckReport(string Domain, IReadOnlyList<CheckLine> Check
         var skipped = new List<string>();
         foreach (var check in checks)
         {
-            if (domain.Answers.Count == 0 && !check.WorksWithoutReplicas)
+            if ((domain.Answers.Count == 0 || domain.LacksState) && !check.WorksWithoutReplicas)
             {
                 skipped.Add(check.Name);
                 continue;
@@ -55,7 +55,8 @@ internal sealed record CheckReport(string Domain, IReadOnlyList<CheckLine> Check
                 lines.Add(new(check.Name, finding.Outcome, finding.Detail, finding.Next));
         }
 
-        if (skipped.Count > 0) lines.Add(new("others", Outcome.NotDone, $"no replica responds: {string.Join(", ", skipped)}", null));
+        var reason = domain.LacksState ? "the state is missing" : "no replica responds";
+        if (skipped.Count > 0) lines.Add(new("others", Outcome.NotDone, $"{reason}: {string.Join(", ", skipped)}", null));
         return new(domain.Description.Name, lines);
     }
 

@@ -30,4 +30,8 @@ internal sealed record CheckedDomain(
     /// <summary>Gets the replicas that answered, with their reports.</summary>
     public IReadOnlyList<(string Id, ReplicaReport Report)> Answers =>
         [.. Status.Replicas.Where(replica => replica.Report is not null).Select(replica => (replica.Id, replica.Report!))];
+
+    /// <summary>Gets whether cores without the replicated state leave fewer than f + 1 that can say what it contains.</summary>
+    public bool LacksState => Answers.Count(core => core.Report.LacksState != true) is var others
+        && others < Answers.Count && others < Description.Quorums.OneCorrect;
 }

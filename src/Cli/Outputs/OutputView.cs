@@ -14,10 +14,12 @@ internal static class OutputView
     {
         using var client = new VotingClient(options);
         var status = await client.GetStatusAsync(cancel);
-        if (status.Replicas.Count(replica => replica.Report is not null) < options.OneCorrect)
+        if (status.Replicas.Count(replica => replica.Report is { LacksState: not true }) < options.OneCorrect)
         {
             Output.Notes(parse, status.Replicas);
-            await parse.InvocationConfiguration.Error.WriteLineAsync("Too few cores responded to list the outputs.");
+            await parse.InvocationConfiguration.Error.WriteLineAsync(status.Replicas.Any(replica => replica.Report?.LacksState == true)
+                ? "Too few cores have the state of the domain to list the outputs. See: massif status"
+                : "Too few cores responded to list the outputs.");
             return ExitCodes.Failed;
         }
 

@@ -210,7 +210,8 @@ internal static class StatusCommand
                 yield return $"{replica.Id}: its archive lacks {events} events at positions {Number(gap.First)} to {Number(gap.Last)}";
             }
 
-            if (said.Archive is { Backfilling: true, Gaps.Count: > 0 }) yield return $"{replica.Id}: it is copying events from other cores";
+            if (said.Archive is { Backfilling: true, Gaps.Count: > 0 })
+                yield return $"{replica.Id}: it is copying events from {(status.Replicas.Count > 1 ? "other cores" : "a backup, if any")}";
             if (said.Archive?.Damaged is > 0 and var damaged)
                 yield return $"{replica.Id}: damaged or lost parts of its archive that are not replaced yet: {Number(damaged)}";
             if (said.Archive?.RestoreError is { } restore) yield return $"{replica.Id}: {restore}";

@@ -24,6 +24,9 @@ public sealed record ReplicaReport
     /// <summary>Gets the state of its own votes: <c>ok</c>, <c>lost</c> or <c>checking</c>.</summary>
     public string VoteLog { get; init; } = "";
 
+    /// <summary>Gets whether it lacks the agreed state, and so reports no rules, alarms or outputs. Absent if it has it.</summary>
+    public bool? LacksState { get; init; }
+
     /// <summary>Gets the SHA-256 of its rules in hex.</summary>
     public string RulesDigest { get; init; } = "";
 

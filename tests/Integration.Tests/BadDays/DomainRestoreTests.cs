@@ -38,6 +38,10 @@ public sealed class DomainRestoreTests
         await rig.LoseAsync(rig.Nodes);
         await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.Numbered("spooled", 50));
         await rig.FailsAsync("add --identity", "domain", "restore", rig.Backup, "--yes");
+        await rig.FailsAsync("Too few cores have the state", "output", "ls");
+        var check = (await rig.TryAsync("check")).Output;
+        Assert.Matches("(?m)^history +PROBLEM .*\n.*massif domain restore DIR", check);
+        Assert.DoesNotMatch("(?m)^(outputs|rules|votes) ", check);
         Assert.Contains(
             $"operator operator (admin): {KeyFingerprint.Of(it.Description.Operators[0])}", await rig.RunAsync(restore),
             StringComparison.Ordinal);

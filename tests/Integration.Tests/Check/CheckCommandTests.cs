@@ -99,6 +99,21 @@ public sealed class CheckCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_gap_is_a_warning_if_too_few_archives_are_without_one()
+    {
+        foreach (var replica in It.Replicas.Take(3))
+        {
+            Assert.DoesNotContain("has a gap", (await It.CheckAsync()).Output, StringComparison.Ordinal);
+            var healthy = replica.Lie;
+            replica.Lie = status => healthy(status) with { Archive = new() { Gaps = [new(1, 9, 100, default)] } };
+        }
+
+        var (code, output, _) = await It.CheckAsync();
+        Assert.Equal(0, code);
+        Assert.Matches("(?m)^history +warning +core1, core2, core3: the archive has a gap", output);
+    }
+
+    [Fact]
     public async Task A_certificate_that_ends_soon_is_a_warning()
     {
         Assert.Empty(DomainMaker.Renew(It.Home, "operator", days: 20));
@@ -174,8 +189,8 @@ public sealed class CheckCommandTests : IAsyncLifetime
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
         const string Untested =
-            "no replica responds: versions, releases, rules, votes, clocks, disks, links, members, diversity, custody, outages, " +
-            "renewals, blocking, geoip, evidence, signing, events, order, outputs\n";
+            "no replica responds: versions, releases, rules, votes, clocks, disks, retention, links, members, diversity, custody, " +
+            "outages, renewals, blocking, geoip, evidence, signing, events, order, outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);
     }

@@ -7,6 +7,7 @@ internal static class CheckList
     public static IReadOnlyList<IDomainCheck> All { get; } =
     [
         new ReplicaCheck(),
+        new HistoryCheck(),
         new VersionCheck(),
         new ReleaseCheck(),
         new RuleCheck(),

@@ -37,7 +37,8 @@ internal sealed class CustodyCheck : IDomainCheck
         {
             return Finding.Problem(
                 "fewer than f + 1 shares of the evidence key remain, so kept records are unreadable and no new one is sealed",
-                "put key-share.json back from the custodians' disks and restart them; if that is impossible: massif evidence replace-key");
+                HistoryCheck.Remedy(domain, "put key-share.json back from the custodians' disks and restart them; if that is impossible: "
+                    + "massif evidence replace-key"));
         }
 
         if (state.Round is { } round && state.Key?.Round.IsFor(domain) != true)

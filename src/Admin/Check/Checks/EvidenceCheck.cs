@@ -20,16 +20,16 @@ internal sealed class EvidenceCheck : IDomainCheck
         var summary = status.Used.Records == 0
             ? "nothing is kept"
             : Invariant($"records: {status.Used.Records:N0} ({status.Used.Bytes / 1048576.0:N1} MiB), no pieces missing");
-        return [.. Look(status, TimeProvider.System.GetUtcNow()).DefaultIfEmpty(Finding.Ok(summary))];
+        return [.. Look(status, domain.Description, TimeProvider.System.GetUtcNow()).DefaultIfEmpty(Finding.Ok(summary))];
     }
 
-    private static IEnumerable<Finding> Look(EvidenceStatus status, DateTimeOffset now)
+    private static IEnumerable<Finding> Look(EvidenceStatus status, DomainDescription domain, DateTimeOffset now)
     {
         if (status.Lost > 0)
         {
             yield return Finding.Problem(
                 Invariant($"records with fewer than f + 1 pieces: {status.Lost:N0}"),
-                "copy data/evidence of each former core to the core that replaced it, and restart that");
+                HistoryCheck.Remedy(domain, "copy data/evidence of each former core to the core that replaced it, and restart that"));
         }
 
         foreach (var (core, records) in status.Lacking)
