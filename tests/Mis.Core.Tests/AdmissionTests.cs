@@ -1,8 +1,9 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Core.Tests.Decisions;
 using static Massif.Domain.RejectionCodes;
 
-namespace Massif.Mis.Core.Tests.Decisions;
+namespace Massif.Mis.Core.Tests;
 
 /// <summary>What a core accepts from clients, which is stricter than what it applies.</summary>
 public sealed class AdmissionTests

@@ -7,7 +7,7 @@ using Massif.Domain;
 using Massif.Ledger;
 using Massif.Mis.Core.Api;
 
-namespace Massif.Mis.Core.Tests.Audit;
+namespace Massif.Mis.Core.Tests;
 
 /// <summary>Which requests of a core's API get a record of their own.</summary>
 public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
