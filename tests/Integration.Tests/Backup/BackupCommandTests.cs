@@ -40,7 +40,9 @@ public sealed class BackupCommandTests : IDisposable
         Assert.Equal((0, ""), (code, error));
         Assert.Contains(told, output, StringComparison.Ordinal);
         System.IO.File.Delete(Path.Combine(Home(id), "data", "journal-0000000000000001.log")); // Votes must not come back.
-        Assert.Equal(Contents(Home(id)), Contents(Restored));
+        var restored = Contents(Restored);
+        Assert.Equal(id is "core1" or "edge1", restored.Remove(RestoreMark.FileName));
+        Assert.Equal(Contents(Home(id)), restored);
         Assert.Equal((0, ""), await CheckConfigAsync(Restored));
     }
 

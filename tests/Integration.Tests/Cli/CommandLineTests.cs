@@ -31,7 +31,10 @@ public sealed partial class CommandLineTests
         foreach (var example in Walk(root).Where(command => command is not RootCommand).SelectMany(Help.ExamplesOf))
         {
             // Only the part for the shell is left out.
-            var line = Substitution().Replace(example, "1db601c05fddf3397da4a6b9d3dacdb2").Split('#', '|', '>', '<')[0].Trim();
+            var value = example.Contains("age-keygen", StringComparison.Ordinal)
+                ? "age15y6aarr0naktkh4kvzcsyemgev3pe9c8gujl8tq4wg48gutfhv4qxqncp2"
+                : "1db601c05fddf3397da4a6b9d3dacdb2";
+            var line = Substitution().Replace(example, value).Split('#', '|', '>', '<')[0].Trim();
             Assert.StartsWith("massif ", line, StringComparison.Ordinal);
             Assert.True(root.Parse(line["massif ".Length..]).Errors.Count == 0, $"not understood: {line}");
         }

@@ -63,7 +63,7 @@ public sealed class PartnerChangeTests : IDisposable
         var restored = _directory["restored"];
         Assert.Equal(0, (await CommandLineTests.Run("backup", "-c", Path.Combine(First, "node.yaml"), "--spool", backup)).Code);
         Assert.Equal(0, (await CommandLineTests.Run("restore", backup, restored)).Code);
-        Assert.Equal(Names(First), Names(restored));
+        Assert.Equal(Names(First).Append(RestoreMark.FileName), Names(restored));
 
         var pair = Path.Combine(restored, PairOptions.FileName);
         Assert.Equal(0, (await CommandLineTests.Run("check-config", pair)).Code);
