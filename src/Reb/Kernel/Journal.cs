@@ -213,8 +213,7 @@ public sealed class Journal
     internal void RollIfDue(IReadOnlyList<IProtocol> protocols, Applications applications)
     {
         // Files are deleted only after a snapshot, and a full disk accepts none of the events that would cause one.
-        var isTrim = _mayTrim && TotalBytes > _limitBytes && _disk.Trouble is null
-            && (IsShortOfSpace || (OldestFile <= _newestAtStart && TotalBytes > _limitBytes + (2L * SegmentBytes)));
+        var isTrim = _mayTrim && TotalBytes > _limitBytes && _disk.Trouble is null && IsShortOfSpace;
         _wantsSnapshot |= isTrim;
 
         // If a source leaves a whole window undecided, a snapshot alone can fill a segment. It must not cause the next snapshot at
@@ -222,6 +221,8 @@ public sealed class Journal
         if (!_wantsSnapshot && (!_log.NeedsRoll || _bytesSinceSnapshot < SegmentBytes / 2)) return;
         (_wantsSnapshot, _mayTrim) = (false, !isTrim);
         _movedUpTo = FileThatMayGoSoon();
+        // A trim frees all files above the limit at once. Other snapshots must not: each would copy the same records again.
+        while (isTrim && _movedUpTo < _log.NewestFile && _log.BytesFrom(new(_movedUpTo + 1, 0)) > _limitBytes) _movedUpTo++;
         _closed.Enqueue((_log.NewestFile, _ticket + 1));
         var writer = new SnapshotWriter(this, _movedUpTo);
         _log.Roll(_ => writer.Write(protocols, applications));
@@ -266,9 +267,6 @@ public sealed class Journal
     private long FileThatMayGoSoon()
     {
         var isFar = _log.TotalBytes + ((long)FilesAhead * SegmentBytes) <= _limitBytes;
-        if (isFar) return _log.OldestFile - 1;
-        var file = _log.OldestFile + FilesAhead;
-        while (file < _log.NewestFile && _log.BytesFrom(new(file + 1, 0)) > _limitBytes) file++; // The limit was lowered.
-        return file;
+        return isFar ? _log.OldestFile - 1 : _log.OldestFile + FilesAhead;
     }
 }
