@@ -218,7 +218,8 @@ public sealed class CoreHost
     public RestartPoint RestartPoint()
     {
         var (point, lost) = (_replica.Order.StateForRestart(), _replica.Start.EchoForbidden);
-        return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost, _domain.Epoch);
+        var epoch = point?.Height > 0 ? default(uint?) : _domain.Epoch; // Cores with a state must send the same bytes in every release.
+        return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost, epoch);
     }
 
     /// <summary>Returns the status of this replica.</summary>

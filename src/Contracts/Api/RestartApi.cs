@@ -35,5 +35,5 @@ public static class RestartApi
 /// <param name="Batches">Number of ordered batches that the core has.</param>
 /// <param name="Waits">Whether the total order includes further batches that the core lacks.</param>
 /// <param name="VotesLost">Whether this core lost its votes.</param>
-/// <param name="Epoch">The epoch of the core. Absent before release 0.3.0.</param>
+/// <param name="Epoch">The epoch of a core that has ordered nothing. Absent otherwise, and before release 0.3.0.</param>
 public sealed record RestartPoint(string? State, ulong Height, ulong Batches, bool Waits, bool VotesLost, uint? Epoch = null);
