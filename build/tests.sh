@@ -19,7 +19,7 @@ TEXT
 # These projects only compute. The others have tests with real timeouts, which never run beside CPU-bound ones.
 cpu_bound=" Analysis Architecture Cep Conformance Domain Events Get Ledger Reb.Protocol RuleLanguages Simulation Storage Vault "
 # These start first, so that no lane is left alone with one of them at the end.
-longest=" Client Integration Mis.Edge "
+longest=" Client Compatibility Integration Mis.Edge "
 
 run_project() { # log name, project, filter expression
   local directory=tests/$2/bin/Release/net10.0
