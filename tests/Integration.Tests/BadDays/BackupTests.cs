@@ -43,7 +43,16 @@ public sealed class BackupTests : IAsyncLifetime
         await It.StartHereAsync(["core1", "core2"]);
         await AllAsync(It.Cores);
 
-        // Now the same backup is old: the replicas have all of it and more.
+        // The same backup again: the replicas have all of it, and more in a later incarnation.
+        await SendAsync(30);
+        await AllAsync(It.Cores);
+        await DestroyAndRestoreAsync("edge1");
+        await SendAsync(20);
+        await AllAsync(It.Cores);
+
+        // An old backup: the replicas have more of its own incarnation.
+        File.Delete(It.At("edge1.tgz"));
+        await BackUpAsync("edge1", "--spool");
         await SendAsync(30);
         await AllAsync(It.Cores);
         await DestroyAndRestoreAsync("edge1");
