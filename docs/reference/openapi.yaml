@@ -4377,7 +4377,7 @@ components:
           description: Whether this core lost its votes.
         epoch:
           type: integer
-          description: The epoch of the core. Absent before release 0.3.0.
+          description: The epoch of a core that has ordered nothing. Absent otherwise, and before release 0.3.0.
     RestoreVote:
       type: object
       description: A custodian's statement that it holds a share of a later sharing.
