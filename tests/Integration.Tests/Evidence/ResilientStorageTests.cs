@@ -108,7 +108,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
         await StatusAsync(it, status => status is { Used.Records: 101, Building: 0, Lacking: [], Rejected: [{ Count: 1_900 }] });
         await PrintsAsync(it, "rule/each: 1,900 not kept", "check");
         var all = await ListAsync(it, null, records => records.Count == 101);
-        await PrintsAsync(it, "only the events that its alarm lists", "evidence", "show", all[0].Id);
+        await PrintsAsync(it, "1 alarm and 1 event,", "evidence", "show", all[0].Id);
         await Wait.UntilAsync(() => all[0].Until.AddSeconds(1) < DateTimeOffset.UtcNow);
         await DecideAsync(it, DecisionKind.Retention, new RetentionDecision([.. all.Select(one => one.Id).Except([first.Id])]));
         await Wait.UntilAsync(() => it.Cores.All(core => PiecesOf(it, core).Length == 1));
