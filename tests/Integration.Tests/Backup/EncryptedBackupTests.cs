@@ -65,7 +65,7 @@ public sealed class EncryptedBackupTests : IDisposable
         Assert.Contains("not encrypted with age", await RestoreAsync("plain", "key"), StringComparison.Ordinal);
         Assert.False(Path.Exists(_directory["restored"]));
         Assert.Equal("", await RestoreAsync("theirs", "key"));
-        await RunAsync("diff -r restored domain/nodes/core1");
+        await RunAsync("rm restored/restored && diff -r restored domain/nodes/core1"); // The mark of a restored node.
 
         File.Delete(_directory["domain/nodes/core1/key.pem"]);
         string[] failing = [.. SelfCommand.Line, .. backup[..3], "-", "--encrypt-to", recipient];
