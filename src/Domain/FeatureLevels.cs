@@ -14,8 +14,11 @@ public static class FeatureLevels
     /// <summary>Decision receipts, coded history entries, and statements of cores.</summary>
     public const int Level2 = 2;
 
+    /// <summary>Canonical stored records, and rights that the cores enforce for every kind of decision.</summary>
+    public const int Level3 = 3;
+
     /// <summary>The highest level that this program supports, and the level of new domains.</summary>
-    public const int Newest = Level2;
+    public const int Newest = Level3;
 
     /// <summary>The key in <c>domain.yaml</c>.</summary>
     public const string Key = "feature_level";
