@@ -22,7 +22,7 @@ public sealed class Applications
     private readonly List<IOrderedApplication> _ordered = [];
     private readonly Dictionary<StreamIncarnation, ulong> _applied = [];
     private ArrayBufferWriter<byte> _state = new(); // Of the application that is being restored.
-    private IApplicationState? _restoring;
+    private (IApplicationState Application, byte Version)? _restoring;
 
     /// <summary>Returns the highest seq that was applied of an incarnation; 0 if none.</summary>
     public ulong Applied(StreamIncarnation incarnation) => _applied.GetValueOrDefault(incarnation);
@@ -141,7 +141,7 @@ public sealed class Applications
         }
     }
 
-    /// <summary>Restores some applications from the state of all, outside a replica. False if it is of other ones or versions.</summary>
+    /// <summary>Restores some applications of a checkpoint, outside a replica. False if it has other ones or newer versions.</summary>
     /// <param name="all">All ordered applications, in their order.</param>
     /// <param name="checkpoint">Their state.</param>
     /// <param name="wanted">Those to restore.</param>
@@ -152,37 +152,22 @@ public sealed class Applications
         return applications.TryRestoreOrdered(checkpoint, wanted);
     }
 
-    /// <summary>Takes what another replica wrote. False when it is of other applications or versions; nothing is changed then.</summary>
+    /// <summary>Restores a checkpoint. False if it has other applications or newer versions; nothing is changed then.</summary>
     internal bool TryRestoreOrdered(ReadOnlySpan<byte> checkpoint, IOrderedApplication[]? only = null)
     {
-        var states = new List<Range>();
-        var rest = checkpoint;
-        foreach (var application in _ordered)
+        if (SectionsOf(checkpoint) is not { } sections) return false;
+        foreach (var application in _ordered.Where(one => only?.Contains(one) != false))
         {
-            var afterTitle = rest;
-            var isNext = rest.Length >= 2 && rest.Length >= 2 + rest[0] + sizeof(int)
-                && ReadTitle(ref afterTitle) == (application.Name, application.Version);
-            if (!isNext && !application.LeavesOutEmptyState) return false;
-            if (!isNext)
-            {
-                states.Add(0..0);
-                continue;
-            }
-
-            rest = afterTitle;
-            var length = BinaryPrimitives.ReadInt32LittleEndian(rest);
-            rest = rest[sizeof(int)..];
-            if (length < 0 || length > rest.Length) return false;
-            var at = checkpoint.Length - rest.Length;
-            states.Add(at..(at + length));
-            rest = rest[length..];
+            var (version, range) = sections.GetValueOrDefault(application, (application.Version, 0..0));
+            application.Restore(checkpoint[range], version);
         }
 
-        if (!rest.IsEmpty) return false;
-        for (var i = 0; i < states.Count; i++)
-            if (only?.Contains(_ordered[i]) != false) _ordered[i].Restore(checkpoint[states[i]]);
         return true;
     }
+
+    /// <summary>Returns whether restoring a checkpoint migrates the state of an application.</summary>
+    internal bool Migrates(ReadOnlySpan<byte> checkpoint) =>
+        SectionsOf(checkpoint)?.Any(section => section.Value.Version < section.Key.Version) == true;
 
     internal void Add(IApplicationState application)
     {
@@ -238,21 +223,41 @@ public sealed class Applications
     /// <summary>Passes the collected state to its application.</summary>
     internal void EndRestore()
     {
-        _restoring?.Restore(_state.WrittenSpan);
+        if (_restoring is var (application, version)) application.Restore(_state.WrittenSpan, version);
         _restoring = null;
         _state = new(); // Releases several megabytes.
     }
 
-    private IApplicationState Find(ReadOnlySpan<byte> title)
+    private (IApplicationState, byte) Find(ReadOnlySpan<byte> title)
     {
         var (name, version) = ReadTitle(ref title);
         var application = _states.Find(one => one.Name == name)
             ?? throw new StorageFormatException($"The journal has the state of {name}, which this version does not support. "
                 + "Run the version that wrote it.");
-        if (application.Version == version) return application;
+        if (version <= application.Version) return (application, version);
         throw new StorageFormatException(
             $"The journal has version {version} of the state of {name}, but this program reads version {application.Version}. "
             + "Run the version that wrote the journal, or move the node's data directory aside to start with no data.");
+    }
+
+    /// <summary>Finds the states by name, because the level that wrote them may have another order. Null if they do not match.</summary>
+    private Dictionary<IOrderedApplication, (byte Version, Range Range)>? SectionsOf(ReadOnlySpan<byte> checkpoint)
+    {
+        var sections = new Dictionary<IOrderedApplication, (byte, Range)>();
+        for (var rest = checkpoint; !rest.IsEmpty;)
+        {
+            if (rest.Length < 2 + rest[0] + sizeof(int)) return null;
+            var (name, version) = ReadTitle(ref rest);
+            var length = BinaryPrimitives.ReadInt32LittleEndian(rest);
+            rest = rest[sizeof(int)..];
+            var application = _ordered.Find(one => one.Name == name);
+            if (application is null || version > application.Version || length < 0 || length > rest.Length) return null;
+            var at = checkpoint.Length - rest.Length;
+            if (!sections.TryAdd(application, (version, at..(at + length)))) return null;
+            rest = rest[length..];
+        }
+
+        return _ordered.TrueForAll(one => one.LeavesOutEmptyState || sections.ContainsKey(one)) ? sections : null;
     }
 
     /// <summary>Reads the table at the end of a checkpoint. It must name exactly these applications in this order.</summary>

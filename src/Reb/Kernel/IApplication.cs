@@ -11,7 +11,7 @@ public interface IApplicationState
     /// <summary>Gets the name of its section: at most 255 bytes of UTF-8.</summary>
     string Name { get; }
 
-    /// <summary>Gets the version of its state, including all parts. It never gets state of another version.</summary>
+    /// <summary>Gets the version of the state that it writes at its domain's feature level. It never gets a newer one.</summary>
     byte Version { get; }
 
     /// <summary>
@@ -26,6 +26,15 @@ public interface IApplicationState
     /// <summary>Restores a state that <see cref="Snapshot"/> wrote.</summary>
     /// <exception cref="FormatException">The bytes are no such state; nothing is changed then.</exception>
     void Restore(ReadOnlySpan<byte> state);
+
+    /// <summary>Restores a state of any version up to <see cref="Version"/>. By default, it reads only its own.</summary>
+    /// <remarks>An earlier version arrives when an epoch begins at a higher level. Equal states must migrate to equal states.</remarks>
+    /// <exception cref="FormatException">The bytes are no such state.</exception>
+    void Restore(ReadOnlySpan<byte> state, byte storedVersion)
+    {
+        if (storedVersion != Version) throw new FormatException($"{Name} has no migration from version {storedVersion} to {Version}.");
+        Restore(state);
+    }
 }
 
 /// <summary>
@@ -48,7 +57,9 @@ public interface IOrderedApplication : IApplicationState
 
     /// <summary>The batches of the next cut follow.</summary>
     /// <param name="time">Agreed time of the cut, nanoseconds since 1970 UTC; higher than that of the cut before.</param>
-    void BeginCut(long time);
+    void BeginCut(long time)
+    {
+    }
 
     /// <summary>Takes a fault of a node that replicas have reported; it comes before the batches of its cut.</summary>
     void Accuse(NodeFault fault)
@@ -68,7 +79,9 @@ public interface IOrderedApplication : IApplicationState
     /// <summary>Takes the next batch of the order: none is skipped, none comes twice.</summary>
     /// <param name="header">What is agreed beside the payload.</param>
     /// <param name="payload">The agreed payload; the source may be Byzantine.</param>
-    void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload);
+    void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+    }
 
     /// <summary>
     /// Receives an operator's decision, which follows the batches of its cut. Only its signature has been verified, and a Byzantine leader
@@ -81,7 +94,9 @@ public interface IOrderedApplication : IApplicationState
     }
 
     /// <summary>All batches of a cut were taken.</summary>
-    void EndCut();
+    void EndCut()
+    {
+    }
 }
 
 /// <summary>

@@ -1,6 +1,5 @@
 using System.Buffers;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
 
 namespace Massif.Reb.Tests.Kernel;
 
@@ -33,6 +32,31 @@ public sealed class ApplicationsTests
         Assert.False(both.TryRestoreOrdered(Checkpoint(old)));
     }
 
+    [Fact]
+    public void An_earlier_version_is_migrated_in_any_order_and_a_newer_one_changes_nothing()
+    {
+        (_first.State, _second.State) = ([1], [2]);
+        var earlier = Checkpoint(Make(_first, _second));
+        var (first, second) = (new Noting("first"), new Migrating("second"));
+        var upgraded = Make(second, first);
+        Assert.True(upgraded.Migrates(earlier));
+        Assert.True(upgraded.TryRestoreOrdered(earlier));
+        Assert.Equal([1], first.State);
+        Assert.Equal([2, 0], second.State);
+
+        first.State = [3];
+        Assert.False(upgraded.Migrates(Checkpoint(upgraded)));
+        Assert.False(Make(_first, _second).TryRestoreOrdered(Checkpoint(upgraded)));
+        Assert.Equal([1], _first.State);
+    }
+
+    [Fact]
+    public void An_application_without_a_migration_never_reads_an_earlier_version_as_its_own()
+    {
+        var earlier = Checkpoint(Make(_first));
+        Assert.Throws<FormatException>(() => Make(new Noting("first") { Version = 2 }).TryRestoreOrdered(earlier));
+    }
+
     private static byte[] Checkpoint(Applications applications)
     {
         var checkpoint = new ArrayBufferWriter<byte>();
@@ -47,7 +71,14 @@ public sealed class ApplicationsTests
         return applications;
     }
 
-    private sealed class Noting(string name) : IOrderedApplication
+    private sealed class Migrating(string name) : Noting(name), IApplicationState
+    {
+        byte IApplicationState.Version => 2;
+
+        public void Restore(ReadOnlySpan<byte> state, byte storedVersion) => State = storedVersion == 1 ? [.. state, 0] : [.. state];
+    }
+
+    private class Noting(string name) : IOrderedApplication
     {
         public byte[] State { get; set; } = [];
 
@@ -55,19 +86,7 @@ public sealed class ApplicationsTests
 
         public string Name => name;
 
-        public byte Version => 1;
-
-        public void BeginCut(long time)
-        {
-        }
-
-        public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-        {
-        }
-
-        public void EndCut()
-        {
-        }
+        public byte Version { get; init; } = 1;
 
         public void Snapshot(IBufferWriter<byte> destination) => destination.Write(State);
 

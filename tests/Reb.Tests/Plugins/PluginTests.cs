@@ -93,7 +93,7 @@ public sealed class PluginTests : IDisposable
     }
 
     [Fact]
-    public void A_journal_with_the_state_of_another_application_or_version_is_refused_and_a_new_application_begins_with_the_next_batch()
+    public void A_journal_with_the_state_of_another_application_or_a_newer_version_is_refused_and_a_new_one_begins_with_the_next_batch()
     {
         _world.Add = null;
         _world.StartAll(JournalLimit);
@@ -110,8 +110,8 @@ public sealed class PluginTests : IDisposable
 
         disk = _world.Replicas[0]!.Disk.Reopened();
         _world.Kill(0);
-        _world.Add = kernel => kernel.Add(new BatchCounter { Version = 2 });
-        Assert.StartsWith("The journal has version 1 of the state of counter, but this program reads version 2.",
+        _world.Add = kernel => kernel.Add(new BatchCounter { Version = 0 });
+        Assert.StartsWith("The journal has version 1 of the state of counter, but this program reads version 0.",
             Assert.Throws<StorageFormatException>(() => _world.Start(0, disk.Reopened(), JournalLimit)).Message, StringComparison.Ordinal);
         _world.Add = null;
         Assert.StartsWith("The journal has the state of counter, which this version does not support.",

@@ -98,7 +98,7 @@ public sealed partial class OrderProtocol
     public bool BeginWith(ReadOnlyMemory<byte> state) =>
         !LacksStart || (Digest.Of(state.Span) == _kernel.Parts.Domain.RestartState && Begin(state));
 
-    /// <summary>Takes the first state of the epoch. False if it is of other applications or versions.</summary>
+    /// <summary>Restores and migrates the first state of the epoch. False if it has other applications or newer versions.</summary>
     private bool Begin(ReadOnlyMemory<byte> state)
     {
         var rest = state.Span;
@@ -112,8 +112,12 @@ public sealed partial class OrderProtocol
 
         Core.Jump(agreed);
         _lastCheckpoint = agreed.Batches / _interval;
-        _checkpoints.Make(
-            PastEpoch.StartKey, CheckpointNumber.BetweenEpochs(agreed.Batches), agreed.Chain, destination => destination.Write(state.Span));
+
+        // Peers get the migrated form, which is equal even where the old one was not. A restart's state is known by its hash, and stays.
+        var isRewritten = _kernel.Parts.Domain.RestartState is null && _kernel.Applications.Migrates(rest);
+        var number = CheckpointNumber.BetweenEpochs(agreed.Batches);
+        if (isRewritten) MakeCheckpoint(PastEpoch.StartKey, number, agreed);
+        else _checkpoints.Make(PastEpoch.StartKey, number, agreed.Chain, destination => destination.Write(state.Span));
         _kernel.Journal.RequestSnapshot();
         _broadcast.MayRun = true;
         return true;
