@@ -23,6 +23,9 @@ public static class FeatureLevels
     /// <summary>The key in <c>domain.yaml</c>.</summary>
     public const string Key = "feature_level";
 
+    /// <summary>Gets the supported levels that a description or a link states by number: all but level 1.</summary>
+    public static IEnumerable<int> Stated => Enumerable.Range(Level2, Newest - Level1);
+
     /// <summary>Reads the level of a domain description.</summary>
     internal static int Read(YamlMap map)
     {

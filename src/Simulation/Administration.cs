@@ -56,7 +56,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         PlanNext();
         _pending.RemoveAll(signed => signed.Epoch < world.Domain.Epoch);
         Install();
-        if (world.Plan.HasUpgrade) Upgrade();
+        if (world.Plan.UpgradeStep > 0) Upgrade();
         var isAllowed = world.Outages?.AllowsEpochChange != false && world.Overload?.AllowsEpochChange != false;
         if (_custody is { IsSettled: false } && _left == 1) isAllowed = false; // The last change is saved for a resharing.
         var isDue = world.Brokers?.IsMidway ?? !world.HasHealed;
@@ -81,7 +81,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     {
         if (_pending.Exists(signed => signed.Epoch == world.Domain.Epoch)) return $"epoch {world.Domain.Epoch} does not end";
         if (_evidence is not null && (_evidence.Missing() ?? (_left > 0 ? "the epoch has not changed" : null)) is { } open) return open;
-        if (world.Plan.HasUpgrade && _levelWithDecisions < FeatureLevels.Newest) return "the domain is not upgraded";
+        if (world.Plan.UpgradeStep > 0 && _levelWithDecisions < FeatureLevels.Newest) return "the domain is not upgraded";
         if (_custody?.Missing() is { } share) return share;
         var isComplete = world.Domain.Replicas.All(node => world.Cores.Any(core => core.Index == node.Index.Value)) && !ToInstall().Any();
         return isComplete ? Outputs?.Missing() ?? Rules?.Missing() ?? People?.Missing() : "a machine has to be installed";
@@ -143,7 +143,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         var nodes = Changed(present);
         var next = DomainEdit.Next(present, nodes);
         if (_custody?.Allows(next) == false) next = DomainEdit.Next(present, present.Nodes);
-        var level = upgrade ? FeatureLevels.Newest : present.FeatureLevel; // With new cores, which must fetch the old level's state.
+        var level = Math.Min(present.FeatureLevel + (upgrade ? world.Plan.UpgradeStep : 0), FeatureLevels.Newest); // Also with new cores.
         var signed = world.Kit.Sign(present, Stale is null ? next : DomainKit.WithoutFormerOperator(next, level));
         var changes = string.Join(", ", DomainDifference.Between(present, world.Kit.EpochOf(signed).Domain));
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs epoch {present.Epoch + 1}: {changes}");

@@ -72,8 +72,8 @@ internal sealed record RunPlan
     /// <summary>The feature level of the first epoch.</summary>
     public int FeatureLevel { get; init; } = FeatureLevels.Newest;
 
-    /// <summary>Whether an operator raises the feature level.</summary>
-    public bool HasUpgrade { get; init; }
+    /// <summary>By how many levels an operator raises the feature level at a time, up to the newest; 0 for never.</summary>
+    public int UpgradeStep { get; init; }
 
     /// <summary>Whether <see cref="OutageDriver"/> causes the faults.</summary>
     public bool HasOutages { get; init; }
@@ -135,7 +135,7 @@ internal sealed record RunPlan
             return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines, Byzantine = 0 }, prng).WithoutFaults(prng)
                 .WithPathsOf(settings.Seed);
         if (settings.Scenario == Scenario.Upgrade)
-            return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade();
+            return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade(settings.Seed);
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Retention) return DrawRetention(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
@@ -264,10 +264,10 @@ internal sealed record RunPlan
     private RunPlan WithPathsOf(ulong seed) =>
         this with { Paths = (seed % 5) switch { 0 or 1 => ChannelPaths.Adaptive, 2 => ChannelPaths.Coded, _ => Paths } };
 
-    private RunPlan WithUpgrade() => this with
+    private RunPlan WithUpgrade(ulong seed) => this with
     {
-        FeatureLevel = FeatureLevels.Level1,
-        HasUpgrade = true,
+        FeatureLevel = seed % 3 == 0 ? FeatureLevels.Level2 : FeatureLevels.Level1,
+        UpgradeStep = seed % 3 == 2 ? 1 : FeatureLevels.Newest,
         Faults = Faults | FaultKinds.Crash | FaultKinds.PowerCut,
         Trouble = Trouble + (2 * VirtualTime.Second),
     };

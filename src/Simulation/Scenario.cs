@@ -53,8 +53,8 @@ public enum Scenario
     CommandsInEpochs,
 
     /// <summary>
-    /// As <see cref="OldDecisions"/>, but the domain starts at feature level 1 and is upgraded while nodes crash. Operators make
-    /// decisions before and after the upgrade.
+    /// As <see cref="OldDecisions"/>, but the domain is upgraded to the newest feature level while nodes crash: from each earlier
+    /// level at once, or step by step. Operators make decisions at each level.
     /// </summary>
     Upgrade,
 

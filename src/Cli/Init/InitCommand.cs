@@ -68,6 +68,8 @@ internal static class InitCommand
             "Loopback port on which the first gateway accepts MQTT without TLS; each additional gateway uses the next one. The edges " +
             "then listen for gateways on the next unused bus ports. Default: no MQTT.");
         var days = Number("--days", "Certificate validity in days.", "DAYS", defaults.CertificateDays);
+        var level = Number("--feature-level", "Feature level; choose 2 to keep the option of running 0.2.0.", "N", defaults.FeatureLevel);
+        level.AcceptOnlyFromAmong([.. FeatureLevels.Stated.Select(one => $"{one}")]);
         var command = new Command(
             "init",
             "Create a new domain with a private certificate authority. Writes the domain description and, for each node and the " +
@@ -76,7 +78,7 @@ internal static class InitCommand
             "keys.")
         {
             directory, name, replicas, edges, relays, gateways, faults, recovering, pathFaults, address,
-            bus, api, http, syslog, replay, decisions, mqtt, days,
+            bus, api, http, syslog, replay, decisions, mqtt, days, level,
         };
         var placement = new PlacementOptions(command);
         command.SetAction(parse =>
@@ -106,6 +108,7 @@ internal static class InitCommand
                 DecisionsPort = parse.GetValue(decisions),
                 MqttPort = parse.GetValue(mqtt),
                 CertificateDays = parse.GetValue(days),
+                FeatureLevel = parse.GetValue(level),
                 RulesText = ShippedRules.Text,
             };
             return Report.Errors([.. DomainMaker.Create(path, options).Select(AsOption)], parse)

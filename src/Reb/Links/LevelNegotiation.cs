@@ -12,13 +12,11 @@ namespace Massif.Reb.Links;
 internal static class LevelNegotiation
 {
     /// <summary>Returns one protocol per level from 2 up, newest first. TLS would fail if two lists had no protocol in common.</summary>
-    public static List<SslApplicationProtocol> Protocols() => [.. Levels.Select(ProtocolOf)];
+    public static List<SslApplicationProtocol> Protocols() => [.. FeatureLevels.Stated.Reverse().Select(ProtocolOf)];
 
     /// <summary>Returns the level of a negotiated protocol. A peer that negotiated none supports only level 1.</summary>
     public static int LevelOf(SslApplicationProtocol negotiated) =>
-        Levels.FirstOrDefault(level => ProtocolOf(level) == negotiated, FeatureLevels.Level1);
-
-    private static IEnumerable<int> Levels => Enumerable.Range(FeatureLevels.Level2, FeatureLevels.Newest - FeatureLevels.Level1).Reverse();
+        FeatureLevels.Stated.FirstOrDefault(level => ProtocolOf(level) == negotiated, FeatureLevels.Level1);
 
     private static SslApplicationProtocol ProtocolOf(int level) => new(string.Create(CultureInfo.InvariantCulture, $"massif/{level}"));
 }

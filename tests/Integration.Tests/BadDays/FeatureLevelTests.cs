@@ -32,12 +32,12 @@ public sealed class FeatureLevelTests
         Assert.Equal(0, (await UpgradeAsync(domain)).Code);
         Assert.Equal(0, (await UpgradeAsync(domain)).Code);
         domain.ReadDescription();
-        Assert.Equal((2u, 2), (domain.Description.Epoch, domain.Description.FeatureLevel));
+        Assert.Equal((2u, FeatureLevels.Newest), (domain.Description.Epoch, domain.Description.FeatureLevel));
         await domain.InEpochAsync();
 
         await domain.StopHereAsync("core3");
         await domain.StartHereAsync("core3");
-        await UntilAsync(domain, status => status.FeatureLevel == 2
+        await UntilAsync(domain, status => status.FeatureLevel == FeatureLevels.Newest
             && status.Replicas.Take(3).All(core => core.State == ReplicaState.Agrees) && status.Replicas[3].State == ReplicaState.Differs);
         await Wait.UntilAsync(
             async () => (await domain.CommandAsync("check")).Output.Contains(

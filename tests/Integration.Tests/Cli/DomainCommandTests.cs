@@ -62,6 +62,17 @@ public sealed class DomainCommandTests : IDisposable
         Assert.All(keys, key => Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(key)));
     }
 
+    [Theory]
+    [InlineData("2", 2)]
+    [InlineData("1", null)]
+    [InlineData("4", null)]
+    public async Task Init_creates_a_domain_at_an_earlier_level_on_request(string requested, int? level)
+    {
+        var (code, _, _) = await CommandLineTests.Run("init", _directory["domain"], "--feature-level", requested);
+        Assert.Equal(level is null ? 2 : 0, code);
+        Assert.Equal(level, DomainDescription.Load(Path.Combine(_directory["domain"], "domain.yaml")).Domain?.FeatureLevel);
+    }
+
     [Fact]
     public async Task Init_never_touches_a_directory_with_something_in_it()
     {

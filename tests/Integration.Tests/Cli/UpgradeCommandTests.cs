@@ -7,7 +7,9 @@ namespace Massif.Integration.Tests.Cli;
 /// <summary>Feature levels in the CLI, against cores that report whatever a test needs.</summary>
 public sealed class UpgradeCommandTests : OperatorCommands
 {
-    private static readonly PeerFeatures[] Relays = [new("relay1", 2), new("relay2", 2)];
+    private const int Newest = FeatureLevels.Newest;
+
+    private static readonly PeerFeatures[] Relays = [new("relay1", Newest), new("relay2", Newest)];
 
     private string DescriptionFile => Path.Combine(DomainDirectory, "domain.yaml");
 
@@ -17,7 +19,7 @@ public sealed class UpgradeCommandTests : OperatorCommands
         var before = File.ReadAllText(DescriptionFile);
         var (code, output, _) = await DoAsync("domain", "upgrade", "--yes");
         Assert.Equal((0, before), (code, File.ReadAllText(DescriptionFile)));
-        Assert.Contains("already at feature level 2", output, StringComparison.Ordinal);
+        Assert.Contains($"already at feature level {Newest}", output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -26,16 +28,16 @@ public sealed class UpgradeCommandTests : OperatorCommands
         UseLevel1([.. Relays, new("edge1", 1)]);
         await ExpectRefusalAsync("edge1 runs a version that supports only feature level 1");
 
-        Replicas[0].Features = Replicas[0].Features with { Peers = [.. Relays, new("edge1", 2), new("edge1", 2)] }; // A lie.
+        Replicas[0].Features = Replicas[0].Features with { Peers = [.. Relays, new("edge1", Newest), new("edge1", Newest)] }; // A lie.
         await ExpectRefusalAsync("edge1 runs a version that supports only feature level 1");
 
-        UseLevel1([.. Relays, new("edge1", 2, MissingMachine: 2)]);
+        UseLevel1([.. Relays, new("edge1", Newest, MissingMachine: 2)]);
         await ExpectRefusalAsync("edge1 is a pair whose machine 2 is not connected");
 
         UseLevel1(Relays);
         await ExpectRefusalAsync("edge1 is connected to 0 of the 2 upgraded cores");
 
-        UseLevel1([.. Relays, new("edge1", 2)]);
+        UseLevel1([.. Relays, new("edge1", Newest)]);
         Replicas[0].Features = Replicas[0].Features with { Peers = [new("edge1", 1)] }; // A lie in the other direction is outvoted.
         await StopAsync(3);
         await ExpectRefusalAsync("core4 does not respond");
@@ -47,14 +49,23 @@ public sealed class UpgradeCommandTests : OperatorCommands
     }
 
     [Fact]
+    public async Task A_core_of_the_previous_release_stops_the_upgrade_from_level_2()
+    {
+        File.WriteAllText(DescriptionFile, Regex.Replace(File.ReadAllText(DescriptionFile), "(?m)^feature_level:.*", "feature_level: 2"));
+        foreach (var replica in Replicas) replica.Features = new(Newest, 2, 1, [.. Relays, new("edge1", Newest)], []);
+        Replicas[1].Features = new(2, 2, 1, [new("relay1", 2), new("relay2", 2), new("edge1", 2)], []);
+        await ExpectRefusalAsync("core2 runs a version that supports only feature level 2");
+    }
+
+    [Fact]
     public async Task Apply_cannot_change_the_level()
     {
-        var level2 = Path.Combine(DirectoryPath, "level2.yaml");
-        File.Copy(DescriptionFile, level2);
+        var newest = Path.Combine(DirectoryPath, "newest.yaml");
+        File.Copy(DescriptionFile, newest);
         UseLevel1([]);
-        var (code, _, error) = await DoAsync("domain", "apply", level2, "--yes");
+        var (code, _, error) = await DoAsync("domain", "apply", newest, "--yes");
         Assert.Equal(2, code);
-        Assert.Contains("feature_level is 2, but the domain is at level 1", error, StringComparison.Ordinal);
+        Assert.Contains($"feature_level is {Newest}, but the domain is at level 1", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -63,17 +74,17 @@ public sealed class UpgradeCommandTests : OperatorCommands
         UseLevel1([]);
         Assert.Matches("(?m)^Feature level 1;.*massif domain upgrade$", (await RunAsync("status")).Output);
 
-        foreach (var replica in Replicas) replica.Features = replica.Features with { FeatureLevel = 2 };
-        Assert.Matches("(?m)^Feature level 2$", (await RunAsync("status")).Output);
+        foreach (var replica in Replicas) replica.Features = replica.Features with { FeatureLevel = Newest };
+        Assert.Matches($"(?m)^Feature level {Newest}$", (await RunAsync("status")).Output);
         using var status = JsonDocument.Parse((await RunAsync("status", "--json")).Output);
-        Assert.Equal(2, status.RootElement.GetProperty("feature_level").GetInt32());
+        Assert.Equal(Newest, status.RootElement.GetProperty("feature_level").GetInt32());
     }
 
     private void UseLevel1(PeerFeatures[] peers)
     {
         var text = File.ReadAllText(DescriptionFile).Replace("paths: adaptive", "paths: copies", StringComparison.Ordinal);
         File.WriteAllText(DescriptionFile, Regex.Replace(text, "(?m)^feature_level:.*\n", ""));
-        foreach (var replica in Replicas) replica.Features = new(2, 1, 1, peers, []);
+        foreach (var replica in Replicas) replica.Features = new(Newest, 1, 1, peers, []);
     }
 
     private async Task ExpectRefusalAsync(string reason)

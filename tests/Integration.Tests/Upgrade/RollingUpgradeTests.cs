@@ -28,8 +28,6 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
 
     private SteadyLoad Load { get; set; } = null!;
 
-    private bool HasNewerLevel => level < FeatureLevels.Newest;
-
     private IEnumerable<string> Nodes => Domain.Description.Nodes.Select(node => node.Id);
 
     public async Task InitializeAsync()
@@ -79,9 +77,9 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
         await AttackAsync();
         await RestartAsync("core1");
         foreach (var id in new[] { "core3", "relay2" }) await RestartAsync(id);
-        if (HasNewerLevel) await ExpectRefusalAsync("core4", "edge1");
+        await ExpectRefusalAsync("core4", "edge1");
         await RestartAsync("core4");
-        if (HasNewerLevel) await ExpectRefusalAsync("edge1");
+        await ExpectRefusalAsync("edge1");
         await SendToAsync("edge2");
         await RestartAsync("edge1");
         await UseBothClientsAsync();
@@ -94,8 +92,9 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
         await Domain.ReadyAsync(Nodes);
         await AttackAsync();
         await ReportAsync("massif domain upgrade");
-        if (HasNewerLevel) await ExpectNoDowngradeAsync("core2");
-        else await RestartAsync("core2", Old.Command);
+        await ExpectNoDowngradeAsync("core2");
+        await NewClientAsync("alarm", "ack", await AttackAsync());
+        if (level >= FeatureLevels.Level2) await NewClientAsync("evidence", "show", first); // Kept by the release, and migrated.
 
         await Load.StopSendingAsync();
         await UntilStatesAreEqualAsync(FeatureLevels.Newest);
