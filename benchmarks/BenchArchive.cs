@@ -5,7 +5,6 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Search;
 using Massif.Cep;
-using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Parsers;
@@ -112,7 +111,7 @@ internal sealed class BenchArchive : IDisposable
     }
 
     // Without the cache, because each search is repeated.
-    private EventArchive Open() => new(new(_directory, Days: 30) { FeatureLevel = FeatureLevels.Newest, CacheBytes = 0 });
+    private EventArchive Open() => new(new(_directory, Days: 30) { IsColumnar = true, CacheBytes = 0 });
 
     private double Time(string where, SearchQuestion question, CancellationToken cancel)
     {

@@ -23,7 +23,7 @@ internal sealed class ArchiveFiles : IDisposable
     public ArchiveFiles(ArchiveOptions options, Retention retention)
     {
         (_options, _retention) = (options, retention);
-        _packer = options.FeatureLevel > 1 ? new ColumnPacker() : new Level1Packer();
+        _packer = options.IsColumnar ? new ColumnPacker() : new Level1Packer();
         _splitter = new(options.Channels.Select(channel => channel.Name));
         Catalog = new(options.Directory, options.Members);
         List<BlockFile> packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];
@@ -73,7 +73,7 @@ internal sealed class ArchiveFiles : IDisposable
     public void Pack(Action<BlockHead> onDamaged)
     {
         var fresh = _fresh[0];
-        var damaged = fresh.Blocks.Where(block => _options.FeatureLevel > 1 && !block.IsWhole()).Select(block => block.Head).ToList();
+        var damaged = fresh.Blocks.Where(block => _options.IsColumnar && !block.IsWhole()).Select(block => block.Head).ToList();
         damaged.ForEach(onDamaged);
         AppendPacked(fresh, Compaction.Pack(fresh, _splitter, _packer, damaged));
         Remove([fresh]);

@@ -22,10 +22,10 @@ public sealed record ArchiveOptions(string Directory, int Days)
     /// <summary>Gets the channels whose events are kept for another time than the others, or have room of their own.</summary>
     public IReadOnlyList<KeptChannel> Channels { get; init; } = [];
 
-    /// <summary>Gets the feature level of the domain, which limits the formats that the archive may write. Default 1.</summary>
-    public int FeatureLevel { get; init; } = 1;
+    /// <summary>Gets whether the archive is columnar. If not, it stores and responds exactly as release 0.1.0 does.</summary>
+    public bool IsColumnar { get; init; }
 
-    /// <summary>Gets the members of the core; null if it cannot have any. They get blocks only from feature level 2.</summary>
+    /// <summary>Gets the members of the core; null if it cannot have any. They get blocks only from a columnar archive.</summary>
     public IArchiveMembers? Members { get; init; }
 
     /// <summary>Gets the events in a file for a member while the archive is small. Later files have up to eight times as many.</summary>

@@ -63,14 +63,14 @@ public sealed class EventArchive : IDisposable
         var unpacked = _files.Fresh is [var oldest, ..] ? oldest.First : Next;
         var first = ArchiveFiles.FirstOfShared(_files.All, _from);
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
-        if (options is { Members: { } members, FeatureLevel: > 1 }) _offloader = new(options, members, _files, _searches);
+        if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, _searches);
         Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish));
         _view = Publish();
         _unnoted = _files.All.MaxBy(file => file.Last)?.Ordered;
     }
 
-    /// <inheritdoc cref="ArchiveOptions.FeatureLevel"/>
-    public int FeatureLevel => _options.FeatureLevel;
+    /// <inheritdoc cref="ArchiveOptions.IsColumnar"/>
+    public bool IsColumnar => _options.IsColumnar;
 
     /// <summary>Gets the next position of the feed that it needs.</summary>
     public ulong Next { get; private set; }
@@ -128,7 +128,7 @@ public sealed class EventArchive : IDisposable
     public void Add(in PlacedBatch batch)
     {
         // At level 1 only a faulty edge sends columns. Without a length, the batch stays unreadable for every version and level.
-        var isReadable = !PackedBatch.ReadableAt(_options.FeatureLevel, batch.Batch.Bytes, batch.Batch.UnpackedLength).IsEmpty;
+        var isReadable = !new BatchFormat(IsColumnar).Readable(batch.Batch.Bytes, batch.Batch.UnpackedLength).IsEmpty;
         using var scope = _gate.EnterScope();
         _block.Add(isReadable ? batch : batch with { Batch = batch.Batch with { UnpackedLength = 0 } });
         if (_block.IsFull || IsUnitFull) WriteBlock(batch.Position);
@@ -140,7 +140,7 @@ public sealed class EventArchive : IDisposable
     {
         if (!_block.IsEmpty) throw new InvalidOperationException("Added batches must be committed first.");
         using var scope = _gate.EnterScope();
-        if (_options.FeatureLevel > 1) _starts.Miss(Next, position - 1);
+        if (_options.IsColumnar) _starts.Miss(Next, position - 1);
         else _starts.SkipTo(position);
         _from = Next = position;
         Publish();
@@ -226,16 +226,16 @@ public sealed class EventArchive : IDisposable
     public void Search(Utf8JsonWriter json, SearchQuestion question, Func<bool> isFull, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(question);
-        if (_options.FeatureLevel == 1 && question.Level2Feature is { } feature)
+        if (!_options.IsColumnar && question.Level2Feature is { } feature)
             throw new SearchException($"{feature} requires feature level 2. Run: massif domain upgrade");
-        if (_options.FeatureLevel == 1) question = question with { MayEstimate = false };
+        if (!_options.IsColumnar) question = question with { MayEstimate = false };
         var search = _searches.Begin();
         try
         {
             var state = _view;
             if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
             var blocks = state.Blocks;
-            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, _options.FeatureLevel, isFull, cancel);
+            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, IsColumnar, isFull, cancel);
             else new SearchRun(blocks, question, _cache).Write(json, isFull, cancel);
         }
         catch (MemberException failure) when (failure.IsPermanent)

@@ -24,7 +24,7 @@ public static class AssetClient
         if (cores.Options.IsRestricted) throw new AssetsUnavailableException("A reader who is limited to channels cannot read the assets.");
         if (await cores.QueryAsync(AssetApi.Get, Empty.Value, cancel) is { } response) return response;
         // Cores of release 0.1.0 lack the route.
-        return (await cores.GetFeaturesAsync(cancel)).ActiveLevel == FeatureLevels.Level1
+        return (await cores.GetFeaturesAsync(cancel)).ActiveLevel is { } level && !Feature.Assets.IsAt(level)
             ? new(0, "")
             : throw new AssetsUnavailableException($"Cannot read the assets: fewer than {cores.Options.OneCorrect} cores agree on them.");
     }

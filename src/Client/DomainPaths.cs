@@ -35,7 +35,7 @@ public sealed class DomainPaths
     public DomainPaths(IReadOnlyList<PathsResponse> responses, int oneCorrect)
     {
         ArgumentNullException.ThrowIfNull(responses);
-        var current = responses.Where(response => response.FeatureLevel >= FeatureLevels.Level2).ToList();
+        var current = responses.Where(response => Feature.AdaptivePaths.IsAt(response.FeatureLevel)).ToList();
         Answered = current.Count >= oneCorrect;
         NeedsUpgrade = !Answered && responses.Count - current.Count >= oneCorrect;
         var streams = current.SelectMany(response => response.Reports.DistinctBy(KeyOf)).GroupBy(KeyOf)

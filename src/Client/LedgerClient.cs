@@ -222,7 +222,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
 
     private async Task<List<LedgerReport>> GetReportsAsync(CancellationToken cancel)
     {
-        if (domain.FeatureLevel < FeatureLevels.Level2) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
+        if (!domain.Has(Feature.Ledger)) throw new LedgerGapException(LedgerApi.NeedsUpgrade);
         var responses = await AskAllAsync(LedgerApi.Status.Path, cancel);
         var reports = responses.Select(one => ReportOf(one.Response)).OfType<LedgerReport>().ToList();
         if (reports.Count > client.Options.Faults) return reports;

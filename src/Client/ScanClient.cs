@@ -35,7 +35,7 @@ public static class ScanClient
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             var version = (await cores.QueryAsync(ScanApi.Summary, Empty.Value, cancel))?.Version;
-            if (version is null or 0 && (await cores.GetFeaturesAsync(cancel)).ActiveLevel == FeatureLevels.Level1)
+            if (version is null or 0 && (await cores.GetFeaturesAsync(cancel)).ActiveLevel is { } level && !Feature.Scans.IsAt(level))
                 throw new ScansUnavailableException(ScanApi.NeedsUpgrade);
             if (version is not { } current)
                 throw new ScansUnavailableException($"Cannot read the scans: fewer than {cores.Options.OneCorrect} cores agree on them.");

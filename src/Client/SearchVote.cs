@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Text.Json;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Client;
 
@@ -16,7 +17,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     private const string NoArchive = "its archive is disabled";
     private const string NotCovered = "its archive does not cover the whole search";
     private const string InvalidQuery = "HTTP 400: ";
-    private const string TooOld = InvalidQuery + "sorting and splitting require feature level 2. Run: massif domain upgrade";
+    private const string TooOld = InvalidQuery + "sorting and splitting require feature level 2. Run: " + Features.UpgradeCommand;
     private const string TimedOut = "HTTP 422: ";
     private const string MemberFailed = "HTTP 503: member ";
 

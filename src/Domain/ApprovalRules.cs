@@ -80,8 +80,8 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
     /// <summary>Reads the section, and checks that the operators can meet it.</summary>
     internal static ApprovalRules Read(YamlMap domain, int level, IReadOnlyList<DomainOperator> operators)
     {
-        if (level < FeatureLevels.Level2) domain.Refuse(Key, "requires feature level 2; run: massif domain upgrade");
-        if (level < FeatureLevels.Level2 || domain.Map(Key, required: false) is not { } section) return None;
+        if (!Feature.Approvals.IsAt(level)) domain.Refuse(Key, Feature.Approvals.UpgradeMessage());
+        if (!Feature.Approvals.IsAt(level) || domain.Map(Key, required: false) is not { } section) return None;
         var written = new Dictionary<string, ApprovalRule>(StringComparer.Ordinal);
         foreach (var kind in Kinds)
         {

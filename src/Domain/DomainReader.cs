@@ -59,8 +59,8 @@ internal static partial class DomainReader
         var nodes = Nodes(map, level);
         var nodesAreFine = errors.Count == beforeNodes;
         var protocol = Protocol(map);
-        var recovery = RecoverySchedule.Read(Level2Map(map, "recovery", level));
-        var releases = ReleasePolicy.Read(Level2Map(map, "releases", level));
+        var recovery = RecoverySchedule.Read(Section(map, "recovery", Feature.Renewals, level));
+        var releases = ReleasePolicy.Read(Section(map, "releases", Feature.Attestations, level));
         map.End();
 
         // If one of two values is already wrong, a check of their relation would only report the same mistake again.
@@ -113,16 +113,16 @@ internal static partial class DomainReader
             if (operators.Exists(other => other.Id == id)) item.Error("id", $"\"{id}\" is a duplicate operator ID");
             var role = item.Enum<OperatorRole>("role");
             var key = item.Value("signature_key", SignatureKey, "an Ed25519 public key: SubjectPublicKeyInfo in base64");
-            if (level >= FeatureLevels.Level2 && key is not null && operators.Find(other => key.Equals(other.Key)) is { } owner)
+            if (Feature.Approvals.IsAt(level) && key is not null && operators.Find(other => key.Equals(other.Key)) is { } owner)
                 item.Error("signature_key", $"is also the key of the operator \"{owner.Id}\"");
             var organization = Organization(item, level);
             var channels = ChannelNames(item);
-            if (channels.Length > 0 && level < FeatureLevels.Level2)
-                item.Error("channels", "requires feature level 2; run: massif domain upgrade");
+            if (channels.Length > 0 && !Feature.ChannelRights.IsAt(level))
+                item.Error("channels", Feature.ChannelRights.UpgradeMessage());
             else if (channels.Length > 0 && role is not (OperatorRole.Analyst or OperatorRole.Holder))
                 item.Error("channels", "applies only to the role analyst or holder");
-            if (role == OperatorRole.Holder && level < FeatureLevels.Level2)
-                item.Error("role", "holder requires feature level 2; run: massif domain upgrade");
+            if (role == OperatorRole.Holder && !Feature.Ledger.IsAt(level))
+                item.Error("role", Feature.Ledger.UpgradeMessage("holder requires"));
             item.End();
             operators.Add(new(id, role, key!) { Channels = channels, Organization = organization }); // Unused if there are errors.
         }
@@ -133,23 +133,23 @@ internal static partial class DomainReader
     private static string? Organization(YamlMap map, int level)
     {
         var key = map.Has("organisation") && !map.Has("organization") ? "organisation" : "organization";
-        if (level < FeatureLevels.Level2) map.Refuse(key, "requires feature level 2; run: massif domain upgrade");
+        if (!Feature.Approvals.IsAt(level)) map.Refuse(key, Feature.Approvals.UpgradeMessage());
         else if (map.Text(key, "", Name(), NameForm) is { Length: > 0 } name) return name;
         return null;
     }
 
-    private static bool AllowsLevel2(YamlMap map, string key, int level)
+    private static bool Allows(YamlMap map, string key, Feature feature, int level)
     {
-        if (level < FeatureLevels.Level2) map.Refuse(key, "requires feature level 2; run: massif domain upgrade");
-        return level >= FeatureLevels.Level2;
+        if (!feature.IsAt(level)) map.Refuse(key, feature.UpgradeMessage());
+        return feature.IsAt(level);
     }
 
-    private static YamlMap? Level2Map(YamlMap map, string key, int level) =>
-        AllowsLevel2(map, key, level) ? map.Map(key, required: false) : null;
+    private static YamlMap? Section(YamlMap map, string key, Feature feature, int level) =>
+        Allows(map, key, feature, level) ? map.Map(key, required: false) : null;
 
     private static string? Place(YamlMap map, string key, int level) =>
-        AllowsLevel2(map, key, level) && map.Text(key, "", PlaceName(), "up to 100 letters, digits, dots, hyphens and underscores")
-            is { Length: > 0 } name
+        Allows(map, key, Feature.Diversity, level)
+        && map.Text(key, "", PlaceName(), "up to 100 letters, digits, dots, hyphens and underscores") is { Length: > 0 } name
             ? name.ToLowerInvariant()
             : null;
 
@@ -174,10 +174,10 @@ internal static partial class DomainReader
                 DeadlineMilliseconds = item.Integer("deadline_ms", 100, 3_600_000, 0) is > 0 and var deadline ? (int)deadline : null,
                 Ledger = item.Flag("ledger", false),
             };
-            const string NeedsLevel2 = "requires feature level 2. Run: massif domain upgrade";
-            if (level < FeatureLevels.Level2 && channel.Paths > ChannelPaths.Copies) item.Error("paths", NeedsLevel2);
-            if (level < FeatureLevels.Level2 && channel.DeadlineMilliseconds is not null) item.Error("deadline_ms", NeedsLevel2);
-            if (level < FeatureLevels.Level2 && channel.Ledger) item.Error("ledger", NeedsLevel2);
+            const string NeedsLevel2 = "requires feature level 2. Run: " + Features.UpgradeCommand; // The released text of a receipt.
+            if (!Feature.AdaptivePaths.IsAt(level) && channel.Paths > ChannelPaths.Copies) item.Error("paths", NeedsLevel2);
+            if (!Feature.Watermarks.IsAt(level) && channel.DeadlineMilliseconds is not null) item.Error("deadline_ms", NeedsLevel2);
+            if (!Feature.Ledger.IsAt(level) && channel.Ledger) item.Error("ledger", NeedsLevel2);
             channels.Add(channel);
             item.End();
         }
@@ -239,7 +239,7 @@ internal static partial class DomainReader
         if (role is not (NodeRole.Core or null)) item.Refuse("api", "only a core has an API");
         var api = item.Value("api", Address, AddressForm, required: role == NodeRole.Core);
         var (host, site) = (Place(item, "host", level), Place(item, "site", level));
-        var warden = Level2Map(item, "warden", level) is { } section ? KeysAndEnd(section) : null;
+        var warden = Section(item, "warden", Feature.Renewals, level) is { } section ? KeysAndEnd(section) : null;
         var (publicKey, endToEnd) = KeysAndEnd(item);
         return new(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey, endToEnd)
         {

@@ -16,7 +16,7 @@ public static class DomainText
         text.Add($"# Change it with \"massif domain\" only: the nodes accept a new description when an operator has signed it.");
         text.Add($"name: {domain.Name}");
         if (domain.FeatureLevel > FeatureLevels.Level1)
-            text.Add($"{FeatureLevels.Key}: {domain.FeatureLevel}   # the formats and features in use; see \"massif domain upgrade\"");
+            text.Add($"{FeatureLevels.Key}: {domain.FeatureLevel}   # the formats and features in use; see \"{Features.UpgradeCommand}\"");
         text.Add($"f: {domain.Quorums.Faults}            # number of cores that may be Byzantine; needs n >= 3f + 2k + 1 cores");
         text.Add($"k: {domain.Quorums.Recovering}            # number of cores that may recover at the same time");
         text.Add($"t: {domain.PathFaults}            # number of paths that may be faulty; needs 2t relays");
@@ -35,7 +35,7 @@ public static class DomainText
         if (domain.Demo) text.Add($"demo: true      # relays may misbehave on request; never use this in a real domain");
         text.Add($"");
         text.Add($"# paths: one = the best path; copies = a copy over each of 2t + 1 node-disjoint paths.");
-        if (domain.FeatureLevel >= FeatureLevels.Level2)
+        if (domain.Has(Feature.AdaptivePaths))
             text.Add($"# adaptive = one path, and copies when it fails; coded = a shard over each path, any t + 1 of which suffice.");
         text.Add($"channels:");
         foreach (var channel in domain.Channels)

@@ -1,8 +1,116 @@
 namespace Massif.Domain;
 
-/// <summary>A behavior or format that all nodes of a domain must switch on together.</summary>
+/// <summary>A behavior or format that all nodes of a domain must switch on together, in the order of their levels.</summary>
 public enum Feature
 {
+    /// <summary>Decisions have precise times, receipts and every kind that release 0.1.0 lacks.</summary>
+    Receipts,
+
+    /// <summary>History entries, alarm cases and commands have codes and proofs instead of only text.</summary>
+    CodedHistory,
+
+    /// <summary>Cores order their own statements, and cut when there is demand.</summary>
+    Statements,
+
+    /// <summary>A node that has missed epochs catches up from a chain of signed descriptions.</summary>
+    EpochChains,
+
+    /// <summary>Approval rules, organizations, and a distinct key for each operator.</summary>
+    Approvals,
+
+    /// <summary>Operators and users who may read only some channels.</summary>
+    ChannelRights,
+
+    /// <summary>The ledger, its holders, and backups of the domain.</summary>
+    Ledger,
+
+    /// <summary>Claims: audit records and posts that a core, warden or console submits.</summary>
+    Audit,
+
+    /// <summary>Kept evidence and its retention.</summary>
+    Evidence,
+
+    /// <summary>The cores hold shares of the domain's keys.</summary>
+    Custody,
+
+    /// <summary>The cores sign evidence with a threshold key.</summary>
+    Signing,
+
+    /// <summary>Wardens renew cores.</summary>
+    Renewals,
+
+    /// <summary>Signed releases, and the attestation of nodes.</summary>
+    Attestations,
+
+    /// <summary>The image pool, and the hosts and sites of nodes.</summary>
+    Diversity,
+
+    /// <summary>The alarm for a stopped node or agent.</summary>
+    Outages,
+
+    /// <summary>MQTT topics and the broker.</summary>
+    Topics,
+
+    /// <summary>Shared registers.</summary>
+    Registers,
+
+    /// <summary>The agreed asset inventory.</summary>
+    Assets,
+
+    /// <summary>Indicator lists.</summary>
+    Intel,
+
+    /// <summary>The scan inventory and attack paths.</summary>
+    Scans,
+
+    /// <summary>Response policies.</summary>
+    Policies,
+
+    /// <summary>Dashboards and searches that are saved for the team.</summary>
+    Workspace,
+
+    /// <summary>Commands for flows and accounts.</summary>
+    Restrictions,
+
+    /// <summary>Commands that ask an edge or agent for more detail.</summary>
+    OnDemand,
+
+    /// <summary>Alarms have targets, techniques and verdicts.</summary>
+    Triage,
+
+    /// <summary>Process models, chained rules, and the other rule keys and matching that release 0.1.0 lacks.</summary>
+    ExtendedRules,
+
+    /// <summary>A rule keeps its counts and open alarms when only its wording changes.</summary>
+    StableRuleState,
+
+    /// <summary>Deadlines of channels, release by watermark, and marks on late events.</summary>
+    Watermarks,
+
+    /// <summary>Outputs in the IDMEF formats.</summary>
+    Idmef,
+
+    /// <summary>Edges may pack a batch as columns.</summary>
+    ColumnarBatches,
+
+    /// <summary>The columnar archive: repair, copies, storage on members, and sorted and split searches.</summary>
+    ColumnarArchive,
+
+    /// <summary>An input names its events' channel.</summary>
+    InputChannels,
+
+    /// <summary>Cores grant credit to edges, which slows them to the pace of the archive.</summary>
+    Credit,
+
+    /// <summary>Probes, receipts and reports of paths, and the adaptive and coded modes.</summary>
+    AdaptivePaths,
+
+    /// <summary>Several uplinks to one neighbor.</summary>
+    Uplinks,
+
+    /// <summary>Relays cannot read what they forward.</summary>
+    SealedEnvelopes,
+
     /// <summary>Replicated state is stored in its own records, written by the canonical encoder.</summary>
     StoredRecords,
 
@@ -16,12 +124,17 @@ public enum Feature
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>
 public static class Features
 {
-    /// <summary>Returns the first level that has the feature.</summary>
-    public static int Level(this Feature feature) => feature switch
-    {
-        Feature.StoredRecords or Feature.DecisionRights or Feature.StrictFrames => FeatureLevels.Level3,
-        _ => throw new ArgumentOutOfRangeException(nameof(feature)),
-    };
+    /// <summary>The command that raises a domain's level.</summary>
+    public const string UpgradeCommand = "massif domain upgrade";
+
+    /// <summary>Returns the first level that has the feature. A member added at the end belongs to the newest level.</summary>
+    public static int Level(this Feature feature) => feature < Feature.StoredRecords ? FeatureLevels.Level2 : FeatureLevels.Level3;
+
+    /// <summary>Returns the error for a use of the feature below its level. Receipts contain it, so its bytes are fixed.</summary>
+    /// <param name="feature">The missing feature.</param>
+    /// <param name="subject">What needs it, with the verb: "Wardens require". A capital letter makes the message two sentences.</param>
+    public static string UpgradeMessage(this Feature feature, string subject = "requires") => FormattableString.Invariant(
+        $"{subject} feature level {feature.Level()}{(subject is [>= 'A' and <= 'Z', ..] ? ". Run" : "; run")}: {UpgradeCommand}");
 
     /// <summary>Returns whether the feature is in effect at a level.</summary>
     public static bool IsAt(this Feature feature, int level) => level >= feature.Level();

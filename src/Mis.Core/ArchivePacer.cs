@@ -31,7 +31,7 @@ public sealed class ArchivePacer
         (_replica, _feed, _feedFilesMax) = (replica, feed, feedLimitBytes / 2 / FeedLog.FileBytes);
         Budget = new(replica.Kernel.Parts.JournalLimitBytes, domain.Edges.Count, domain.Protocol.BatchBytesMax);
         _archivedUpTo = journal.AppendedBytes - BytesFrom(default);
-        _grantsCredit = domain.FeatureLevel >= FeatureLevels.Level2;
+        _grantsCredit = domain.Has(Feature.Credit);
         if (_grantsCredit) replica.Broadcast.GrantCredit(() => Budget.CreditAt(LagBytes()));
     }
 

@@ -59,7 +59,7 @@ internal static class CoreMemory
         bound.Add("API connections of clients", limits.ConnectionsMax, NodeLimits.WebConnectionBytes + ResponseLimiter.SmallBytes);
         bound.Add("API responses being created", limits.AnswersAtOnce,
             (2 * (limits.AnswerBytesMax + (JsonOfBatch * batch))) + (ApiAnswers.BatchesHeld * batch));
-        if (domain.FeatureLevel >= FeatureLevels.Level2) bound.Add("waiting audit records", 2, Client.AuditQueue.BytesMax);
+        if (domain.Has(Feature.Audit)) bound.Add("waiting audit records", 2, Client.AuditQueue.BytesMax);
         bound.Add("unread API responses", limits.AnswersWaitingBytesMax);
         bound.Add("large searches", limits.Searches.Large, EventArchive.SearchBytesMax);
         bound.Add("other searches", limits.Searches.Total - limits.Searches.Large, EventArchive.SmallSearchBytesMax);

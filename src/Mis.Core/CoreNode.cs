@@ -59,7 +59,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         {
             IsRestored = RestoreMark.Read(config.Options.File) is not null,
         };
-        var staging = config.Domain.FeatureLevel >= FeatureLevels.Level2 ? new LedgerStaging(parts.Disk) : null;
+        var staging = config.Domain.Has(Feature.Ledger) ? new LedgerStaging(parts.Disk) : null;
         _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null, staging);
         _ledger = staging is null ? null : new(config, staging, logger);
         _runtime.OnShown = shown => _ = _runtime.AskAsync(HostInput.OfRequest(new ShownNext(shown)), default).AsTask();
@@ -88,7 +88,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     public static async Task<INode> StartAsync(NodeConfig config, NodeSupervisor actors, RuleSet rules, ILogger logger)
     {
         ArgumentNullException.ThrowIfNull(config);
-        if (config.Domain.FeatureLevel >= FeatureLevels.Level2) CorePlatform.Require();
+        if (config.Domain.Has(Feature.Custody)) CorePlatform.Require();
         var node = new CoreNode(config, actors, rules, logger);
         try
         {
@@ -106,7 +106,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             {
                 var archive = node._archive = new(model, settings, TimeProvider.System, logger)
                 {
-                    FeatureLevel = config.Domain.FeatureLevel,
+                    IsColumnar = config.Domain.Has(Feature.ColumnarArchive),
                     Members = node._members,
                     OnProgress = model.ReportArchivedAsync,
                     IsLimiting = () => node._host.Pacer!.IsLimiting,
@@ -125,7 +125,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             node._audit = node._ledger is null ? null : new(config, logger);
             if (node._audit is not null) node._runtime.Start(node._audit.Service);
             node._runtime.Start(node._members.Service);
-            if (config.Domain.FeatureLevel >= FeatureLevels.Level2)
+            if (config.Domain.Has(Feature.EpochChains))
                 node._runtime.Start(new ChainKeeper(config, node._runtime.Links.IsUp, node._runtime.Adopt).Service);
             var evidence = node._evidence = node._ledger is null ? null : new(config, model, node._ledger, logger);
             if (evidence is not null) node._runtime.Start(new("evidence", evidence.RunAsync) { ShowsInHealth = false });
@@ -225,7 +225,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],
     ];
 
-    private bool MembersStoreArchive() => _archive is { FeatureLevel: >= FeatureLevels.Level2, Members.Listed.IsEmpty: false };
+    private bool MembersStoreArchive() => _archive is { IsColumnar: true, Members.Listed.IsEmpty: false };
 
     private ArchiveReport? ArchiveStatus() =>
         _host.Pacer?.Report(TimeProvider.System.GetUtcNow()) is { } report ? _archive?.Complete(report) ?? report : null;

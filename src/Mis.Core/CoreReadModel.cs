@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Outputs;
 using Massif.Reb.Kernel;
@@ -13,6 +12,7 @@ using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Detection;
+using Massif.Replicated.Formats;
 
 namespace Massif.Mis.Core;
 
@@ -90,7 +90,7 @@ public sealed class CoreReadModel(
         await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
         && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
             ? new(stream, seq, new(
-                PackedBatch.ReadableAt(domain.FeatureLevel, batch.Payload, header.UnpackedLength), header.UnpackedLength))
+                BatchFormats.At(domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength), header.UnpackedLength))
             : null;
 
     /// <inheritdoc />

@@ -2,6 +2,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Wire;
+using Massif.Replicated.Formats;
 
 namespace Massif.Mis.Core;
 
@@ -15,7 +16,7 @@ internal sealed class EdgeStatuses(DomainDescription domain)
     /// <summary>Reads the reports in a delivered batch.</summary>
     public void Take(BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        payload = PackedBatch.ReadableAt(domain.FeatureLevel, payload, header.UnpackedLength);
+        payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
         var edge = header.Instance.Stream.Source;

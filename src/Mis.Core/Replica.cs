@@ -39,8 +39,8 @@ public sealed class Replica
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
         if (state.Renewals is { Current.Cores.Count: > 0 } renewals) Kernel.Add(new RenewalProtocol(Kernel, Order, Voters, renewals));
-        if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) Paths = Kernel.Add(new PathProtocol(Kernel));
-        if (parts.Domain.FeatureLevel >= FeatureLevels.Level2) Kernel.Add(new RegisterProtocol(Kernel, Start));
+        if (parts.Domain.Has(Feature.AdaptivePaths)) Paths = Kernel.Add(new PathProtocol(Kernel));
+        if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
         Kernel.Start(now);

@@ -23,7 +23,7 @@ public sealed partial class EdgeHost
     /// <summary>Any bytes show that an agent is running, because its heartbeats may be queued behind a backlog.</summary>
     private void OnChunk(in EdgeInput chunk, in ClockReading now)
     {
-        var session = _parts.Domain.FeatureLevel >= FeatureLevels.Level2 ? _connections.FramingOf(chunk.Connection) as RelpFraming : null;
+        var session = _parts.Domain.Has(Feature.Outages) ? _connections.FramingOf(chunk.Connection) as RelpFraming : null;
         var heartbeats = session?.Heartbeats;
         _connections.Take(chunk.Connection, chunk.Bytes.Span, now);
         if (session?.AgentName is not { } agent) return;

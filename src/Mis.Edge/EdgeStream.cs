@@ -78,7 +78,7 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
         timer.OnClosed(_batch.Count, now.Now);
         if (_batch.Count == 0) return;
         _batch.Write(_written);
-        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns: Source.FeatureLevel >= FeatureLevels.Level2);
+        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns: Feature.ColumnarBatches.IsAt(Source.FeatureLevel));
         Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
         _published.Add(packed.Length);
         _batch.Reset();

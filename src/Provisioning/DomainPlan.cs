@@ -263,7 +263,7 @@ internal sealed class DomainPlan
 
     private DomainChannel[] Channels()
     {
-        var paths = _options.Paths ?? (_options.FeatureLevel >= FeatureLevels.Level2 ? ChannelPaths.Adaptive : ChannelPaths.Copies);
+        var paths = _options.Paths ?? (Feature.AdaptivePaths.IsAt(_options.FeatureLevel) ? ChannelPaths.Adaptive : ChannelPaths.Copies);
         var urgent = paths == ChannelPaths.Adaptive ? paths : ChannelPaths.Copies;
         return [new("events", StreamClass.Bulk, paths), new("urgent", StreamClass.Urgent, urgent)];
     }

@@ -74,7 +74,7 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
 
     private CommandRequest Any(CommandBook book)
     {
-        var restricts = world.Domain.FeatureLevel >= FeatureLevels.Level2;
+        var restricts = world.Domain.Has(Feature.Restrictions);
         var open = CommandChecker.Read(book, after: 0).Where(one => one.IsOpen).ToList();
         if (open.Count > 0 && prng.OneIn(4)) return new(CommandDeed.Undo) { Commands = [prng.Pick(open).Id] };
         if (open.FirstOrDefault(one => one.State == CommandStage.Proposed) is { } proposed && prng.Chance(70))

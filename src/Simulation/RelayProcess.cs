@@ -34,7 +34,7 @@ internal sealed class RelayProcess(DomainWorld world, int index, Misbehaviours t
 
     protected override void Step(in EdgeInput input, in ClockReading now)
     {
-        var isReadable = input.Bus.Kind == HostInputKind.Frame && Domain.FeatureLevel >= FeatureLevels.Level2
+        var isReadable = input.Bus.Kind == HostInputKind.Frame && Domain.Has(Feature.SealedEnvelopes)
             && World.Plan.ByzantineEdges == 0 && World.Plan.Byzantine.IsEmpty && !World.Plan.HasTheft
             && Envelope.TryOpen(input.Bus.Frame.Span, out var envelope) && envelope.Content != EnvelopeContent.Sealed;
         Demand.That(!isReadable, "Confidentiality", $"{Name} can read an envelope");

@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Outputs;
 using Massif.Mis.Core.Search;
 using Massif.Reb.Kernel;
@@ -93,7 +94,7 @@ internal sealed class SimulatedArchive(CoreProcess core, long limitBytes, bool s
         (_incarnation, _last) = (core.Incarnation, null);
         return _archive = new(new(_directory, Days: 30)
         {
-            FeatureLevel = core.Domain.FeatureLevel,
+            IsColumnar = core.Domain.Has(Feature.ColumnarArchive),
             FileBytes = 256 * 1024,
             PackedFileBytes = 512 * 1024,
             Time = this,

@@ -28,7 +28,7 @@ internal sealed class TestArchive : IDisposable
         {
             FileBytes = fileBytes,
             Channels = channels,
-            FeatureLevel = level,
+            IsColumnar = level > 1,
             Time = Time,
             Space = () => new(FreeBytes, 1L << 30),
         };
@@ -68,14 +68,14 @@ internal sealed class TestArchive : IDisposable
     {
         var position = _batches.Count == 0 ? 1 : _batches[^1].Position + 1;
         _batches.Add((position, batch));
-        var packed = new PackedBatch(_packer.Pack(batch, _options.FeatureLevel > 1).ToArray(), batch.Length);
+        var packed = new PackedBatch(_packer.Pack(batch, _options.IsColumnar).ToArray(), batch.Length);
         Open.Add(new(position, Ordered, "edge1", 7, position, packed) { DeadlineMilliseconds = DeadlineMilliseconds });
     }
 
     /// <summary>Closes the archive, and opens it at another feature level.</summary>
     public void ReopenAt(int level)
     {
-        _options = _options with { FeatureLevel = level };
+        _options = _options with { IsColumnar = level > 1 };
         Reopen();
     }
 

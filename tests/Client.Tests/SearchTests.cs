@@ -141,7 +141,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
 
         static EventArchive Filled(ArchiveOptions options, ulong last)
         {
-            var (archive, batch) = (new EventArchive(options with { FeatureLevel = 2, UnitEvents = 1 }), FakeReplica.Logins(0, 2));
+            var (archive, batch) = (new EventArchive(options with { IsColumnar = true, UnitEvents = 1 }), FakeReplica.Logins(0, 2));
             archive.Add(new(1, 0, "edge1", 7, 1, new(batch, batch.Length)));
             archive.Commit(last + 1);
             for (var step = 0; step < 2; step++) archive.Exchange(DateTimeOffset.UnixEpoch);

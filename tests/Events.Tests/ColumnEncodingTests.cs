@@ -116,8 +116,8 @@ public sealed class ColumnEncodingTests
         Assert.Equal(events, packed.Count);
         Assert.Equal(batch, packed.Unpack().Bytes.ToArray());
         Assert.Equal(new BatchPacker().Pack(batch, allowsColumns: false).ToArray(), packed.WithoutColumns().Bytes.ToArray());
-        Assert.Equal(isColumnar, PackedBatch.ReadableAt(1, packed.Bytes, batch.Length).IsEmpty);
-        Assert.False(PackedBatch.ReadableAt(2, packed.Bytes, batch.Length).IsEmpty);
+        Assert.Equal(isColumnar, new BatchFormat(AllowsColumns: false).Readable(packed.Bytes, batch.Length).IsEmpty);
+        Assert.False(new BatchFormat(AllowsColumns: true).Readable(packed.Bytes, batch.Length).IsEmpty);
         Assert.Equal(!isColumnar, PackedBlock.TryUnpack(packed.Bytes.Span, new byte[batch.Length])); // As release 0.1.0 reads it.
     }
 

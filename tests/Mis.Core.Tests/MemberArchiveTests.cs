@@ -17,7 +17,7 @@ public sealed class MemberArchiveTests
         var keeper = new ArchiveKeeper(
             replica, new(Path.Combine(directory, "core"), 36_500, long.MaxValue), TimeProvider.System, NullLogger.Instance)
         {
-            FeatureLevel = 2,
+            IsColumnar = true,
             Members = member,
         };
         long? Stored() => keeper.WithStoredBytes([new MemberReport("m1") { Mode = "active" }]).First().StoredBytes;

@@ -44,9 +44,9 @@ internal static class ReleaseChange
     /// <summary>Sets the section <c>releases</c>. Returns the exit code.</summary>
     public static async Task<int> RunAsync(DomainSession session, ReleasePolicy policy, bool yes, bool force, CancellationToken cancel)
     {
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2)
+        if (!session.Domain.Has(Feature.Attestations))
         {
-            session.Say("Signed releases require feature level 2. Run: massif domain upgrade");
+            session.Say(Feature.Attestations.UpgradeMessage("Signed releases require"));
             return ExitCodes.Usage;
         }
 

@@ -12,7 +12,7 @@ internal static class Backfills
     /// <summary>Waits until no other core is back-filling or rebuilding pieces. Returns false after printing why it has given up.</summary>
     public static async Task<bool> EndAsync(DomainSession session, string leaving, CancellationToken cancel)
     {
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2) return true;
+        if (!session.Domain.Has(Feature.ColumnarArchive)) return true;
         using var client = session.Connect();
         var (began, hasExplained) = (TimeProvider.System.GetTimestamp(), false);
         while (true)

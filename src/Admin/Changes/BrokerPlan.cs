@@ -9,8 +9,8 @@ internal static class BrokerPlan
 {
     /// <summary>Returns why the domain cannot have the requested listeners; null if it can.</summary>
     public static string? Error(DomainDescription domain, PortPlan ports) =>
-        domain.FeatureLevel < FeatureLevels.Level2 && (ports.Requested(PortKind.Mqtt) ?? ports.Requested(PortKind.Gateway)) is not null
-            ? "MQTT requires feature level 2. Run: massif domain upgrade"
+        !domain.Has(Feature.Topics) && (ports.Requested(PortKind.Mqtt) ?? ports.Requested(PortKind.Gateway)) is not null
+            ? Feature.Topics.UpgradeMessage("MQTT requires")
             : null;
 
     /// <summary>Returns the edges that accept published messages, and prints what is left to do; null if the node has no part.</summary>

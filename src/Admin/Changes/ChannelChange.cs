@@ -14,9 +14,9 @@ internal static class ChannelChange
     public static async Task<int> AddAsync(
         DomainSession session, IReadOnlyList<string> names, StreamClass streamClass, bool ledger, bool yes, CancellationToken cancel)
     {
-        if (ledger && session.Domain.FeatureLevel < FeatureLevels.Level2)
+        if (ledger && !session.Domain.Has(Feature.Ledger))
         {
-            session.Say("--ledger requires feature level 2. Run: massif domain upgrade");
+            session.Say(Feature.Ledger.UpgradeMessage("--ledger requires"));
             return ExitCodes.Usage;
         }
 

@@ -11,7 +11,7 @@ internal static class EarlierEvents
     {
         var first = FirstReadableEpoch(next);
         if (first <= FirstReadableEpoch(present)) return null;
-        if (next.FeatureLevel >= FeatureLevels.Level2)
+        if (next.Has(Feature.ColumnarArchive))
         {
             return "note: new cores copy earlier events for searches and for the evidence of alarms, except that from feature level 1. "
                 + "massif tail --from and outputs read the journals, which are not copied, so they will lack some earlier events.";
@@ -24,7 +24,7 @@ internal static class EarlierEvents
             $"warning: the events from before {when} are then {(keeping.Length > 0 ? "only on " + keeping : "on no core")}, and " +
             $"{next.Quorums.Faults + 1} cores must have an event. Searches, tail and the evidence of alarms will not find them any more. " +
             $"If you need them, export them first: massif search --json > events.jsonl, or let new cores copy them: " +
-            $"massif domain upgrade");
+            $"{Features.UpgradeCommand}");
     }
 
     private static uint FirstReadableEpoch(DomainDescription domain) =>

@@ -42,7 +42,7 @@ internal static class KeyHandover
     /// <param name="cancel">Cancels the query.</param>
     public static async Task WarnAsync(DomainSession session, DomainDescription next, IEnumerable<string> empty, CancellationToken cancel)
     {
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2) return;
+        if (!session.Domain.Has(Feature.Custody)) return;
         using var client = session.Connect();
         var key = (await new CustodyClient(client).GetStateAsync(cancel))?.Key; // Cores with empty disks agree that there is none.
         var holders = key?.HoldersIn(next) ?? CustodianId.AllOf(session.Domain).Where(custodian => custodian.IsIn(next));

@@ -10,7 +10,7 @@ internal static class MemberRemoval
     {
         var (files, member) = (new MemberFiles(session), drain.Member);
         var (node, id) = (member.Node, member.Id);
-        var canStore = node.Role == NodeRole.Core && session.Domain.FeatureLevel >= FeatureLevels.Level2;
+        var canStore = node.Role == NodeRole.Core && session.Domain.Has(Feature.ColumnarArchive);
         var obstacle = canStore ? await EmptyAsync(session, drain, force, cancel) : null;
         if (obstacle is not null && !force)
         {

@@ -16,10 +16,10 @@ internal static class OperatorMembership
     {
         if (channels.Except(session.Domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
             return Refuse(session, $"The domain has no channel {unknown}.");
-        if (channels.Length > 0 && session.Domain.FeatureLevel < FeatureLevels.Level2)
-            return Refuse(session, "--channel requires feature level 2. Run: massif domain upgrade");
-        if (role == OperatorRole.Holder && session.Domain.FeatureLevel < FeatureLevels.Level2)
-            return Refuse(session, "--role holder requires feature level 2. Run: massif domain upgrade");
+        if (channels.Length > 0 && !session.Domain.Has(Feature.ChannelRights))
+            return Refuse(session, Feature.ChannelRights.UpgradeMessage("--channel requires"));
+        if (role == OperatorRole.Holder && !session.Domain.Has(Feature.Ledger))
+            return Refuse(session, Feature.Ledger.UpgradeMessage("--role holder requires"));
         var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
         var made = new List<NewOperator>();
         try

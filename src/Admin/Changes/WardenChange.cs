@@ -13,8 +13,8 @@ internal static class WardenChange
     public static async Task<int> AddAsync(DomainSession session, string[] ids, bool yes, CancellationToken cancel)
     {
         if (ids is not [var id]) return Reject(session, "Add one warden at a time: massif domain add warden NODE");
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2)
-            return Reject(session, "Wardens require feature level 2. Run: massif domain upgrade");
+        if (!session.Domain.Has(Feature.Renewals))
+            return Reject(session, Feature.Renewals.UpgradeMessage("Wardens require"));
         if (session.Domain.Find(id) is not { Role: not NodeRole.Retired } node) return Reject(session, $"The domain has no node {id}.");
         if (node.Warden is not null) return Reject(session, $"{id} already has a warden. To remove it: massif domain remove {id} --warden");
         if (PartnerChange.Exists(session, id)) return Reject(session, $"{id} runs on two machines, and a warden supervises only one.");

@@ -2,6 +2,7 @@ using Massif.Analysis.Exposure;
 using Massif.Analysis.Inventory;
 using Massif.Cep;
 using Massif.Client;
+using Massif.Domain;
 
 namespace Massif.Admin;
 
@@ -9,7 +10,7 @@ namespace Massif.Admin;
 internal static class ExposureLoader
 {
     /// <summary>The error at feature level 1.</summary>
-    public const string NeedsUpgrade = "Attack paths require feature level 2. Run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Scans.UpgradeMessage("Attack paths require");
 
     /// <summary>The default period of connections and logins.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromDays(7);

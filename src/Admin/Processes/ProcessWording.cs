@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Admin;
 
@@ -8,7 +9,7 @@ internal static class ProcessWording
 {
     /// <summary>Explains why there are no processes, and what to do.</summary>
     public static string None(bool isLevel1) => isLevel1
-        ? "Processes require feature level 2. Run: massif domain upgrade"
+        ? Feature.ExtendedRules.UpgradeMessage("Processes require")
         : "No rule is a process. Add the built-in ones with \"massif rules upgrade\", or your own with \"massif process import\".";
 
     /// <summary>Returns whether a finding is a prediction that was withdrawn or came true.</summary>

@@ -27,7 +27,7 @@ internal static class KnownRules
         DomainDirectory directory, DomainDescription domain, ClientOptions cores, CancellationToken cancel)
     {
         if (directory.Rules() is { } own) return own;
-        var isFirst = domain.FeatureLevel == FeatureLevels.Level1 || await AreInUseAsync(ShippedRules.FirstRelease, cores, cancel);
+        var isFirst = !domain.Has(Feature.ExtendedRules) || await AreInUseAsync(ShippedRules.FirstRelease, cores, cancel);
         return isFirst ? ShippedRules.FirstRelease : ShippedRules.Text;
     }
 

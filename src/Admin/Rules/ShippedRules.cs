@@ -24,7 +24,7 @@ internal static partial class ShippedRules
 
     /// <summary>Returns the rules that work at a feature level, as one file.</summary>
     public static string At(int level) =>
-        level >= FeatureLevels.Level2
+        Feature.ExtendedRules.IsAt(level)
             ? Text
             : Join(Files.Where(file => file.Name is not ("intel.yaml" or "processes.yaml" or "idmef.yaml" or "exposure.yaml")));
 

@@ -28,7 +28,7 @@ internal sealed class Level1Packer : IBlockPacker
     public void Add(in PlacedBatch placed)
     {
         var (packed, length) = placed.Batch;
-        var bytes = _unpacker.Unpack(PackedBatch.ReadableAt(1, packed, length).Span, length);
+        var bytes = _unpacker.Unpack(new BatchFormat(AllowsColumns: false).Readable(packed, length).Span, length);
         if (!BatchReader.TryOpen(bytes, out var batch, out _))
         {
             placed.Write(_body); // Of a faulty edge. It has no events, but its place is agreed on.

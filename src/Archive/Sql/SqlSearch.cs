@@ -19,7 +19,7 @@ internal static partial class SqlSearch
         Utf8JsonWriter json,
         IReadOnlyList<ArchiveBlock> blocks,
         SearchQuestion question,
-        int featureLevel,
+        bool isColumnar,
         Func<bool> isFull,
         CancellationToken cancel)
     {
@@ -29,9 +29,9 @@ internal static partial class SqlSearch
         worker.Request.WriteText(question.Sql);
         worker.Send();
         if (worker.Read(out var readsWholeRows) != SqlToken.Accepted) throw InvalidOutput();
-        var columns = ColumnsIn(question.Sql, readsWholeRows is [1], featureLevel);
+        var columns = ColumnsIn(question.Sql, readsWholeRows is [1], isColumnar);
         question.Turn?.Yield();
-        if (featureLevel > 1 && question.Sql.Contains(ConnectionWriter.Table, StringComparison.OrdinalIgnoreCase))
+        if (isColumnar && question.Sql.Contains(ConnectionWriter.Table, StringComparison.OrdinalIgnoreCase))
             LoadConnections(worker, new(blocks, question), columns.Exists(column => column.Name == EventColumn.Time), cancel);
         else Load(worker, new(blocks, question), columns, cancel);
         question.Turn?.Release();
@@ -39,11 +39,11 @@ internal static partial class SqlSearch
     }
 
     /// <summary>Returns the columns whose names are in a query; all if it reads whole rows.</summary>
-    private static List<EventColumn> ColumnsIn(string sql, bool wantsAll, int featureLevel)
+    private static List<EventColumn> ColumnsIn(string sql, bool wantsAll, bool isColumnar)
     {
         var names = Word().Matches(sql).Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var columns = EventColumn.All
-            .Where(column => (wantsAll || names.Contains(column.Name)) && (featureLevel > 1 || column.Field != EventField.Late)).ToList();
+            .Where(column => (wantsAll || names.Contains(column.Name)) && (isColumnar || column.Field != EventField.Late)).ToList();
         return columns.Count > 0 ? columns : [EventColumn.All[0]]; // A table needs one.
     }
 

@@ -1,6 +1,7 @@
 using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Archive.Search;
+using Massif.Domain;
 
 namespace Massif.Backup;
 
@@ -26,7 +27,8 @@ internal static class EventExport
             var scratch = Directory.CreateTempSubdirectory("massif-export-"); // Only its owner can enter it.
             try
             {
-                using var archive = new EventArchive(new(scratch.FullName, Days) { FeatureLevel = manifest.FeatureLevel });
+                var isColumnar = Feature.ColumnarArchive.IsAt(manifest.FeatureLevel);
+                using var archive = new EventArchive(new(scratch.FullName, Days) { IsColumnar = isColumnar });
                 archive.SkipTo(span.First);
                 foreach (var batch in copy.Batches) archive.Add(batch);
                 archive.Commit(span.Last + 1);

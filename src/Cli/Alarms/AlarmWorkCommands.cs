@@ -93,7 +93,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
             [length, final, verdict],
             (parse, session) =>
             {
-                if (parse.GetValue(verdict) is not null && session.Domain.FeatureLevel < FeatureLevels.Level2)
+                if (parse.GetValue(verdict) is not null && !session.Domain.Has(Feature.Triage))
                 {
                     session.Say(AlarmAction.VerdictNeedsUpgrade);
                     return null;

@@ -51,7 +51,7 @@ internal static class ArchiveCommand
 
     private static async Task<int> BackUpAsync(DomainSession session, string directory, bool verifies, bool json, CancellationToken cancel)
     {
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2) return Fail("this requires feature level 2; run: massif domain upgrade");
+        if (!session.Domain.Has(Feature.ColumnarArchive)) return Fail(Feature.ColumnarArchive.UpgradeMessage("this requires"));
         if (session.Client.IsRestricted) return Fail("this requires access to all channels");
         using var client = session.Connect();
         try

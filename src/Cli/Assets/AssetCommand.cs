@@ -31,8 +31,8 @@ internal static class AssetCommand
             var (path, errors) = (parse.GetValue(file)!, new ConfigErrors());
             if (YamlDocument.ReadText(path, errors) is not { } text || AssetReader.Parse(path, text, errors) is not { } assets)
                 return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
-            if (session.Domain.FeatureLevel < FeatureLevels.Level2)
-                return Fail(session, "Applying assets requires feature level 2. Run: massif domain upgrade");
+            if (!session.Domain.Has(Feature.Assets))
+                return Fail(session, Feature.Assets.UpgradeMessage("Applying assets requires"));
             using var cores = session.Connect();
             var current = await AssetClient.ReadTextAsync(cores, cancel);
             var packed = PackedText.Pack(text.ReplaceLineEndings("\n").TrimEnd() + "\n");

@@ -95,7 +95,7 @@ internal static class DashboardCommand
         var edit = new WorkspaceEdit(WorkspaceItemType.Dashboard, name, 0, text);
         if ((ShippedDashboards.Find(name) is null ? edit.Check() : $"{name} is built in; save a copy with apply --name") is { } invalid)
             return End(ExitCodes.Usage, $"Nothing was changed: {invalid}.");
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2) return End(ExitCodes.Failed, WorkspaceApi.NeedsUpgrade);
+        if (!session.Domain.Has(Feature.Workspace)) return End(ExitCodes.Failed, WorkspaceApi.NeedsUpgrade);
         if (await ReadAsync(session, cancel) is not { } workspace) return ExitCodes.Failed;
         var current = workspace.Find(edit.Type, name);
         if (current is null && text is null) return End(ExitCodes.Failed, $"There is no dashboard {name}. See: massif dashboard ls");
@@ -114,7 +114,7 @@ internal static class DashboardCommand
 
     private static async Task<WorkspaceResponse?> ReadAsync(DomainSession session, CancellationToken cancel)
     {
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2) return new(0, []);
+        if (!session.Domain.Has(Feature.Workspace)) return new(0, []);
         using var client = session.Connect();
         var workspace = await client.QueryAsync(WorkspaceApi.Get, Empty.Value, cancel);
         if (workspace is null) session.Say(session.Client.WhyUnknown("the team's dashboards"));

@@ -85,9 +85,9 @@ internal static class DiversityCommand
 
     private static async Task<DiversityState?> ReadAsync(DomainSession session, CancellationToken cancel)
     {
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2)
+        if (!session.Domain.Has(Feature.Diversity))
         {
-            session.Say("An image pool requires feature level 2. Run: massif domain upgrade");
+            session.Say(Feature.Diversity.UpgradeMessage("An image pool requires"));
             return null;
         }
 

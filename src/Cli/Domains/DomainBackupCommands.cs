@@ -122,7 +122,7 @@ internal static class DomainBackupCommands
     private static void RequireAdmin(DomainSession session, DomainDescription? later = null)
     {
         var domain = later ?? session.Domain;
-        if (domain.FeatureLevel < FeatureLevels.Level2) throw new BackupException(LedgerApi.NeedsUpgrade);
+        if (!domain.Has(Feature.Ledger)) throw new BackupException(LedgerApi.NeedsUpgrade);
         using var key = session.FindKey();
         if (!domain.Operators.Any(one => one.Role == OperatorRole.Admin && one.Key.Equals(key?.PublicKey)))
             throw new BackupException("this requires an operator with the role admin");

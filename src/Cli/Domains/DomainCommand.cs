@@ -311,7 +311,7 @@ internal static class DomainCommand
             session.Say(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{file}: {FeatureLevels.Key} is {wanted.FeatureLevel}, but the domain is at level {session.Domain.FeatureLevel}. " +
-                $"The level cannot be lowered, and only \"massif domain upgrade\" raises it."));
+                $"The level cannot be lowered, and only \"{Features.UpgradeCommand}\" raises it."));
             return null;
         }
 

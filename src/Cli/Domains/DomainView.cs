@@ -35,10 +35,10 @@ internal static class DomainView
         var channels = new TextTable("CHANNEL", "CLASS", "PATHS", "DEADLINE", "LEDGER");
         foreach (var one in domain.Channels)
         {
-            var deadline = domain.FeatureLevel < FeatureLevels.Level2
+            var deadline = !domain.Has(Feature.Watermarks)
                 ? "-"
                 : FormattableString.Invariant($"{domain.DeadlineOf(one.Class)} ms");
-            var ledger = domain.FeatureLevel < FeatureLevels.Level2 ? "-" : one.Ledger ? "each event" : "batches";
+            var ledger = !domain.Has(Feature.Ledger) ? "-" : one.Ledger ? "each event" : "batches";
             channels.Row(one.Name, YamlMap.Word(one.Class), YamlMap.Word(one.Paths), deadline, ledger);
         }
 
@@ -82,7 +82,7 @@ internal static class DomainView
             name = one.Name,
             @class = YamlMap.Word(one.Class),
             paths = YamlMap.Word(one.Paths),
-            deadline_ms = domain.FeatureLevel < FeatureLevels.Level2 ? (int?)null : domain.DeadlineOf(one.Class),
+            deadline_ms = !domain.Has(Feature.Watermarks) ? (int?)null : domain.DeadlineOf(one.Class),
         }),
         operators = domain.Operators.Select(one => new
         {

@@ -42,9 +42,9 @@ internal static class OnDemandCommands
         command.SetAction(async (parse, cancel) =>
         {
             if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (session.Domain.FeatureLevel < FeatureLevels.Level2)
+            if (!session.Domain.Has(Feature.OnDemand))
             {
-                session.Say($"{command.Name} requires feature level 2; run: massif domain upgrade");
+                session.Say(Feature.OnDemand.UpgradeMessage($"{command.Name} requires"));
                 return ExitCodes.Failed;
             }
 

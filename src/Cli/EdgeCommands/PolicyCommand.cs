@@ -73,7 +73,7 @@ internal static class PolicyCommand
             {
                 NeverAccounts = [.. names.Contains(Nothing) ? names.Except([Nothing]) : policy.NeverAccounts.Union(names)],
             };
-            if (next.NamesAccounts && session.Domain.FeatureLevel < FeatureLevels.Level2)
+            if (next.NamesAccounts && !session.Domain.Has(Feature.Restrictions))
             {
                 session.Say(Restrictions.NeedsUpgrade);
                 return ExitCodes.Failed;

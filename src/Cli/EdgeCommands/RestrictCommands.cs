@@ -82,7 +82,7 @@ internal static class RestrictCommands
                 Reason = parse.GetValue(reason),
             };
             if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            var refusal = session.Domain.FeatureLevel < FeatureLevels.Level2
+            var refusal = !session.Domain.Has(Feature.Restrictions)
                 ? Restrictions.NeedsUpgrade
                 : OperatorAddresses.RefusalOf(request.Flows, Environment.GetEnvironmentVariable("SSH_CONNECTION"))
                     ?? await RefusalAsync(session, request, cancel);

@@ -22,7 +22,7 @@ internal static class EvidenceAction
         command.Add(JsonOption());
         return SessionCommand.Bind(command, (parse, session, cancel) => GuardAsync(parse, async () =>
         {
-            if (session.Domain.FeatureLevel < FeatureLevels.Level2) throw new EvidenceException(EvidenceApi.NeedsUpgrade);
+            if (!session.Domain.Has(Feature.Evidence)) throw new EvidenceException(EvidenceApi.NeedsUpgrade);
             if (session.Client.IsRestricted) throw new EvidenceException(session.Client.WhyUnknown("evidence"));
             session.PrintsJson = parse.GetValue<bool>(Json);
             using var evidence = new EvidenceSession(session);

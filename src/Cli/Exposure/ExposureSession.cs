@@ -30,7 +30,7 @@ internal sealed record ExposureSession(ParseResult Parse, DomainSession Session,
             var scenario = new Scenario(Enum.Parse<AttackerProfile>(parse.GetValue(profile)!, true)) { From = parse.GetValue(from) };
             var period = DateTimeOffset.UtcNow - parse.GetValue(since) ?? ExposureLoader.Period;
             if (period < TimeSpan.Zero) return Fail("--since is in the future.", ExitCodes.Usage);
-            if (session.Domain.FeatureLevel < FeatureLevels.Level2) return Fail(ExposureLoader.NeedsUpgrade);
+            if (!session.Domain.Has(Feature.Scans)) return Fail(ExposureLoader.NeedsUpgrade);
             if (session.Client.IsRestricted) return Fail(session.Client.WhyUnknown("attack paths"));
             using var cores = session.Connect();
             try

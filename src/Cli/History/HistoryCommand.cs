@@ -43,7 +43,7 @@ internal static class HistoryCommand
     /// <summary>A recovery is not ordered, so its signatures are in the description of its epoch and not in the history.</summary>
     private static async Task<PastDecision> WithRecoverySignersAsync(
         VotingClient client, DomainDescription domain, PastDecision entry, CancellationToken cancel) =>
-        domain.FeatureLevel >= FeatureLevels.Level2 && entry is { Proof: null, Details: [{ Code: "domain.restarted" }, ..] }
+        domain.Has(Feature.CodedHistory) && entry is { Proof: null, Details: [{ Code: "domain.restarted" }, ..] }
         && await client.GetDescriptionAfterAsync(entry.Epoch - 1, cancel) is { } text
         && SignedText.TryParse(text, out var signed) && signed.Approvals.Count > 0
             ? entry with { DecidedAt = signed.Time, Proof = signed.Proof }

@@ -15,7 +15,7 @@ internal sealed record IntelSession(DomainSession Session, VotingClient Cores, I
         ParseResult parse, Option<string> domain, Func<IntelSession, Task<int>> run, CancellationToken cancel)
     {
         if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-        var isSupported = session.Domain.FeatureLevel >= FeatureLevels.Level2;
+        var isSupported = session.Domain.Has(Feature.Intel);
         using var cores = session.Connect();
         if (isSupported && await new IntelClient(cores).ListAsync(cancel) is { } current) return await run(new(session, cores, current));
         session.Say(isSupported ? session.Client.WhyUnknown("the indicator lists") : IntelApi.NeedsUpgrade);

@@ -76,8 +76,8 @@ internal sealed class LedgerKeepCommand
     private async Task<int> RunAsync(ParseResult parse, CancellationToken cancel)
     {
         if (OperatorAccess.OpenSession(parse, parse.GetValue(_domain)!) is not { } session) return ExitCodes.Usage;
-        if (session.Domain.FeatureLevel < FeatureLevels.Level2)
-            return LedgerOutput.Reject(parse, "The ledger requires feature level 2. Run: massif domain upgrade");
+        if (!session.Domain.Has(Feature.Ledger))
+            return LedgerOutput.Reject(parse, Feature.Ledger.UpgradeMessage("The ledger requires"));
         using var key = session.FindKey();
         if (key is null || !DomainPolicy.HoldersOf(session.Domain).Any(holder => holder.Key.Equals(key.PublicKey)))
         {

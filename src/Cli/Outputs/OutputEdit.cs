@@ -44,8 +44,8 @@ internal static class OutputEdit
         {
             if (OutputCondition.MistakeIn(output) is { } mistake) output.Map.Error("where", mistake);
             // Only the client can check this: at level 1, the cores must accept what release 0.1.0 accepts.
-            if (featureLevel < FeatureLevels.Level2 && FormatKinds.IsIdmef(output.Format))
-                output.Map.Error("format", $"is {output.Format}, which requires feature level 2; run: massif domain upgrade");
+            if (!Feature.Idmef.IsAt(featureLevel) && FormatKinds.IsIdmef(output.Format))
+                output.Map.Error("format", Feature.Idmef.UpgradeMessage($"is {output.Format}, which requires"));
         }
 
         return errors.None ? outputs : null;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using Massif.Admin;
 using Massif.Client;
+using Massif.Domain;
 using Spectre.Console;
 using static System.FormattableString;
 
@@ -39,7 +40,7 @@ internal static class PathCommand
         if (!paths.Answered)
         {
             await error.WriteLineAsync(paths.NeedsUpgrade
-                ? "Path reports require feature level 2. Run: massif domain upgrade"
+                ? Feature.AdaptivePaths.UpgradeMessage("Path reports require")
                 : "Fewer than f + 1 cores responded. See: massif status");
             return ExitCodes.Failed;
         }

@@ -35,7 +35,7 @@ internal sealed class ProcessSource
         if (!DomainRules.HasDomain(parse, Domain)) return print(new((await DomainRules.ReadOrIncludedAsync(parse, Domain, cancel))!));
         if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel) is not { } session) return ExitCodes.Usage;
         if (await DomainRules.ReadAsync(session, parse, cancel) is not { } rules) return ExitCodes.Failed;
-        if (session.Domain.FeatureLevel == FeatureLevels.Level1) return print(new(rules) { IsLevel1 = true });
+        if (!session.Domain.Has(Feature.ExtendedRules)) return print(new(rules) { IsLevel1 = true });
 
         using var client = session.Connect();
         var (counting, triage) = (client.GetProcessesAsync(cancel), client.GetAlarmWorkAsync(null, cancel));

@@ -21,7 +21,7 @@ internal sealed record PolicySession(DomainSession Session, VotingClient Cores, 
     /// <summary>Reads the policy and runs an action. Returns the exit code.</summary>
     public static async Task<int> RunAsync(DomainSession session, Func<PolicySession, Task<int>> run, CancellationToken cancel)
     {
-        var isSupported = session.Domain.FeatureLevel >= FeatureLevels.Level2;
+        var isSupported = session.Domain.Has(Feature.Policies);
         using var cores = session.Connect();
         if (isSupported && await cores.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is { } current)
             return await run(new(session, cores, current));

@@ -36,7 +36,7 @@ internal static class DomainLists
 
     private static async Task<RuleSet?> DownloadAsync(RuleSet rules, DomainSession session, CancellationToken cancel)
     {
-        if (session.Domain.FeatureLevel == FeatureLevels.Level1) return rules;
+        if (!session.Domain.Has(Feature.Intel)) return rules;
         using var cores = session.Connect();
         var (lists, error) = await new IntelClient(cores).DownloadAsync(rules.Lists, cancel);
         if (error is not null) session.Say(error);

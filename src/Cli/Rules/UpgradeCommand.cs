@@ -36,8 +36,8 @@ internal static class UpgradeCommand
             var upgrade = new RuleUpgrade(present, ShippedRules.At(session.Domain.FeatureLevel));
             var output = parse.InvocationConfiguration.Output;
             Print(parse, upgrade);
-            if (session.Domain.FeatureLevel == FeatureLevels.Level1)
-                await output.WriteLineAsync("The rules for indicator lists require feature level 2. First run: massif domain upgrade");
+            if (!session.Domain.Has(Feature.Intel))
+                await output.WriteLineAsync(Feature.Intel.UpgradeMessage("The rules for indicator lists require"));
             if (!upgrade.IsAvailable)
             {
                 await output.WriteLineAsync("There are no built-in rules to add or update.");
@@ -60,10 +60,10 @@ internal static class UpgradeCommand
         return command.WithExamples("massif rules upgrade --dry-run", "massif rules upgrade --yes");
     }
 
-    private static string StateNote(DomainDescription domain) => domain.FeatureLevel >= FeatureLevels.Level2
+    private static string StateNote(DomainDescription domain) => domain.Has(Feature.StableRuleState)
         ? "Reworded rules keep their counts, learned values, and open alarms."
         : "Warning: at feature level 1, a new title resets a rule's counts and learned values, and an ongoing attack raises a new " +
-            "alarm. To avoid this, first run: massif domain upgrade";
+            "alarm. To avoid this, first run: " + Features.UpgradeCommand;
 
     private static void Print(ParseResult parse, RuleUpgrade upgrade)
     {

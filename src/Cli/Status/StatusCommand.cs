@@ -91,7 +91,7 @@ internal static class StatusCommand
 
     private static string LevelHint(int level) => level switch
     {
-        < FeatureLevels.Newest => $"; level {FeatureLevels.Newest} is available. After upgrading all nodes, run: massif domain upgrade",
+        < FeatureLevels.Newest => $"; level {FeatureLevels.Newest} is available. After upgrading all nodes, run: {Features.UpgradeCommand}",
         > FeatureLevels.Newest => $"; this version of Massif supports levels up to {FeatureLevels.Newest}. Install a newer version.",
         _ => "",
     };

@@ -36,7 +36,7 @@ internal sealed record TopicSession(DomainSession Session, TopicTable Table)
     /// <summary>Returns the table; null after printing an error.</summary>
     public static async Task<TopicTable?> ReadAsync(DomainSession session, CancellationToken cancel)
     {
-        var isSupported = session.Domain.FeatureLevel >= FeatureLevels.Level2;
+        var isSupported = session.Domain.Has(Feature.Topics);
         using var client = session.Connect();
         if (isSupported && await client.GetTopicsAsync(cancel) is { } table) return table;
         session.Say(isSupported ? session.Client.WhyUnknown("the topics") : TopicApi.NeedsUpgrade);

@@ -9,7 +9,7 @@ namespace Massif.Cli;
 internal static class WardenRenewCommand
 {
     /// <summary>The error on a domain at feature level 1.</summary>
-    public const string NeedsUpgrade = "Wardens require feature level 2. Run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Renewals.UpgradeMessage("Wardens require");
 
     /// <summary>Creates the command.</summary>
     public static Command Create()
@@ -40,7 +40,7 @@ internal static class WardenRenewCommand
 
     private static string? Validate(DomainDescription domain, string id) => domain.Find(id) switch
     {
-        _ when domain.FeatureLevel < FeatureLevels.Level2 => NeedsUpgrade,
+        _ when !domain.Has(Feature.Renewals) => NeedsUpgrade,
         not { Role: NodeRole.Core } => $"\"{id}\" is not a core. The cores are: {string.Join(", ", domain.Replicas)}",
         { Warden: null } => $"{id} has no warden. To give it new keys yourself, run: massif domain replace {id}",
         _ => null,

@@ -30,7 +30,7 @@ internal static class WardenStatusCommand
     /// <summary>Returns the nodes that have a warden; null after printing an error.</summary>
     private static async Task<List<NodeStatus>?> ReadAsync(DomainSession session, CancellationToken cancel)
     {
-        var isSupported = session.Domain.FeatureLevel >= FeatureLevels.Level2;
+        var isSupported = session.Domain.Has(Feature.Renewals);
         using var cores = session.Connect();
         if (!isSupported || await cores.QueryAsync(RenewalApi.State, Empty.Value, cancel) is not { } state
             || await AttestClient.ReadAsync(cores, cancel) is not { } attestations)

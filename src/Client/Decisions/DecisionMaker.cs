@@ -31,7 +31,7 @@ public static class DecisionMaker
             ]);
         }
 
-        return domain.FeatureLevel == FeatureLevels.Level1
+        return !domain.Has(Feature.Receipts)
             ? new Level1Submission(client, domain, kind, id, key, text).RunAsync(null, cancel)
             : SubmitAsync(client, domain, Sign(domain), Sign, cancel);
 
@@ -43,7 +43,7 @@ public static class DecisionMaker
         VotingClient client, DomainDescription domain, string id, Key key, (string Before, string After) rules, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        if (domain.FeatureLevel == FeatureLevels.Level1)
+        if (!domain.Has(Feature.Receipts))
             return new Level1Submission(client, domain, DecisionKind.Rules, id, key, rules.After).RunAsync(rules.Before, cancel);
         var text = new RulesDecision(rules.After, RulesDecision.HashOf(rules.Before)).ToString();
         return MakeAsync(client, domain, DecisionKind.Rules, id, key, text, cancel);

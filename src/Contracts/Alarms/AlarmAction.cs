@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -79,7 +80,7 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
     public static readonly TimeSpan ClosedDefault = TimeSpan.FromDays(30);
 
     /// <summary>The error for a verdict at feature level 1.</summary>
-    public const string VerdictNeedsUpgrade = "verdicts require feature level 2; run: massif domain upgrade";
+    public static string VerdictNeedsUpgrade => Feature.Triage.UpgradeMessage("verdicts require");
 
     private const int WorkBytes = 400; // On one alarm, without a comment.
 

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -6,7 +7,7 @@ namespace Massif.Contracts;
 public static class LedgerApi
 {
     /// <summary>Why a domain at feature level 1 has no ledger.</summary>
-    public const string NeedsUpgrade = "the ledger requires feature level 2; run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Ledger.UpgradeMessage("the ledger requires");
 
     private const string Binary = "application/octet-stream", Text = "text/plain; charset=utf-8";
 

@@ -11,7 +11,7 @@ public static class Restrictions
     public const int FlowsMax = 2_048;
 
     /// <summary>The error at feature level 1.</summary>
-    public const string NeedsUpgrade = "commands for flows and accounts require feature level 2; run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Restrictions.UpgradeMessage("commands for flows and accounts require");
 
     /// <summary>Returns a command as an edge receives it. Its target is its ID, so it never replaces another command.</summary>
     public static EdgeCommand ToEdge(ulong id, CommandKind kind, string subject, string? reason, long until) =>

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -6,7 +7,7 @@ namespace Massif.Contracts;
 public static class EvidenceApi
 {
     /// <summary>The error on a domain at feature level 1.</summary>
-    public const string NeedsUpgrade = "Keeping evidence requires feature level 2. Run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Evidence.UpgradeMessage("Keeping evidence requires");
 
     /// <summary>The most records in one response.</summary>
     public const int PageSize = 200;

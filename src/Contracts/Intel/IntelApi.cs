@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -6,7 +7,7 @@ namespace Massif.Contracts;
 public static class IntelApi
 {
     /// <summary>The error on a domain at feature level 1.</summary>
-    public const string NeedsUpgrade = "Indicator lists require feature level 2. Run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Intel.UpgradeMessage("Indicator lists require");
 
     /// <summary>Gets <c>GET /v1/intel</c>.</summary>
     public static ApiEndpoint<Empty, IntelResponse> Lists { get; } = new("listIntel", "/v1/intel", "List the indicator lists")

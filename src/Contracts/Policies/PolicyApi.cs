@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -6,7 +7,7 @@ namespace Massif.Contracts;
 public static class PolicyApi
 {
     /// <summary>The error on a domain at feature level 1.</summary>
-    public const string NeedsUpgrade = "Response policies require feature level 2. Run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Policies.UpgradeMessage("Response policies require");
 
     /// <summary>Gets <c>GET /v1/policy</c>.</summary>
     public static ApiEndpoint<Empty, PolicyResponse> Get { get; } =

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -6,7 +7,7 @@ namespace Massif.Contracts;
 public static class ScanApi
 {
     /// <summary>The error on a domain at feature level 1.</summary>
-    public const string NeedsUpgrade = "The scan inventory requires feature level 2. Run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Scans.UpgradeMessage("The scan inventory requires");
 
     /// <summary>Gets <c>GET /v1/scans</c>.</summary>
     public static ApiEndpoint<Empty, ScansResponse> Summary { get; } = new("getScans", "/v1/scans", "Get the version of the scan inventory")

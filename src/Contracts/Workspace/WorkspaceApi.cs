@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -6,7 +7,7 @@ namespace Massif.Contracts;
 public static class WorkspaceApi
 {
     /// <summary>The error on a domain at feature level 1.</summary>
-    public const string NeedsUpgrade = "Saving for the team requires feature level 2. Run: massif domain upgrade";
+    public static string NeedsUpgrade => Feature.Workspace.UpgradeMessage("Saving for the team requires");
 
     /// <summary>Gets <c>GET /v1/workspace</c>.</summary>
     public static ApiEndpoint<Empty, WorkspaceResponse> Get { get; } =

@@ -21,7 +21,7 @@ public static class Claim
 
     /// <summary>Returns whether a signed text must be treated as a claim. Feature level 1 has none.</summary>
     public static bool Is(SignedText text, DomainDescription domain) =>
-        text?.Kind is Kind or Post.Kind && domain?.FeatureLevel >= FeatureLevels.Level2;
+        text?.Kind is Kind or Post.Kind && domain?.Has(Feature.Audit) is true;
 
     /// <summary>Returns the name under which a core claims.</summary>
     public static string NameOfCore(string id) => CorePrefix + id;

@@ -16,7 +16,7 @@ public sealed class EpochFollower(DomainDescription present, NodeIndex self)
         var sender = present[page.From];
         if (_adopted.Count > 0 || page.After(present.Epoch) is not { } next) return _adopted;
         var isCore = present[self].Role == NodeRole.Core;
-        if (present.FeatureLevel >= FeatureLevels.Level2 && (sender.Role == NodeRole.Core || (sender.Role == NodeRole.Relay && !isCore)))
+        if (present.Has(Feature.EpochChains) && (sender.Role == NodeRole.Core || (sender.Role == NodeRole.Relay && !isCore)))
         {
             var isFirst = !_pages.ContainsKey(page.From);
             _pages[page.From] = page;

@@ -13,7 +13,7 @@ public static class NextDomain
     {
         ArgumentNullException.ThrowIfNull(decision);
         if (decision.Refusal(present) is { } refusal) return (null, [new("domain.yaml", 0, "", refusal)]);
-        if (present.FeatureLevel >= FeatureLevels.Level2 && decision.ToBytes().Length > SignedText.BytesMax - SignedText.EndsBytesMax)
+        if (present.Has(Feature.EpochChains) && decision.ToBytes().Length > SignedText.BytesMax - SignedText.EndsBytesMax)
             return (null, [new("domain.yaml", 0, "", "it would exceed 512 KiB with the signatures of the cores")]);
         var (next, errors) = DomainDescription.Parse(decision.Text);
         if (next is null) return (null, errors);

@@ -174,9 +174,9 @@ public sealed record SignedText(
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is a console, which can sign only on behalf of a user");
         if (signer.Role != OperatorRole.Console && PersonName is not null)
             return new(RejectionCodes.Forbidden, $"\"{Signer}\" is not a console");
-        var isLevel1 = domain.FeatureLevel == FeatureLevels.Level1;
+        var isLevel1 = !domain.Has(Feature.Receipts);
         if (isLevel1 && !Level1Signatures.Supports(Kind, IsPrecise))
-            return new(RejectionCodes.Unsupported, "it requires feature level 2; run: massif domain upgrade");
+            return new(RejectionCodes.Unsupported, Feature.Receipts.UpgradeMessage("it requires"));
         // An epoch ends before any application sees the decision, so this one role is checked here.
         if (Kind == DecisionKind.Domain ? signer.Role != OperatorRole.Admin : isLevel1 && !Level1Signatures.Allows(signer.Role, Kind))
             return new(RejectionCodes.Forbidden, $"\"{Operator}\" has the role {YamlMap.Word(signer.Role)}, which does not permit this");

@@ -69,7 +69,7 @@ public sealed class NodeConfig : IDisposable
         if (domain is not null && options.Id.Length > 0) CheckSelf(domain, self, options, map, roleIsKnown);
         if (domain is not null && !isRunning) CheckChannels(domain, options); // A running edge must not lose events for it.
         if (self is not null && !isRunning) Uplink.Check(options.Uplinks, domain!, self, map);
-        if (domain is { FeatureLevel: < FeatureLevels.Level2 } && !isRunning) RejectBroker(options, map);
+        if (domain?.Has(Feature.Topics) is false && !isRunning) RejectBroker(options, map);
         CheckFiles(options, map);
         // A running edge goes on with the one that it has read.
         if (options.Edge is not null && !isRunning && File.Exists(PairOptions.Beside(nodeFile)))
@@ -168,7 +168,7 @@ public sealed class NodeConfig : IDisposable
         var ledgers = domain.Channels.Where(channel => channel.Ledger).Select(channel => channel.Name).ToList();
         foreach (var (name, entry) in edge.Channels.Where(used => used.NeedsLedger && used.Name.Length > 0 && !ledgers.Contains(used.Name)))
         {
-            entry.Error("channel", domain.FeatureLevel < FeatureLevels.Level2 ? "requires feature level 2. Run: massif domain upgrade"
+            entry.Error("channel", !domain.Has(Feature.InputChannels) ? Feature.InputChannels.UpgradeMessage()
                 : domain.Channels.Any(channel => channel.Name == name) ? $"\"{name}\" needs ledger: true in domain.yaml"
                 : $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name} --ledger");
         }
@@ -179,9 +179,9 @@ public sealed class NodeConfig : IDisposable
 
     private static void RejectBroker(NodeOptions options, YamlMap map)
     {
-        const string Message = "requires feature level 2. Run: massif domain upgrade";
-        if (options.Mqtt is not null) map.Error("mqtt", Message);
-        if (options.Edge is not null && map.Map("edge") is { } edge && edge.Has("gateways")) edge.Error("gateways", Message);
+        var message = Feature.Topics.UpgradeMessage();
+        if (options.Mqtt is not null) map.Error("mqtt", message);
+        if (options.Edge is not null && map.Map("edge") is { } edge && edge.Has("gateways")) edge.Error("gateways", message);
     }
 
     private static void CheckFiles(NodeOptions options, YamlMap map)

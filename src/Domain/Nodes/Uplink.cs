@@ -61,8 +61,8 @@ public sealed record Uplink(string Name, IPAddress Address, int Cost, IReadOnlyL
                 node.Error(Key, $"uplink {uplink.Name} lists \"{id}\", which is not a neighbor of {self.Id}", string.Join(", ", dialled));
         }
 
-        if (domain.FeatureLevel == FeatureLevels.Level1 && dialled.Find(id => uplinks.Count(one => one.Serves(id)) > 1) is { } shared)
-            node.Error(Key, $"more than one uplink serves {shared}, which requires feature level 2; run: massif domain upgrade");
+        if (!domain.Has(Feature.Uplinks) && dialled.Find(id => uplinks.Count(one => one.Serves(id)) > 1) is { } shared)
+            node.Error(Key, Feature.Uplinks.UpgradeMessage($"more than one uplink serves {shared}, which requires"));
     }
 
     private static List<string> ReadNeighbours(YamlMap map)

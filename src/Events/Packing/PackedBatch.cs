@@ -31,13 +31,6 @@ public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int Unpack
         packed.Length < unpackedLength && packed.Length >= ColumnFormat.HeadBytes && packed[0] == ColumnFormat.Marker;
 
     /// <summary>
-    /// Returns packed bytes as replicated code may read them. At feature level 1 a columnar batch becomes empty, and so unreadable, as it
-    /// is for cores of release 0.1.0.
-    /// </summary>
-    public static ReadOnlyMemory<byte> ReadableAt(int featureLevel, ReadOnlyMemory<byte> packed, int unpackedLength) =>
-        featureLevel == 1 && IsColumnar(packed.Span, unpackedLength) ? default : packed;
-
-    /// <summary>
     /// Gets the number of events as the batch claims it, at most <see cref="BatchBuilder.EventsMax"/>; 0 if it has no head.
     /// </summary>
     public int Count

@@ -20,7 +20,7 @@ public static class NodeMemory
         bound.Add("queued incoming frames", neighbours,
             (NodeLimits.FramesPerNeighbour + 2L) * Frames.MaxLength);
         bound.Add("link buffers", machines, NodeLimits.LinkBufferBytes);
-        if (domain.FeatureLevel >= FeatureLevels.Level2 && near.Sum(UplinksOf) is > 0 and var connections)
+        if (domain.Has(Feature.Uplinks) && near.Sum(UplinksOf) is > 0 and var connections)
             bound.Add("connections of uplinks", connections, NodeLimits.LinkBufferBytes + LinkManager.UplinkBytesMax);
         if (domain[self].Role != NodeRole.Edge) // An edge does not accept links.
             bound.Add("unauthenticated connections to the bus", links.UnauthenticatedMax, NodeLimits.NewcomerBytes);

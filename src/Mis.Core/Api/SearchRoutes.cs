@@ -5,6 +5,7 @@ using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Healing;
 using Microsoft.AspNetCore.Http;
 
@@ -42,8 +43,8 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         if (await ArchiveAsync(context) is not { View: var view } archive) return;
         try
         {
-            if (archive.FeatureLevel == 1)
-                await FailAsync(StatusCodes.Status404NotFound, "this requires feature level 2; run: massif domain upgrade");
+            if (!archive.IsColumnar)
+                await FailAsync(StatusCodes.Status404NotFound, Feature.ColumnarArchive.UpgradeMessage("this requires"));
             else if (span.Last > view.Range.Last)
                 await FailAsync(StatusCodes.Status503ServiceUnavailable, "the archive has not reached this position");
             else

@@ -45,7 +45,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         manifest.Write(directory);
         using var archive = new EventArchive(new(directory, Days)
         {
-            FeatureLevel = domain.FeatureLevel,
+            IsColumnar = domain.Has(Feature.ColumnarArchive),
             Channels = [.. manifest.Channels.Select(name => new KeptChannel(name, Days, null))],
         });
         var loss = manifest.CheckEvents(archive.Range);

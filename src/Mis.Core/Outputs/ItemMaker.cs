@@ -5,6 +5,7 @@ using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;
+using Massif.Replicated.Formats;
 
 namespace Massif.Mis.Core.Outputs;
 
@@ -68,7 +69,7 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
 
     private OutputItem? Select(in OutputItemHead head, ReadOnlyMemory<byte> payload, ReadOnlySpan<byte> messages)
     {
-        var batch = _unpacker.Unpack(PackedBatch.ReadableAt(featureLevel, payload, head.UnpackedLength).Span, head.UnpackedLength);
+        var batch = _unpacker.Unpack(BatchFormats.At(featureLevel).Readable(payload, head.UnpackedLength).Span, head.UnpackedLength);
         if (!BatchReader.TryOpen(batch, out var reader, out _)) return null; // A faulty edge made it; nobody can read it.
         _builder ??= new();
         _builder.Reset();

@@ -41,8 +41,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private long _skipped;
     private bool _hasExplainedLevel;
 
-    /// <summary>Gets the feature level of the domain.</summary>
-    public int FeatureLevel { get; init; } = FeatureLevels.Level1;
+    /// <inheritdoc cref="ArchiveOptions.IsColumnar"/>
+    public bool IsColumnar { get; init; }
 
     /// <summary>Gets the members of the core; null if it cannot have any.</summary>
     public IMembers? Members { get; init; }
@@ -80,7 +80,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         return members
             .Select(member => member.Mode is null ? member : member with
             {
-                StoredBytes = FeatureLevel < FeatureLevels.Level2 ? 0 : archive?.BytesOn(member.Id) ?? 1,
+                StoredBytes = !IsColumnar ? 0 : archive?.BytesOn(member.Id) ?? 1,
                 LostFiles = archive?.FilesLostBy(member.Id) is > 0 and var lost ? lost : null,
             })
             .Concat(removed.Select(held => new MemberReport(held.Key, "", "was removed without a drain") { StoredBytes = held.Value }));
@@ -111,7 +111,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         using var archive = new EventArchive(new(settings.Directory, settings.Days)
         {
             Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
-            FeatureLevel = FeatureLevel,
+            IsColumnar = IsColumnar,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
             Time = time,
             Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
@@ -268,7 +268,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private bool Exchange(EventArchive archive)
     {
-        if (FeatureLevel >= FeatureLevels.Level2) return archive.Exchange(time.GetUtcNow());
+        if (IsColumnar) return archive.Exchange(time.GetUtcNow());
         if (_hasExplainedLevel || Members is not { Listed.IsEmpty: false }) return false;
         _hasExplainedLevel = true;
         LogLevel1(logger);
@@ -315,7 +315,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "archive: members only match rules at feature level 1. To store blocks on them, run: massif domain upgrade")]
+        Message = "archive: members only match rules at feature level 1. To store blocks on them, run: " + Features.UpgradeCommand)]
     private static partial void LogLevel1(ILogger logger);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Trouble}; new events cannot be searched here until this is resolved")]

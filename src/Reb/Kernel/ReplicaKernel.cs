@@ -40,7 +40,7 @@ public sealed class ReplicaKernel : IKernel
         var paths = new OverlayPaths(_domain, parts.Self, [.. _domain.Edges.Select(edge => edge.Index)]);
         var session = parts.NextNonce();
         var toEdges = new EnvelopeSender(parts.Self, session, paths, parts.Keys, _domain.Nodes.Count, parts.Counters);
-        if (_domain.FeatureLevel >= FeatureLevels.Level2)
+        if (_domain.Has(Feature.AdaptivePaths))
             (_receipts, _shards) = (new(parts.Self, ~session, parts.Keys, parts.Links), new(_domain, parts.Counters));
         _outbox = new(parts.Links, toEdges, parts.Counters);
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters);

@@ -50,7 +50,7 @@ internal sealed class LinkHandshake
         _hello = Hello.Of(domain, options.StartNonce, options.Machine);
     }
 
-    private int PageCount => _domain.FeatureLevel >= FeatureLevels.Level2 ? ChainPage.CountMax : 1;
+    private int PageCount => _domain.Has(Feature.EpochChains) ? ChainPage.CountMax : 1;
 
     /// <summary>Authenticates a node that connected here.</summary>
     /// <exception cref="LinkRefusedException">The node is refused.</exception>
@@ -113,7 +113,7 @@ internal sealed class LinkHandshake
         }
     }
 
-    private bool IsAllowed(UplinkTag uplink, DomainNode peer) => _domain.FeatureLevel >= FeatureLevels.Level2 && peer.Role != NodeRole.Core
+    private bool IsAllowed(UplinkTag uplink, DomainNode peer) => _domain.Has(Feature.Uplinks) && peer.Role != NodeRole.Core
         && uplink is { Index: < Uplink.CountMax, Cost: >= 1 and <= Uplink.CostMax };
 
     /// <summary>Refuses a peer that differs. If it is in another epoch, the later one shows the earlier one how to go on (T13).</summary>
@@ -270,7 +270,7 @@ internal sealed class LinkHandshake
         seen.Refusal = _trust.CheckNode(certificate as X509Certificate2, isServer, out var node);
         seen.Node = node;
         // ConnectAsync rejects it after asking for later descriptions.
-        if (seen is { Refusal: LinkRefusal.WrongKey, Expected.Role: NodeRole.Core }) return _domain.FeatureLevel >= FeatureLevels.Level2;
+        if (seen is { Refusal: LinkRefusal.WrongKey, Expected.Role: NodeRole.Core }) return _domain.Has(Feature.EpochChains);
         if (seen.Refusal is not null) return false;
         var fits = isServer ? node == seen.Expected : _domain.Dials(node!.Index, _self);
         if (!fits) seen.Refusal = LinkRefusal.UnexpectedPeer;

@@ -153,7 +153,7 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
         var tags = _options.Uplinks.Index().Where(one => one.Item.Serves(peer.Id))
             .Select(one => (UplinkTag?)new UplinkTag((byte)one.Index, (ushort)one.Item.Cost)).ToList();
         // A single unmetered uplink needs only its local address, and level 1 allows no more than that.
-        var isMulti = level >= FeatureLevels.Level2 && (tags.Count > 1 || tags.Exists(tag => tag?.Cost > 1));
+        var isMulti = Feature.Uplinks.IsAt(level) && (tags.Count > 1 || tags.Exists(tag => tag?.Cost > 1));
         return (isMulti ? tags : [tags.FirstOrDefault()]).Select(tag =>
             new LinkDialer(peer, _handshake, _options, _refusals, _slots[peer.Index.Value], ServeAsync)
             {

@@ -47,7 +47,7 @@ public sealed class EnvelopeReceiver
         if (envelope.Hop != hops || last != from || source.Value >= _domain.Nodes.Count || source == _self)
             return Blame(from, PathFault.Misrouted);
         if (entry < 0 || _domain[source].Role == NodeRole.Retired) return Blame(from, PathFault.Misrouted);
-        if (envelope.Content == EnvelopeContent.Sealed && _domain.FeatureLevel >= FeatureLevels.Level2)
+        if (envelope.Content == EnvelopeContent.Sealed && _domain.Has(Feature.SealedEnvelopes))
         {
             decrypted = SealedEnvelope.Open(envelope, entry, _keys);
             if (decrypted is null || !Envelope.TryOpen(decrypted, out envelope)) return Blame(from, PathFault.BadBody);

@@ -21,7 +21,7 @@ public sealed class OverlayPaths
         var wanted = Math.Min(needed, ReplayGuard.MaxPaths);
         var links = LinksOf(domain);
         if (prefersRelays && domain.Relays.Count >= wanted && wanted < ReplayGuard.MaxPaths) wanted++;
-        AreEncrypted = domain.FeatureLevel >= FeatureLevels.Level2;
+        AreEncrypted = domain.Has(Feature.SealedEnvelopes);
         var chosen = destinations.ToDictionary(
             to => to,
             to => PathSelection.Choose(links, self.Value, to.Value, wanted, node => domain.Nodes[node].Role == NodeRole.Relay));

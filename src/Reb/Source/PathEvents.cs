@@ -39,7 +39,7 @@ internal sealed class PathEvents(DomainDescription domain, OverlayPaths paths, S
     /// <remarks>The edge cannot tell whether the relay or the core is at fault, so the event names both.</remarks>
     public void AddInvalid(NodeIndex neighbour, NodeIndex? source, PathFault fault, Instant now)
     {
-        if (domain.FeatureLevel < FeatureLevels.Level2) return;
+        if (!domain.Has(Feature.AdaptivePaths)) return;
         var key = (neighbour, domain.Replicas.FirstOrDefault(core => core.Index == source)?.Id ?? "");
         if (_invalid.TryGetValue(key, out var last) && (last.Unreported is not null || now < last.At.PlusMilliseconds(InvalidPauseMs)))
             return;

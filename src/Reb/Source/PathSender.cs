@@ -42,7 +42,7 @@ internal sealed class PathSender : IPathNetwork, IFrameOutput
         Events = new(_domain, Paths, _channel.Class, parts.Counters) { Paranoid = earlier?.Events.Paranoid ?? [] };
         if (isCoded && Count > 1 && ShardBody.CoderOf(_domain) is var coder && coder.Total <= Count)
             (_coder, _firstCoded) = (coder, Math.Min(1, Count - coder.Total));
-        if (_domain.FeatureLevel < FeatureLevels.Level2) return;
+        if (!_domain.Has(Feature.AdaptivePaths)) return;
         var options = new PathOptions(_channel.Paths == ChannelPaths.Adaptive, _domain.DeadlineOf(_channel.Class), parts.Self.Value);
         _chooser = new(this, _domain.Quorums, options);
     }

@@ -346,8 +346,8 @@ public sealed partial class SourceHost
     private bool IsExpected(in Envelope envelope) => envelope.Content switch
     {
         EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer => true,
-        EnvelopeContent.Probe => FeatureLevel >= FeatureLevels.Level2 && envelope.Body.Length == sizeof(ulong),
-        EnvelopeContent.Receipt => FeatureLevel >= FeatureLevels.Level2,
+        EnvelopeContent.Probe => Feature.AdaptivePaths.IsAt(FeatureLevel) && envelope.Body.Length == sizeof(ulong),
+        EnvelopeContent.Receipt => Feature.AdaptivePaths.IsAt(FeatureLevel),
         _ => false,
     };
 
@@ -383,7 +383,7 @@ public sealed partial class SourceHost
             Window = constants.Window,
             RtoMs = constants.RtoMinMilliseconds,
             RtoMaxMs = constants.RtoMaxMilliseconds,
-            UsesCredit = _domain.FeatureLevel >= FeatureLevels.Level2,
+            UsesCredit = _domain.Has(Feature.Credit),
         };
         var stream = new StreamId(_parts.Self.Value, _domain.Channels[_parts.Channel].Class);
         if (HoldsNew) newest = Math.Min(newest, _newestAtOpen); // The core sends at once what it is given here.

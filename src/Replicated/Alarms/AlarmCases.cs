@@ -57,7 +57,7 @@ public sealed class AlarmCases : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(counters);
         (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
-        _hasCodes = domain?.FeatureLevel != FeatureLevels.Level1;
+        _hasCodes = domain?.Has(Feature.CodedHistory) is not false;
         Store = new(alarmsKept) { IsInWork = IsInWork };
     }
 

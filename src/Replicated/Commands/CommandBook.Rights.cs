@@ -14,7 +14,7 @@ public sealed partial class CommandBook
     /// <summary>Returns why a request cannot be applied in the current state; null if it can.</summary>
     internal string? Validate(CommandRequest request, SignedText decision) => request.Deed switch
     {
-        _ when request.NamesFlowsOrAccounts && domain.FeatureLevel < FeatureLevels.Level2 => Restrictions.NeedsUpgrade,
+        _ when request.NamesFlowsOrAccounts && !domain.Has(Feature.Restrictions) => Restrictions.NeedsUpgrade,
         CommandDeed.Undo or CommandDeed.Approve => request.Commands.Select(id => RefusalOn(id, request.Deed, decision))
             .FirstOrDefault(refusal => refusal is not null),
         CommandDeed.Policy => null,
@@ -65,8 +65,8 @@ public sealed partial class CommandBook
 
     private string? PlaceRefusal(CommandRequest request)
     {
-        if (request.IsOnDemand && domain.FeatureLevel < FeatureLevels.Level2)
-            return $"{YamlMap.Word(request.Deed)} requires feature level 2; run: massif domain upgrade";
+        if (request.IsOnDemand && !domain.Has(Feature.OnDemand))
+            return Feature.OnDemand.UpgradeMessage($"{YamlMap.Word(request.Deed)} requires");
         if (request.IsOnDemand && request.Length > OnDemand.LengthMax) return "a detail or collection can be requested for at most a day";
         if (request.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
             return $"the domain has no edge {unknown}";

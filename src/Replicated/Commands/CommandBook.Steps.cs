@@ -301,7 +301,7 @@ public sealed partial class CommandBook
     {
         if (_commands.TryGetValue(command.Id, out var before)) Remove(before);
         command = command with { Change = ++_change };
-        Keep(domain.FeatureLevel == FeatureLevels.Level1 ? command.WithoutCodes() : command);
+        Keep(!domain.Has(Feature.CodedHistory) ? command.WithoutCodes() : command);
         while (_commands.Count - _ends.Count > EndedMax)
         {
             // An attacker can make a rule name many addresses. These must not push out what people have undone, or it would come back.

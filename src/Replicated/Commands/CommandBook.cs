@@ -6,6 +6,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Decisions;
+using Massif.Replicated.Formats;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Commands;
@@ -124,7 +125,7 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         if (_hasUrgent && header.Instance.Stream.Class != StreamClass.Urgent) return;
-        payload = PackedBatch.ReadableAt(domain.FeatureLevel, payload, header.UnpackedLength);
+        payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         var batch = _unpacker.Unpack(payload.Span, header.UnpackedLength);
         if (batch.IndexOf("command_state"u8) < 0 || !BatchReader.TryOpen(batch, out var events, out _)) return;

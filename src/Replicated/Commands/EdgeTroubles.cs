@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
+using Massif.Replicated.Formats;
 
 namespace Massif.Replicated.Commands;
 
@@ -38,7 +39,7 @@ public sealed class EdgeTroubles(DomainDescription domain) : IOrderedApplication
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        payload = PackedBatch.ReadableAt(domain.FeatureLevel, payload, header.UnpackedLength);
+        payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
         foreach (var one in events)

@@ -81,9 +81,9 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     {
         var details = changes.Count <= LinesMax ? changes : [.. changes.Take(LinesMax), Change.Of("truncated")];
         entry = (entry with { Number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1, Details = details }).Rendered();
-        if (domain.FeatureLevel == FeatureLevels.Level1) entry = entry with { Details = null, Proof = null };
+        if (!domain.Has(Feature.CodedHistory)) entry = entry with { Details = null, Proof = null };
         _decisions = _decisions.Add(entry);
-        if (domain.FeatureLevel >= FeatureLevels.Level2) Trim();
+        if (domain.Has(Feature.Audit)) Trim();
         else if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
         feed.Add(entry, text);
         return entry;

@@ -6,10 +6,10 @@ using Massif.Cep;
 using Massif.Cep.Intel;
 using Massif.Cep.Level1;
 using Massif.Domain;
-using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.Formats;
 using Massif.Replicated.Rules;
 using Massif.Telemetry;
 
@@ -132,7 +132,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        UsableAhead?.Ask(header, PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength));
+        UsableAhead?.Ask(header, BatchFormats.At(_domain.FeatureLevel).Readable(payload, header.UnpackedLength));
         _inTime.Add(header, payload, Correlate);
     }
 
@@ -165,7 +165,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         (_rulesText, _rulesSigned) = (text, version);
         var state = new ArrayBufferWriter<byte>();
         _engine.Snapshot(state);
-        var previous = _domain.FeatureLevel >= FeatureLevels.Level2 ? Rules : null; // At level 1, a new title resets a rule.
+        var previous = _domain.Has(Feature.StableRuleState) ? Rules : null; // At level 1, a new title resets a rule.
         Use(rules);
         _engine.Restore(state.WrittenSpan, previous);
         _engine.AdoptRules(this);
@@ -182,7 +182,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
         if (!_cases.Takes(alarm)) return;
         var isFirst = !Store.Has(alarm.Id); // Also of a later revision: an exception can have held back the earlier ones.
-        if (_domain.FeatureLevel > FeatureLevels.Level1) alarm = alarm.WithTarget(Store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
+        if (_domain.Has(Feature.Triage)) alarm = alarm.WithTarget(Store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
         if (!Store.Add(alarm)) return;
         if (isFirst) _alarmsMade.Add();
         _alarmsDropped.Value = Store.Dropped;
@@ -245,7 +245,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     {
         Released?.Invoke(header);
         var stream = StreamNames.Of(_domain, header.Instance.Incarnation);
-        payload = PackedBatch.ReadableAt(_domain.FeatureLevel, payload, header.UnpackedLength);
+        payload = BatchFormats.At(_domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         var matches = UsableAhead?.Take(header) is { } ahead
             ? _engine.Matcher.Complete(ahead, payload.Span, header.UnpackedLength)
             : _early.Take(header.Instance) ?? _engine.Find(payload.Span, header.UnpackedLength);
@@ -256,7 +256,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _delivered.Value = _correlated.Value = _eventsBefore + _engine.Counters.Events;
     }
 
-    private RuleSet AtLevel(RuleSet rules) => _domain.FeatureLevel == FeatureLevels.Level1 ? Level1Needles.ApplyTo(rules) : rules;
+    private RuleSet AtLevel(RuleSet rules) => !_domain.Has(Feature.ExtendedRules) ? Level1Needles.ApplyTo(rules) : rules;
 
     private void Use(RuleSet rules)
     {

@@ -25,7 +25,7 @@ internal sealed class TimeOrder(DomainDescription domain)
     private const int TimeBytes = 2 + 1 + 8 + 8;
 
     private readonly IReleasePolicy _policy =
-        domain.FeatureLevel >= FeatureLevels.Level2 ? new WatermarkPolicy(domain) : new Level1ReleasePolicy(DelayNanoseconds);
+        domain.Has(Feature.Watermarks) ? new WatermarkPolicy(domain) : new Level1ReleasePolicy(DelayNanoseconds);
 
     private readonly SortedSet<Held> _held = new(Held.Order);
     private readonly Dictionary<ushort, long> _bytesOfEdges = [];

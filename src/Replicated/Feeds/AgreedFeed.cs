@@ -8,6 +8,7 @@ using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Formats;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Topics;
 
@@ -103,7 +104,7 @@ public abstract class AgreedFeed : IOrderedApplication
         {
             DeadlineMilliseconds = Late?.DeadlineOf(source.Stream.Class) ?? 0,
         };
-        payload = PackedBatch.ReadableAt(FeatureLevel, payload, header.UnpackedLength);
+        payload = BatchFormats.At(FeatureLevel).Readable(payload, header.UnpackedLength);
         Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
         if (Ledger is null) return;

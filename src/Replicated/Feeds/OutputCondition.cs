@@ -50,7 +50,7 @@ public sealed class OutputCondition
     /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
     public static string? MistakeIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
-        if (featureLevel == FeatureLevels.Level1 && output is { Content: OutputContent.Changes, Where: { } where })
+        if (!Feature.CodedHistory.IsAt(featureLevel) && output is { Content: OutputContent.Changes, Where: { } where })
             return RecordFilter.TryParse(where, ChangeFieldsOf(DecisionKind.Released), out _, out var error) ? null : error;
         TryRead(output, out var mistake);
         return mistake;

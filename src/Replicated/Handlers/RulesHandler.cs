@@ -21,7 +21,7 @@ internal sealed class RulesHandler(
 
     protected override Request? Parse(string text, ConfigErrors errors)
     {
-        var (file, replaces) = domain.FeatureLevel == FeatureLevels.Level1 ? new(text, null) : RulesDecision.Parse(text);
+        var (file, replaces) = !domain.Has(Feature.Receipts) ? new(text, null) : RulesDecision.Parse(text);
         return RuleFile.Parse("rules", file, errors) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
             ? new(file, rules, replaces)
             : null;

@@ -42,10 +42,10 @@ public static class RuleFile
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(errors);
-        if (domain.FeatureLevel >= FeatureLevels.Level2) return true;
+        if (domain.Has(Feature.ExtendedRules)) return true;
         var newer = rules.Rules.FirstOrDefault(rule => NewerKeyOf(rule) is not null);
         if (newer is null) return true;
-        errors.Add(file, 0, $"{newer.Definition.Id}.{NewerKeyOf(newer)}", "requires feature level 2; run: massif domain upgrade");
+        errors.Add(file, 0, $"{newer.Definition.Id}.{NewerKeyOf(newer)}", Feature.ExtendedRules.UpgradeMessage());
         return false;
     }
 

@@ -10,7 +10,7 @@ namespace Massif.Vault.Custody;
 public static class HandoverRules
 {
     /// <summary>Returns whether a change affects the custodians, or a core that may still hold a share.</summary>
-    public static bool Affects(DomainDescription present, DomainDescription next) => present.FeatureLevel >= FeatureLevels.Level2
+    public static bool Affects(DomainDescription present, DomainDescription next) => present.Has(Feature.Custody)
         && (ChangesCustodians(present, next) || present.Replicas.Any(core => !CustodianId.Of(core.Id, core.EndToEndKeys).IsIn(next)));
 
     /// <summary>Returns why a change would endanger the key, or null. With the code <c>busy</c>, waiting can help.</summary>

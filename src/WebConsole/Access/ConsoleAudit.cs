@@ -27,7 +27,7 @@ internal sealed class ConsoleAudit : BackgroundService
     {
         (_queue, _clock, _log) = (queue, clock, log);
         var owner = key?.Domain.Operators.FirstOrDefault(known => known.Id == key.Id);
-        if (key is not { Domain.FeatureLevel: >= FeatureLevels.Level2 } || owner is null || Claim.NameOf(owner) is not { } name) return;
+        if (key is null || !key.Domain.Has(Feature.Audit) || owner is null || Claim.NameOf(owner) is not { } name) return;
         _reporter = new(queue, client, key.Domain, name, key.Key) { Warn = log };
         _file = directory is null ? null : Path.Combine(directory, AuditQueue.FileName);
     }

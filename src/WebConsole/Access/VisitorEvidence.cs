@@ -9,7 +9,7 @@ namespace Massif.WebConsole.Access;
 internal sealed class VisitorEvidence(VotingClient client, Decisions decisions, Visitor visitor)
 {
     /// <summary>Gets why the visitor cannot use the store; null if they can.</summary>
-    public string? Obstacle => decisions.Domain?.FeatureLevel == FeatureLevels.Level1 ? EvidenceApi.NeedsUpgrade
+    public string? Obstacle => decisions.Domain?.Has(Feature.Evidence) is false ? EvidenceApi.NeedsUpgrade
         : visitor.Channels is null ? null
         : "Viewing evidence requires access to all channels.";
 

@@ -9,7 +9,7 @@ namespace Massif.WebConsole.Access;
 /// <summary>A visitor's access to indicator lists. A change returns its error, or null once the cores have confirmed it.</summary>
 internal sealed class VisitorIntel(VotingClient client, Decisions decisions, Visitor visitor)
 {
-    public bool IsSupported => decisions.Domain?.FeatureLevel != FeatureLevels.Level1;
+    public bool IsSupported => decisions.Domain?.Has(Feature.Intel) is not false;
 
     public bool MayChange => visitor.MayDecide(IntelEdit.DecisionKind);
 

@@ -22,7 +22,7 @@ internal sealed class VisitorLedger(VotingClient client, Visitor visitor, Domain
     private const int PageSize = 50;
 
     /// <summary>Gets whether the domain has a ledger.</summary>
-    public bool Exists => domain?.FeatureLevel >= FeatureLevels.Level2;
+    public bool Exists => domain?.Has(Feature.Ledger) is true;
 
     /// <summary>Gets whether the visitor may see what others did, which requires an administrator without a restriction.</summary>
     public bool MayReadAudit => visitor.Channels is null && visitor.MayDecide(DecisionKind.People);

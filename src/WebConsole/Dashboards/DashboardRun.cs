@@ -76,7 +76,7 @@ public sealed class DashboardRun
         if (panel.Check() is var (key, message)) return new($"{key}: {message}", []);
         if (panel.Count == PanelCount.Alarms) return await CountAlarmsAsync(panel);
         var where = Conditions.And(Condition.Read(panel.Search).Where, _filter);
-        var events = new EventTally(_source.Client, panel, where, Span, _source.FeatureLevel < FeatureLevels.Level2, _cancel);
+        var events = new EventTally(_source.Client, panel, where, Span, !Feature.ColumnarArchive.IsAt(_source.FeatureLevel), _cancel);
         try
         {
             var tally = await events.RunAsync();

@@ -1,5 +1,6 @@
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Shared;
@@ -27,7 +28,7 @@ internal sealed class EventTally(VisitorClient client, Panel panel, string? wher
     /// <exception cref="IOException">A search failed.</exception>
     public async Task<Tally> RunAsync()
     {
-        if (isLevel1 && IsLabel) throw new IOException("Grouping by a label requires feature level 2. Run: massif domain upgrade");
+        if (isLevel1 && IsLabel) throw new IOException(Feature.ColumnarArchive.UpgradeMessage("Grouping by a label requires"));
         if (panel is { Chart: PanelChart.Number, Field.Length: > 0 }) return await CountValuesAsync(1);
         var repeats = panel.Count == PanelCount.Occurrences ? await CountRepeatsAsync() : new([]);
         var events = panel.IsOverTime ? await CountOverTimeAsync()

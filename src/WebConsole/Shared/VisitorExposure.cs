@@ -10,7 +10,7 @@ internal sealed class VisitorExposure(KnownExposure known, Decisions decisions, 
 {
     /// <summary>Gets why this visitor gets no attack graph; null if it is available.</summary>
     public string? Refusal => visitor.Channels is not null ? "Attack paths require access to all channels."
-        : decisions.Domain?.FeatureLevel == FeatureLevels.Level1 ? ExposureLoader.NeedsUpgrade : null;
+        : decisions.Domain?.Has(Feature.Scans) is false ? ExposureLoader.NeedsUpgrade : null;
 
     /// <inheritdoc cref="KnownExposure.ReadAsync"/>
     public Task<ExposureSnapshot?> ReadAsync(CancellationToken cancel) =>

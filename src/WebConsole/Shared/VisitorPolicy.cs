@@ -9,7 +9,7 @@ internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands,
 {
     /// <summary>Gets why the visitor cannot use policies at all; null if they can.</summary>
     public string? Unavailable => visitor.Channels is not null ? "Viewing the response policy requires access to all channels."
-        : decisions.Domain?.FeatureLevel == FeatureLevels.Level1 ? PolicyApi.NeedsUpgrade
+        : decisions.Domain?.Has(Feature.Policies) is false ? PolicyApi.NeedsUpgrade
         : null;
 
     public PolicySnapshot? Current => Unavailable is null ? known.Last : null;

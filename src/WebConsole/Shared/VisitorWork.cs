@@ -20,7 +20,7 @@ internal sealed class VisitorWork(AlarmWorkWatch watch, Decisions decisions, Vis
     public bool MayWork => visitor.MayDecide(DecisionKind.Alarms);
 
     /// <summary>Gets whether the domain records verdicts.</summary>
-    public bool HasVerdicts => decisions.Domain?.FeatureLevel >= FeatureLevels.Level2;
+    public bool HasVerdicts => decisions.Domain?.Has(Feature.Triage) is true;
 
     /// <summary>Gets the exceptions; null for who is limited to channels, because their keys are values of events.</summary>
     public ImmutableArray<AlarmExceptionReport>? Exceptions => visitor.Channels is null ? watch.Now.Exceptions : null;

@@ -14,12 +14,12 @@ internal sealed class VisitorWorkspace(VisitorClient client, Visitor visitor, De
     public int FeatureLevel => featureLevel;
 
     /// <summary>Gets why the visitor cannot change the workspace; null if they can.</summary>
-    public string? ReadOnlyReason => featureLevel < FeatureLevels.Level2 ? WorkspaceApi.NeedsUpgrade
+    public string? ReadOnlyReason => !Feature.Workspace.IsAt(featureLevel) ? WorkspaceApi.NeedsUpgrade
         : visitor.MayDecide(WorkspaceEdit.DecisionKind) ? null
         : "Saving for the team requires the analyst role and access to all channels.";
 
     /// <summary>Returns the workspace; null if fewer than f + 1 cores agree on it.</summary>
-    public async Task<WorkspaceResponse?> ReadAsync() => featureLevel < FeatureLevels.Level2 || visitor.Channels is not null
+    public async Task<WorkspaceResponse?> ReadAsync() => !Feature.Workspace.IsAt(featureLevel) || visitor.Channels is not null
         ? new(0, [])
         : await client.QueryAsync(WorkspaceApi.Get, Empty.Value, default);
 

@@ -84,7 +84,7 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
     public TestCore Core(
         Func<ulong, bool>? lacks = null, Func<ArchiveOptions, ArchiveOptions>? change = null, Func<PlacedBatch, PlacedBatch>? alter = null)
     {
-        var options = new ArchiveOptions(Path.Combine(_root, $"core{_cores.Count + 1}"), 30) { FeatureLevel = 2, FileBytes = 3_000 };
+        var options = new ArchiveOptions(Path.Combine(_root, $"core{_cores.Count + 1}"), 30) { IsColumnar = true, FileBytes = 3_000 };
         var time = new RunningTime(Clock);
         options = options with { Time = time };
         var core = new TestCore(this, change?.Invoke(options) ?? options);

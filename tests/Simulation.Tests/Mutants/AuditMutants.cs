@@ -22,7 +22,7 @@ public sealed class AuditMutants
         Of("A core claims a sign-in", Trail, " && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))", "", Own),
         Of("An operator claims for a user", Trail, "record.User == owner", "owner.Length > 0", Own),
         Of("A claim is dated in the future", Trail, "claim.IsAhead(time)", "time < 0", "A_claim_from_the_future_is_rejected"),
-        Of("A block displaces a decision", History, "domain.FeatureLevel >= FeatureLevels.Level2", "domain.FeatureLevel < 0",
+        Of("A block displaces a decision", History, "domain.Has(Feature.Audit)", "domain.FeatureLevel < 0",
             "Automatic_changes_displace_no_decision"),
         Of("A claim asks for no cut (T17)", Order, "_statements.Want(Agreed.Height + (ulong)_claims.Count);", "", Idle),
         Of("An ordered claim keeps waiting (T17)", Order, "_claims.Remove(value.Request);", "", Idle),

@@ -11,7 +11,7 @@ public sealed class OnDemandMutants
     internal static readonly Mutant[] Mutants =
     [
         new("A detail is accepted at level 1 (K10)", $"{Book}.Rights.cs",
-            Find: "IsOnDemand && domain.FeatureLevel < FeatureLevels.Level2",
+            Find: "IsOnDemand && !domain.Has(Feature.OnDemand)",
             Replace: "IsOnDemand && domain.FeatureLevel < FeatureLevels.Level1",
             Replicas: 4, KilledBy: "Level_1_rejects_them_and_keeps_its_state"),
         new("A command for one agent replaces that for another (K10)", $"{Book}.Steps.cs",

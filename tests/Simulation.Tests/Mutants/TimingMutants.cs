@@ -82,8 +82,8 @@ public sealed class TimingMutants
             Replace: "",
             Replicas: 4, KilledBy: "A_full_queue_releases_overdue_batches_in_time_order"),
         new("Watermarks count at level 1 (T10)", Order,
-            Find: ">= FeatureLevels.Level2",
-            Replace: ">= FeatureLevels.Level1",
+            Find: "domain.Has(Feature.Watermarks)",
+            Replace: "domain.FeatureLevel > 0",
             Replicas: 4, KilledBy: "Batches_that_wait_at_level_1_are_released_after_the_upgrade"),
     ];
 

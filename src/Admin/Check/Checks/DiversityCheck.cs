@@ -14,7 +14,7 @@ internal sealed class DiversityCheck : IDomainCheck
     /// <inheritdoc />
     public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
     {
-        var state = domain.Description.FeatureLevel < FeatureLevels.Level2
+        var state = !domain.Description.Has(Feature.Diversity)
             ? DiversityState.None
             : await DiversityClient.ReadAsync(domain.Client, cancel);
         if (state is null) return [Finding.NotDone("fewer than f + 1 cores return the same image pool")];

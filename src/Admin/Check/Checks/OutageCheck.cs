@@ -11,8 +11,8 @@ internal sealed class OutageCheck : StateCheck
     /// <inheritdoc />
     protected override IEnumerable<Finding> Look(CheckedDomain domain) =>
     [
-        domain.Description.FeatureLevel >= FeatureLevels.Level2
+        domain.Description.Has(Feature.Outages)
             ? Finding.Ok("the alarm for a stopped node or agent is enabled")
-            : Finding.Warning("the alarm for a stopped node or agent requires feature level 2", "massif domain upgrade"),
+            : Finding.Warning("the alarm for a stopped node or agent requires feature level 2", Features.UpgradeCommand),
     ];
 }

@@ -14,7 +14,7 @@ internal sealed class SigningCheck : IDomainCheck
     public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
     {
         var (cores, description) = (domain.Client, domain.Description);
-        if (description.FeatureLevel < FeatureLevels.Level2 || cores.Options.IsRestricted) return [];
+        if (!description.Has(Feature.Signing) || cores.Options.IsRestricted) return [];
         if (await cores.QueryAsync(EvidenceApi.Status, Empty.Value, cancel) is not { Used.Records: > 0 } status) return [];
         return
         [

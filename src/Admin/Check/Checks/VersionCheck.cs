@@ -22,7 +22,7 @@ internal sealed class VersionCheck : StateCheck
         [
             Finding.Warning(
                 $"the domain is at feature level {level}, and level {FeatureLevels.Newest} is available",
-                "after upgrading all nodes, run: massif domain upgrade"),
+                "after upgrading all nodes, run: " + Features.UpgradeCommand),
         ],
         > FeatureLevels.Newest =>
         [

@@ -1,0 +1,10 @@
+namespace Massif.Events;
+
+/// <summary>The encodings of a batch that all cores of a domain accept.</summary>
+/// <param name="AllowsColumns">Whether the columnar encoding is valid, which cores of release 0.1.0 cannot read.</param>
+public readonly record struct BatchFormat(bool AllowsColumns)
+{
+    /// <summary>Returns packed bytes as replicated code may read them: empty, and so unreadable, in any other encoding.</summary>
+    public ReadOnlyMemory<byte> Readable(ReadOnlyMemory<byte> packed, int unpackedLength) =>
+        !AllowsColumns && PackedBatch.IsColumnar(packed.Span, unpackedLength) ? default : packed;
+}
