@@ -2,6 +2,7 @@ using System.Globalization;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Archive.Members;
+using Massif.Storage;
 
 namespace Massif.Archive;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.Globalization;
+using Massif.Storage;
 
 namespace Massif.Archive;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Massif.Storage;
 
 namespace Massif.Archive;
 

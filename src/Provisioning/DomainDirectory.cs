@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Domain;
+using Massif.Storage;
 
 namespace Massif.Provisioning;
 
@@ -258,11 +259,7 @@ public sealed class DomainDirectory(string path)
         }
     }
 
-    private static void Replace(string file, SignedText decision)
-    {
-        File.WriteAllText(file + ".new", decision.ToString());
-        File.Move(file + ".new", file, overwrite: true);
-    }
+    private static void Replace(string file, SignedText decision) => AtomicFile.Write(file, decision.ToString());
 
     // By digest, because a proposal gains approvals after it was prepared.
     private IEnumerable<string> PreparedFor(SignedText decision) =>

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Storage;
 
 namespace Massif.Provisioning;
 
@@ -108,9 +109,7 @@ public static class DomainMaker
             var role = node is null ? DomainTrust.RoleOf(owner!.Role) : YamlMap.Word(node.Role);
             using var certificate = authority.Issue(publicKey, role, id, TimeProvider.System.GetUtcNow(), days);
             DomainFiles.MakeDirectory(home);
-            var next = certificateFile + ".new";
-            File.WriteAllText(next, certificate.ExportCertificatePem() + "\n");
-            File.Move(next, certificateFile, overwrite: true); // A node that starts now reads either the old or the new file.
+            AtomicFile.Write(certificateFile, certificate.ExportCertificatePem() + "\n");
             return [];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)

@@ -57,22 +57,11 @@ public sealed class ExpiryClockFile(string path, TimeProvider time)
         if (!_clock.NeedsSave || (_failed is { } failed && time.GetElapsedTime(failed) < RetryInterval)) return;
         try
         {
-            _clock.Save(Write);
+            _clock.Save(bytes => AtomicFile.Write(path, bytes));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             _failed = time.GetTimestamp();
         }
-    }
-
-    private void Write(byte[] bytes)
-    {
-        using (var file = File.Create(path + ".next"))
-        {
-            file.Write(bytes);
-            file.Sync();
-        }
-
-        File.Move(path + ".next", path, overwrite: true);
     }
 }

@@ -71,9 +71,9 @@ public sealed class ExpiryClockTests : IDisposable
     public void A_file_that_cannot_be_written_is_written_later()
     {
         var stamp = _time.Wall;
-        Directory.CreateDirectory(FileName + ".next");
+        Directory.CreateDirectory(FileName + ".new");
         Assert.Equal(stamp - Age, Cutoff);
-        Directory.Delete(FileName + ".next");
+        Directory.Delete(FileName + ".new");
         _time.Pass(Day);
         _ = Cutoff;
         _time.Wall += 365 * Day;

@@ -1,5 +1,6 @@
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Storage;
 
 namespace Massif.Admin;
 
@@ -51,10 +52,5 @@ internal sealed class MemberFiles(DomainSession session)
     }
 
     /// <summary>Replaces a node's list atomically, because the node can read it at any time.</summary>
-    public void Write(DomainNode node, MemberList list)
-    {
-        var file = ListOf(node);
-        File.WriteAllText(file + ".new", list.ToYaml(node.Id));
-        File.Move(file + ".new", file, overwrite: true);
-    }
+    public void Write(DomainNode node, MemberList list) => AtomicFile.Write(ListOf(node), list.ToYaml(node.Id));
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Domain;
+using Massif.Storage;
 using static System.FormattableString;
 
 namespace Massif.Admin;
@@ -23,11 +24,7 @@ internal static class ProposalFile
     }
 
     /// <summary>Writes a proposal, replacing the file as a whole.</summary>
-    public static void Write(string file, SignedText proposal)
-    {
-        File.WriteAllBytes(file + ".new", proposal.ToBytes());
-        File.Move(file + ".new", file, overwrite: true);
-    }
+    public static void Write(string file, SignedText proposal) => AtomicFile.Write(file, proposal.ToBytes());
 
     /// <summary>Reads a proposal without verifying it. Returns null after printing an error.</summary>
     public static SignedText? Read(DomainSession session, string file)

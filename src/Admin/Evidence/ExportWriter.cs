@@ -51,37 +51,20 @@ internal static class ExportWriter
     }
 
     /// <summary>Writes an age-encrypted tar file. No plaintext reaches the disk.</summary>
-    public static void WriteArchive(string path, EvidenceExport export, IReadOnlyList<PublicKey> recipients)
-    {
-        var staging = $"{path}.{Guid.NewGuid():N}.partial";
-        try
+    public static void WriteArchive(string path, EvidenceExport export, IReadOnlyList<PublicKey> recipients) =>
+        AtomicFile.Write(path, isPrivate: true, temporary: $"{path}.{Guid.NewGuid():N}.partial", write: file =>
         {
-            using (var file = OwnerOnly.CreateFile(staging))
+            using var encrypted = Age.Encrypt(file, recipients);
+            using var tar = new TarWriter(encrypted, leaveOpen: true);
+            foreach (var (name, content) in export.Files)
             {
-                using (var encrypted = Age.Encrypt(file, recipients))
-                using (var tar = new TarWriter(encrypted, leaveOpen: true))
+                tar.WriteEntry(new UstarTarEntry(TarEntryType.RegularFile, $"{export.Manifest.Id}/{name}")
                 {
-                    foreach (var (name, content) in export.Files)
-                    {
-                        tar.WriteEntry(new UstarTarEntry(TarEntryType.RegularFile, $"{export.Manifest.Id}/{name}")
-                        {
-                            DataStream = new MemoryStream(content.ToArray()),
-                            Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-                        });
-                    }
-                }
-
-                file.Sync();
+                    DataStream = new MemoryStream(content.ToArray()),
+                    Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+                });
             }
-
-            File.Move(staging, path, overwrite: true);
-            DirectoryEntries.Sync(Path.GetDirectoryName(FullPath(path))!);
-        }
-        finally
-        {
-            File.Delete(staging);
-        }
-    }
+        });
 
     private static string FullPath(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 

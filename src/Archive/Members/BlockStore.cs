@@ -127,7 +127,6 @@ public sealed class BlockStore
                 Write(PathOf(id), [.. file], cancel);
                 reply.WriteFile(id++, file.Key, [.. file.Select(Describe)]);
             });
-            DirectoryEntries.Sync(_directory);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -142,24 +141,13 @@ public sealed class BlockStore
         return new(head, Crc32C.Of(block.Span.Slice(BlockHead.Length, head.IndexLength)));
     }
 
-    private static void Write(string path, IReadOnlyList<ReadOnlyMemory<byte>> blocks, CancellationToken cancel)
-    {
-        try
+    private static void Write(string path, IReadOnlyList<ReadOnlyMemory<byte>> blocks, CancellationToken cancel) =>
+        AtomicFile.Write(path, temporary: path + Temporary, write: file =>
         {
-            using (var file = File.OpenHandle(path + Temporary, FileMode.Create, FileAccess.Write))
-            {
-                RandomAccess.Write(file, blocks, 0);
-                file.Sync();
-            }
-
+            RandomAccess.Write(file.SafeFileHandle, blocks, 0);
+            file.Sync(); // Before the check, because it can take long.
             cancel.ThrowIfCancellationRequested(); // The core has given up, so the file would be an orphan.
-            File.Move(path + Temporary, path);
-        }
-        finally
-        {
-            File.Delete(path + Temporary);
-        }
-    }
+        });
 
     private void Scan(BinaryReader reader, BinaryWriter reply, ISearchTurn? turn, CancellationToken cancel)
     {

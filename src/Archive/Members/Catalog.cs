@@ -159,22 +159,15 @@ internal sealed class Catalog
         _length += record.Length;
     }
 
-    private void Rewrite()
+    private void Rewrite() => AtomicFile.Write(_path, file =>
     {
-        var next = _path + ".next";
-        using (var file = File.Create(next))
-        {
-            file.Write(Frame(StoreMessages.Encode(body => body.Write(Version))));
-            file.Write(Record(_series, [], []));
-            foreach (var files in _files.Values.Chunk(FilesPerRecord)) file.Write(Record([], [], files));
-            file.Write(Record([], [], [])); // So that damage to the record before it does not look like a torn write.
-            file.Sync();
-            (_length, _entries) = (file.Length, _files.Count);
-        }
-
-        File.Move(next, _path, overwrite: true);
-        DirectoryEntries.Sync(_directory);
-    }
+        file.Write(Frame(StoreMessages.Encode(body => body.Write(Version))));
+        file.Write(Record(_series, [], []));
+        foreach (var files in _files.Values.Chunk(FilesPerRecord)) file.Write(Record([], [], files));
+        file.Write(Record([], [], [])); // So that damage to the record before it does not look like a torn write.
+        file.Sync(); // If the disk is full, the length of the old file must stay.
+        (_length, _entries) = (file.Length, _files.Count);
+    });
 
     private IOException Damaged() => new(FormattableString.Invariant(
         $"{_path} is damaged at byte {_length}. To give up the events on this core's members, delete {_directory}"));

@@ -14,7 +14,7 @@ internal sealed class PartFiles(string directory)
     private const string Folder = "parts";
     private const int ReservePercent = 6; // Nodes on the same file system pause at 5 %.
 
-    private readonly HashSet<string> _unsynced = [];
+    private bool _hasWritten;
 
     /// <summary>Gets the path of the manifest of the last run that finished.</summary>
     public string ManifestPath { get; } = Path.Combine(directory, "manifest");
@@ -46,39 +46,23 @@ internal sealed class PartFiles(string directory)
             (compressed ?? encrypted ?? stored).Write(content);
         }
 
-        var bytes = stored.GetBuffer().AsSpan(0, (int)stored.Length);
-        part = part with { Sha256 = Convert.ToHexStringLower(SHA256.HashData(bytes)), Bytes = bytes.Length };
+        var bytes = stored.GetBuffer().AsMemory(0, (int)stored.Length);
+        part = part with { Sha256 = Convert.ToHexStringLower(SHA256.HashData(bytes.Span)), Bytes = bytes.Length };
         if (new DriveInfo(directory) is var disk && disk.AvailableFreeSpace - bytes.Length < disk.TotalSize / 100 * ReservePercent)
             throw new BackupException($"the disk of {directory} is full: no space is left above the reserve of {ReservePercent} %");
         var (path, temporary) = (PathOf(part), Path.Combine(directory, Folder, "new"));
         OwnerOnly.CreateDirectory(Path.Combine(directory, Folder));
         OwnerOnly.CreateDirectory(Path.GetDirectoryName(path)!);
-        try
-        {
-            File.Delete(temporary);
-            using (var file = OwnerOnly.CreateFile(temporary))
-            {
-                file.Write(bytes);
-                file.Sync();
-            }
-
-            File.Move(temporary, path, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(temporary);
-        }
-
-        _unsynced.Add(Path.GetDirectoryName(path)!);
+        AtomicFile.Write(path, bytes, isPrivate: true, temporary);
+        _hasWritten = true;
         return part;
     }
 
-    /// <summary>Makes the names of the written parts durable. A manifest may list them after that.</summary>
+    /// <summary>Makes the folders of the written parts durable. A manifest may list them after that.</summary>
     public void Sync()
     {
-        if (_unsynced.Count == 0) return;
-        foreach (var folder in _unsynced.Append(Path.Combine(directory, Folder))) DirectoryEntries.Sync(folder);
-        _unsynced.Clear();
+        if (_hasWritten) DirectoryEntries.Sync(Path.Combine(directory, Folder));
+        _hasWritten = false;
     }
 
     /// <summary>Returns what is wrong with the file of a part; null if nothing is.</summary>

@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Storage;
 using NSec.Cryptography;
 using static System.FormattableString;
 
@@ -18,7 +19,7 @@ internal sealed record SignedManifest(Manifest Content, string Json, string Sign
     public static void Write(string path, Manifest manifest, Key key)
     {
         var json = ApiJson.Write(manifest);
-        DescriptionFiles.Replace(path, Encoding.UTF8.GetBytes($"{json}\n{BackupSignatures.Manifest.Sign(key, manifest.Domain, json)}\n"));
+        AtomicFile.Write(path, $"{json}\n{BackupSignatures.Manifest.Sign(key, manifest.Domain, json)}\n");
     }
 
     /// <summary>Reads a file; null if it does not exist.</summary>

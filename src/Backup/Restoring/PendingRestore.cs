@@ -1,7 +1,7 @@
-using System.Text;
 using Massif.Admin;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Storage;
 
 namespace Massif.Backup;
 
@@ -18,7 +18,7 @@ internal sealed record PendingRestore(uint Epoch, string State, string Directory
 
     public static void Delete(DomainSession session) => File.Delete(PathIn(session));
 
-    public void Write(DomainSession session) => DescriptionFiles.Replace(PathIn(session), Encoding.UTF8.GetBytes(ApiJson.Write(this)));
+    public void Write(DomainSession session) => AtomicFile.Write(PathIn(session), ApiJson.Write(this));
 
     /// <summary>Returns whether the domain has begun the epoch of this restore.</summary>
     public async Task<bool> HasBegunAsync(DomainSession session, CancellationToken cancel)

@@ -33,18 +33,16 @@ public sealed class ShareFile(string directory)
             DirectoryEntries.Sync(Path.Combine(directory, ".."));
         }
 
-        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        using (var next = new FileStream(Location + ".new", options))
+        var isDamaged = Load() is null;
+        using var old = !isDamaged && File.Exists(Location)
+            ? File.Open(Location, FileMode.Open, FileAccess.Write, FileShare.ReadWrite)
+            : null;
+        AtomicFile.Write(Location, isPrivate: true, write: file =>
         {
-            next.Write(Encoding.UTF8.GetBytes(ApiJson.Write(secrets)));
-            next.Sync();
-        }
-
-        if (Load() is null) File.Move(Location, Location + ".damaged", overwrite: true); // Its secret may be intact.
-        using var old = File.Exists(Location) ? File.Open(Location, FileMode.Open, FileAccess.Write, FileShare.ReadWrite) : null;
-        File.Move(Location + ".new", Location, overwrite: true);
-        DirectoryEntries.Sync(directory);
+            file.Write(Encoding.UTF8.GetBytes(ApiJson.Write(secrets)));
+            file.Sync(); // A damaged file stays in place if the disk is full.
+            if (isDamaged) File.Move(Location, Location + ".damaged", overwrite: true); // Its secret may be intact.
+        });
         old?.Write(new byte[old.Length]);
         old?.Sync();
     }

@@ -49,22 +49,11 @@ public sealed class DescriptionFiles(string dataDirectory)
         Replace(FileOf(description.Epoch + 1, Copies), description.ToFile());
     }
 
-    /// <summary>Writes a file so that a reader finds either the old content or all of the new.</summary>
+    /// <summary>Replaces the file of a description, which several threads may receive at once.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    public static void Replace(string file, ReadOnlySpan<byte> content)
+    public static void Replace(string file, ReadOnlyMemory<byte> content)
     {
-        lock (Writing)
-        {
-            using (var stream = new FileStream(file + ".new", FileMode.Create, FileAccess.Write, FileShare.None))
-            {
-                stream.Write(content);
-                stream.Sync();
-            }
-
-            File.Move(file + ".new", file, overwrite: true);
-        }
-
-        DirectoryEntries.Sync(Path.GetDirectoryName(Path.GetFullPath(file))!);
+        lock (Writing) AtomicFile.Write(file, content);
     }
 
     /// <summary>Returns whether the description that follows an epoch is here.</summary>
@@ -88,10 +77,7 @@ public sealed class DescriptionFiles(string dataDirectory)
     public void KeepInstalled(DomainDescription installed)
     {
         ArgumentNullException.ThrowIfNull(installed);
-        if (!installed.Approvals.Any) return;
-        var file = Path.Combine(dataDirectory, InstalledFile);
-        File.WriteAllText(file + ".new", DomainText.Of(installed));
-        File.Move(file + ".new", file, overwrite: true);
+        if (installed.Approvals.Any) AtomicFile.Write(Path.Combine(dataDirectory, InstalledFile), DomainText.Of(installed));
     }
 
     /// <summary>
@@ -110,7 +96,11 @@ public sealed class DescriptionFiles(string dataDirectory)
         if (File.Exists(kept) && DomainDescription.Load(kept).Domain?.Epoch > domain.Epoch)
             return $"is older than {kept}, which has approval rules. See docs/operate/organizations.md";
         var stored = Directory.EnumerateFiles(dataDirectory, $"{Prefix}*{Extension}").Where(one => EpochOf(one) > 0)
-            .Where(one => EpochOf(one) <= domain.Epoch).OrderByDescending(EpochOf).Take(2);
+            .Where(one => EpochOf(one) <= domain.Epoch).OrderByDescending(EpochOf).Take(2).ToList();
+        // A stored description was verified when it arrived, so damage to those before it does not matter.
+        var copies = stored.Take(file == installed ? 1 : 0).Append(kept).Where(File.Exists);
+        if (copies.FirstOrDefault(copy => DomainDescription.Load(copy).Domain is null) is { } unreadable)
+            return $"cannot be checked against the approval rules, because {unreadable} is unreadable. See docs/operate/organizations.md";
         var known = stored.Concat([kept, installed])
             .Where(other => other != file && File.Exists(other))
             .Select(other => (File: other, DomainDescription.Load(other).Domain)).Where(other => other.Domain?.Epoch <= domain.Epoch)

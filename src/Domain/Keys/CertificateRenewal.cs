@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
+using Massif.Storage;
 
 namespace Massif.Domain;
 
@@ -67,11 +68,9 @@ public sealed class CertificateRenewal
     {
         if (OperatingSystem.IsWindows()) Directory.CreateDirectory(_directory);
         else Directory.CreateDirectory(_directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        var next = Path.Combine(_directory, $".{FileName}.tmp"); // The disk removes such a file if a crash leaves it.
         try
         {
-            File.WriteAllText(next, certificate.ExportCertificatePem() + "\n");
-            File.Move(next, Path.Combine(_directory, FileName), overwrite: true);
+            AtomicFile.Write(Path.Combine(_directory, FileName), certificate.ExportCertificatePem() + "\n");
         }
         catch (UnauthorizedAccessException e)
         {

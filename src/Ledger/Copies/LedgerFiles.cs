@@ -219,8 +219,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
         lock (Gate)
         {
             var (path, temporary) = (Prepare(name), Prepare("tmp/new")); // It can contain bodies, so others must not read it.
-            using (var file = File.Create(temporary)) write(file);
-            File.Move(temporary, path, overwrite: true);
+            AtomicFile.Write(path, write, temporary: temporary, sync: false);
             _unsynced.Add(path);
         }
     }

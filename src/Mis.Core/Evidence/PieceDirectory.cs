@@ -38,15 +38,7 @@ internal sealed class PieceDirectory(string dataDirectory, int stopAtFreePercent
             DirectoryEntries.Sync(dataDirectory);
         }
 
-        var next = Path.Combine(_directory, "next.tmp");
-        using (var file = File.Create(next))
-        {
-            file.Write(bytes);
-            file.Sync();
-        }
-
-        File.Move(next, Path.Combine(_directory, name), overwrite: true);
-        DirectoryEntries.Sync(_directory);
+        AtomicFile.Write(Path.Combine(_directory, name), bytes, temporary: Path.Combine(_directory, "next.tmp"));
     }
 
     public void Delete(string name) => File.Delete(Path.Combine(_directory, name));

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Storage;
 
 namespace Massif.Mis.Core.Healing;
 

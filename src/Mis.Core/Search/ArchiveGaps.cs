@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Storage;
 
 namespace Massif.Mis.Core.Search;
 

@@ -63,7 +63,7 @@ internal sealed class HeldRecords(string directory, string output)
             Reason = reason;
         }
 
-        Write(_path, FileMode.OpenOrCreate, added);
+        Append(added);
         DirectoryEntries.Sync(directory);
         foreach (var record in added) Remember(record);
     }
@@ -75,14 +75,13 @@ internal sealed class HeldRecords(string directory, string output)
         if (rest.Count == 0)
         {
             File.Delete(_path);
+            DirectoryEntries.Sync(directory);
         }
         else
         {
-            Write(_path + ".new", FileMode.Create, rest);
-            File.Move(_path + ".new", _path, overwrite: true);
+            AtomicFile.Write(_path, file => rest.ForEach(record => file.Write(record.Line)));
         }
 
-        DirectoryEntries.Sync(directory);
         _records.Clear();
         _ids.Clear();
         _bytes = 0;
@@ -96,10 +95,10 @@ internal sealed class HeldRecords(string directory, string output)
         _bytes += record.Line.Length;
     }
 
-    private void Write(string path, FileMode mode, List<HeldRecord> records)
+    private void Append(List<HeldRecord> records)
     {
         Directory.CreateDirectory(directory);
-        using var file = new FileStream(path, mode, FileAccess.ReadWrite, FileShare.Read);
+        using var file = new FileStream(_path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
         var end = RepeatedRecords.LengthOfLines(file.SafeFileHandle);
         file.SetLength(end); // A crash can leave part of a line.
         file.Position = end;

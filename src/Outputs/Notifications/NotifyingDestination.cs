@@ -140,16 +140,7 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
     private bool Save()
     {
         Directory.CreateDirectory(context.Directory);
-        var next = _path + ".new";
-        using (var file = new FileStream(next, FileMode.Create, FileAccess.Write))
-        {
-            if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(next, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-            file.Write(_notifier!.State.ToJson());
-            file.Sync();
-        }
-
-        File.Move(next, _path, overwrite: true);
-        DirectoryEntries.Sync(context.Directory);
+        AtomicFile.Write(_path, _notifier!.State.ToJson(), isPrivate: true);
         return true;
     }
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Configuration;
+using Massif.Storage;
 
 namespace Massif.Provisioning;
 
@@ -49,7 +50,7 @@ public sealed class ConfigurationPins
         : [];
 
     /// <summary>Makes this the configuration that a warden starts.</summary>
-    public void Accept(string wardenDirectory) => FileDigests.Replace(Path.Combine(wardenDirectory, FileName), Bytes);
+    public void Accept(string wardenDirectory) => AtomicFile.Write(Path.Combine(wardenDirectory, FileName), Bytes);
 
     private static string[] Note(string wardenDirectory) => Directory.Exists(Path.Combine(wardenDirectory, "template"))
         ? [$"the next renewal discards changes that are not also in {Path.Combine(wardenDirectory, "template")}"]

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Massif.Storage;
 
 namespace Massif.Provisioning;
 
@@ -23,19 +22,6 @@ internal static class FileDigests
         var bytes = stream.Length is <= SmallBytesMax and var length ? new byte[length] : throw new IOException($"{file} exceeds 8 MiB");
         stream.ReadExactly(bytes);
         return bytes;
-    }
-
-    /// <summary>Replaces a file atomically.</summary>
-    public static void Replace(string file, ReadOnlySpan<byte> contents)
-    {
-        File.Delete(file + ".new");
-        using (var stream = new FileStream(file + ".new", FileMode.CreateNew))
-        {
-            stream.Write(contents);
-            stream.Sync();
-        }
-
-        File.Move(file + ".new", file, overwrite: true);
     }
 
     public static string Format(IReadOnlyDictionary<string, string> files) =>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using Massif.Domain;
+using Massif.Storage;
 using NSec.Cryptography;
 
 namespace Massif.Provisioning;
@@ -64,8 +65,8 @@ public static class ReleaseSigner
     public static void Sign(string directory, ReleaseList list, Key key)
     {
         var bytes = list.ToBytes();
-        FileDigests.Replace(Path.Combine(directory, ReleaseList.SignerName), Encoding.ASCII.GetBytes(ReleaseKey.PemOf(key.PublicKey)));
-        FileDigests.Replace(Path.Combine(directory, ReleaseList.SignatureName), SignatureAlgorithm.Ed25519.Sign(key, bytes));
-        FileDigests.Replace(Path.Combine(directory, ReleaseList.FileName), bytes);
+        AtomicFile.Write(Path.Combine(directory, ReleaseList.SignerName), Encoding.ASCII.GetBytes(ReleaseKey.PemOf(key.PublicKey)));
+        AtomicFile.Write(Path.Combine(directory, ReleaseList.SignatureName), SignatureAlgorithm.Ed25519.Sign(key, bytes));
+        AtomicFile.Write(Path.Combine(directory, ReleaseList.FileName), bytes);
     }
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Storage;
@@ -62,7 +61,7 @@ internal sealed class RenewalJournal
     public void Save(RenewalProgress progress)
     {
         if (progress == _progress) return;
-        DescriptionFiles.Replace(ProgressFile, Encoding.UTF8.GetBytes(ApiJson.Write(progress)));
+        AtomicFile.Write(ProgressFile, ApiJson.Write(progress));
         DirectoryEntries.Sync(_directory);
         _progress = progress;
     }

@@ -170,6 +170,28 @@ public sealed class ApprovalTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("domain-installed.yaml")]
+    [InlineData("domain-1.yaml")]
+    public void An_unreadable_copy_of_the_rules_does_not_waive_them(string name)
+    {
+        var home = Directory.CreateTempSubdirectory("massif-test-");
+        try
+        {
+            var files = new DescriptionFiles(home.FullName);
+            var file = Path.Combine(home.FullName, "new.yaml");
+            var copy = Path.Combine(home.FullName, name);
+            File.WriteAllText(copy, "");
+            Assert.Contains(copy, files.CheckApproval(file, _it.With(null), file), StringComparison.Ordinal);
+            File.Delete(copy);
+            Assert.Null(files.CheckApproval(file, _it.With(null), file));
+        }
+        finally
+        {
+            home.Delete(recursive: true);
+        }
+    }
+
     private static string ErrorsOf(string text) => string.Join('\n', DomainDescription.Parse(text).Errors);
 
     private static string CodeOf(DomainDescription domain, SignedText decision)

@@ -37,25 +37,14 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     /// <summary>Creates or replaces a file atomically and durably.</summary>
     public static BlockFile Write(string path, IEnumerable<byte[]> blocks)
     {
-        var directory = System.IO.Path.GetDirectoryName(path)!;
-        var temporary = System.IO.Path.Combine(directory, "patch.tmp");
-        try
-        {
-            using (var file = File.Create(temporary))
-            {
-                foreach (var block in blocks) file.Write(block);
-                file.Sync();
-            }
-
-            File.Move(temporary, path, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(temporary);
-        }
-
-        DirectoryEntries.Sync(directory);
+        var temporary = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(path)!, "patch.tmp"); // Not .new, which means fresh.
+        AtomicFile.Write(path, WriteBlocks, temporary: temporary);
         return Open(path, FileAccess.ReadWrite);
+
+        void WriteBlocks(FileStream file)
+        {
+            foreach (var block in blocks) file.Write(block);
+        }
     }
 
     /// <summary>Returns the name of a packed file that fills a gap. With its last position, it differs from that of any other.</summary>

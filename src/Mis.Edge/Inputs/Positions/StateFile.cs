@@ -29,15 +29,6 @@ internal sealed class StateFile(string directory, string name = "position")
     public void Write(ReadOnlySpan<byte> state)
     {
         Directory.CreateDirectory(directory);
-        var next = Path + ".new";
-        using (var file = new FileStream(next, FileMode.Create, FileAccess.Write))
-        {
-            if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(next, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-            file.Write(state);
-            file.Sync();
-        }
-
-        File.Move(next, Path, overwrite: true);
-        DirectoryEntries.Sync(directory);
+        AtomicFile.Write(Path, state.ToArray(), isPrivate: true);
     }
 }

@@ -110,7 +110,7 @@ internal sealed class S3Spool : IDisposable
     /// <summary>Deletes the sealed entries after the store has confirmed them.</summary>
     public void Complete()
     {
-        using (var file = Open($"{RecentPath}.new", FileMode.Create))
+        AtomicFile.Write(RecentPath, isPrivate: true, write: file =>
         {
             Span<byte> bytes = stackalloc byte[IdBytes];
             foreach (var id in _order.Prepend(_target))
@@ -118,12 +118,7 @@ internal sealed class S3Spool : IDisposable
                 BinaryPrimitives.WriteUInt128LittleEndian(bytes, id);
                 file.Write(bytes);
             }
-
-            file.Sync();
-        }
-
-        File.Move($"{RecentPath}.new", RecentPath, overwrite: true);
-        DirectoryEntries.Sync(_directory);
+        });
         File.Delete(SealedPath);
         DirectoryEntries.Sync(_directory);
         (IsSealed, Bytes, Since) = (false, 0, null);
@@ -156,16 +151,8 @@ internal sealed class S3Spool : IDisposable
 
     private void Copy(FileStream file, string path)
     {
-        var temporary = Path.Combine(_directory, $"{_name}.copy");
-        using (var copy = Open(temporary, FileMode.Create))
-        {
-            file.Position = 0;
-            file.CopyTo(copy);
-            copy.Sync();
-        }
-
-        File.Move(temporary, path, overwrite: true);
-        DirectoryEntries.Sync(_directory);
+        file.Position = 0;
+        AtomicFile.Write(path, file.CopyTo, isPrivate: true, Path.Combine(_directory, $"{_name}.copy"));
     }
 
     private IEnumerable<SpoolEntry> ReadSealed()
