@@ -6,7 +6,7 @@ using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Parsers;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Benchmarks;
 

@@ -1,3 +1,4 @@
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Simulation;
@@ -47,7 +48,7 @@ internal sealed class DecisionChecker(DomainWorld world)
         if (world.Administration.Outputs is { } decided) outputs = decided.NumberOf(core.Host!.Feed.Outputs.Text) ?? -1;
         Demand.That(Math.Min(rules, Math.Min(people, outputs)) >= 0, "OnlyDecided", $"{core.Name} has a text that does not count");
         var history = core.Host!.History.Decisions;
-        var signed = history.Where(past => !Replicated.Decisions.DecisionHistory.IsAutomatic(past)).ToList();
+        var signed = history.Where(past => !PastDecision.IsAutomatic(past)).ToList();
         var times = signed.DistinctBy(past => (past.Kind, past.DecidedAt)).Count();
         Demand.That(times == signed.Count, "OldDecision", $"{core.Name} has a decision twice in its history");
         var state = core.Host.State;

@@ -2,7 +2,7 @@ using System.Globalization;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Simulation;
 

@@ -1,4 +1,3 @@
-using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -48,7 +47,7 @@ internal sealed class WardenService
         catch (IOException error) when (error.InnerException is TimeoutException)
         {
             new WardenLog(logger).Error("driver_failed", error.Message);
-            return ExitCodes.Failed; // Unlike an invalid configuration, this makes systemd try again.
+            return NodeExitCodes.Failed; // Unlike an invalid configuration, this makes systemd try again.
         }
 
         if (options.EncryptKeys) await CheckEncryptionAsync(new(logger));
@@ -80,10 +79,10 @@ internal sealed class WardenService
 
     private async Task<int> RunAsync(CancellationToken stop)
     {
-        var code = ExitCodes.Removed;
+        var code = NodeExitCodes.Removed;
         await RaceAsync([async cancel => code = await _keeper.RunAsync(cancel), FollowAsync, AttestAsync], stop);
-        if (stop.IsCancellationRequested) return ExitCodes.Ok;
-        if (code == ExitCodes.Usage) await RaceAsync([PostAsync, cancel => Task.Delay(LastPostTimeout, cancel)], stop);
+        if (stop.IsCancellationRequested) return NodeExitCodes.Ok;
+        if (code == NodeExitCodes.Usage) await RaceAsync([PostAsync, cancel => Task.Delay(LastPostTimeout, cancel)], stop);
         return code;
     }
 

@@ -32,21 +32,35 @@ public sealed class ProjectTests
     }
 
     [Fact]
-    public void No_project_references_itself_through_others()
+    public void A_project_declares_each_project_that_its_assembly_uses()
     {
-        var references = Repository.Projects.ToDictionary(project => project.Name, project => project.References);
-        foreach (var project in references.Keys)
-        {
-            var reached = new HashSet<string>();
-            var open = new Queue<string>(references[project]);
-            while (open.TryDequeue(out var next))
-            {
-                if (reached.Add(next)) references[next].ToList().ForEach(open.Enqueue);
-            }
-
-            Assert.DoesNotContain(project, reached);
-        }
+        var errors = Repository.Projects
+            .SelectMany(project => UsedBy(project.Name).Where(IsProject).Except(project.References)
+                .Select(used => $"{project.Name} uses {used} without a ProjectReference"))
+            .ToList();
+        Assert.True(errors.Count == 0, string.Join(Environment.NewLine, errors));
     }
+
+    [Fact]
+    public void No_project_references_itself_through_others() =>
+        Assert.All(Repository.Projects, project => Assert.DoesNotContain(project.Name, DependenciesOf(project.Name)));
+
+    /// <summary>The warden is trusted, so the code that it can load stays small.</summary>
+    [Fact]
+    public void The_warden_depends_on_no_node_no_actor_library_and_no_importer()
+    {
+        string[] allowed =
+        [
+            "Analysis", "Cep", "Client", "Configuration", "Contracts", "Domain", "Events", "Ledger", "Provisioning", "Reb.Protocol",
+            "RuleFiles", "Storage", "Telemetry", "Vault",
+        ];
+        Assert.Equal(allowed, DependenciesOf("Warden").Order(StringComparer.Ordinal));
+        Assert.DoesNotContain(allowed.Append("Warden").SelectMany(UsedBy), IsAkka);
+    }
+
+    [Fact]
+    public void Operations_and_the_console_do_not_depend_on_the_replicated_state() =>
+        Assert.DoesNotContain("Replicated", DependenciesOf("Admin").Concat(DependenciesOf("WebConsole")));
 
     [Fact]
     public void Deterministic_projects_have_the_ban_list_switched_on()
@@ -61,8 +75,8 @@ public sealed class ProjectTests
     {
         var deterministic = Repository.Projects.Where(project => project.IsDeterministic).ToDictionary(project => project.Name);
         Assert.NotEmpty(deterministic);
-        // These two need the domain description. A second ban list keeps them away from the I/O of the projects that they reference.
-        string[] restricted = ["Analysis", "Replicated"];
+        // These need the domain description. A second ban list keeps them away from the I/O of the projects that they reference.
+        string[] restricted = ["Analysis", "Replicated", "RuleFiles"];
         var files = restricted.Select(name => File.ReadAllText(Path.Combine(deterministic[name].Directory, $"{name}.csproj")));
         Assert.All(files, text => Assert.Contains("BannedSymbols.Replicated.txt", text, StringComparison.Ordinal));
         Assert.True(File.Exists(Path.Combine(deterministic["Replicated"].Directory, "BannedSymbols.Replicated.txt")));
@@ -94,9 +108,8 @@ public sealed class ProjectTests
     [InlineData("Telemetry")]
     public void Only_the_nodes_runtime_knows_the_actor_library(string project)
     {
-        Assert.Contains(Assembly.Load("Massif.Hosting").GetReferencedAssemblies(), IsAkka);
-        Assert.DoesNotContain(Assembly.Load($"Massif.{project}").GetReferencedAssemblies(), IsAkka);
-        static bool IsAkka(AssemblyName name) => name.Name!.StartsWith("Akka", StringComparison.Ordinal);
+        Assert.Contains(UsedBy("Hosting"), IsAkka);
+        Assert.DoesNotContain(UsedBy(project), IsAkka);
     }
 
     [Fact]
@@ -104,5 +117,27 @@ public sealed class ProjectTests
     {
         bool IsOfTests(string package) => TestPackages.Any(test => package.StartsWith(test, StringComparison.OrdinalIgnoreCase));
         Assert.All(Repository.Projects, project => Assert.DoesNotContain(project.Packages, IsOfTests));
+    }
+
+    private static bool IsAkka(string assembly) => assembly.StartsWith("Akka", StringComparison.Ordinal);
+
+    private static bool IsProject(string name) => Repository.Projects.Any(project => project.Name == name);
+
+    /// <summary>Returns the projects and the foreign assemblies that a project's built assembly refers to.</summary>
+    private static IEnumerable<string> UsedBy(string project) => Assembly.Load(project == "Cli" ? "massif" : $"Massif.{project}")
+        .GetReferencedAssemblies().Select(assembly => assembly.Name!.Replace("Massif.", "", StringComparison.Ordinal));
+
+    /// <summary>Returns the projects that a project references, directly or through others.</summary>
+    private static HashSet<string> DependenciesOf(string project)
+    {
+        var references = Repository.Projects.ToDictionary(one => one.Name, one => one.References);
+        var reached = new HashSet<string>();
+        var open = new Queue<string>(references[project]);
+        while (open.TryDequeue(out var next))
+        {
+            if (reached.Add(next)) references[next].ToList().ForEach(open.Enqueue);
+        }
+
+        return reached;
     }
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Replicated.Alarms;
 
 namespace Massif.Mis.Core.Tests;
@@ -160,11 +161,11 @@ public sealed class AlarmStoreTests
     [Fact]
     public void An_attack_that_goes_on_outlives_those_that_did_not_and_keeps_its_beginning()
     {
-        var attack = TestAlarms.MakeRevisions(AlarmStore.RevisionsMax + 10);
+        var attack = TestAlarms.MakeRevisions(AlarmLimits.MaxRevisions + 10);
         var store = new AlarmStore(capacity: 200);
         foreach (var alarm in (Alarm[])[.. attack, .. TestAlarms.Make(1_000)]) store.Add(alarm);
         var kept = store.After(0, 1_000).Alarms.Where(stored => stored.Id == attack[0].Id).Select(stored => stored.Revision);
-        Assert.Equal([1, .. Enumerable.Range(12, AlarmStore.RevisionsMax - 1)], kept);
+        Assert.Equal([1, .. Enumerable.Range(12, AlarmLimits.MaxRevisions - 1)], kept);
         Assert.Equal(attack[^1].Count, store.Find(attack[0].Id)!.Count);
     }
 

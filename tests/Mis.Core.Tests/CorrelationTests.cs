@@ -5,7 +5,7 @@ using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Detection;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Tests;

@@ -8,7 +8,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.Storage.Tests;
 
 namespace Massif.Tests.Support;

@@ -3,7 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Commands;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Mis.Core.Tests;
 

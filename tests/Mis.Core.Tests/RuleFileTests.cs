@@ -1,5 +1,5 @@
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -1,6 +1,6 @@
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.RuleLanguages.Tests;
 

@@ -25,7 +25,7 @@ internal static class MemberChange
         if (ids.Length > 1 && session.Domain.Find(ids[0]) is null) return Refuse(session, $"The domain has no core or edge {ids[0]}.");
         if (ids.Length < 2 || session.Domain.Find(ids[0]) is not { Role: NodeRole.Core or NodeRole.Edge } node)
             return Refuse(session, "Specify a core or an edge, then its new members: massif domain add member core1 m1 --address 10.0.0.9");
-        if (node is { Role: NodeRole.Core, Warden: not null }) return Refuse(session, $"Nothing was changed: {WardenChange.NoMembers}.");
+        if (node is { Role: NodeRole.Core, Warden: not null }) return Refuse(session, $"Nothing was changed: {MemberList.NoWarden}.");
         var files = new MemberFiles(session);
         var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
         if (ListOf(session, node, ids, addresses, ports) is not { } list) return ExitCodes.Usage;

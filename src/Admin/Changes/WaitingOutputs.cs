@@ -12,7 +12,7 @@ internal static class WaitingOutputs
     public static async Task<bool> AreKeptWithoutAsync(DomainSession session, string core, CancellationToken cancel)
     {
         using var client = session.Connect();
-        var outputs = AtRisk(await client.GetStatusAsync(cancel), core, liars: 0).ToList();
+        var outputs = OutputBacklog.AtRisk(await client.GetStatusAsync(cancel), core, liars: 0).ToList();
         foreach (var (name, all) in outputs)
         {
             session.Say(string.Create(
@@ -22,23 +22,5 @@ internal static class WaitingOutputs
         }
 
         return outputs.Count == 0 && await Backfills.EndAsync(session, core, cancel);
-    }
-
-    /// <summary>Returns the outputs that would lose events without a core, if some others only claim to have them.</summary>
-    public static IEnumerable<(string Name, long Events)> AtRisk(DomainStatus status, string core, int liars)
-    {
-        var reports = status.Replicas.Where(replica => replica.Report is not null).ToList();
-        var needed = Math.Clamp(reports.Count(replica => replica.Id != core), status.Faults + 1, status.Faults + 1 + liars);
-        foreach (var name in reports.SelectMany(replica => replica.Report!.Outputs).Select(output => output.Name).Distinct())
-        {
-            var waiting = reports
-                .Select(replica => (replica.Id, Events: replica.Report!.Outputs.FirstOrDefault(one => one.Name == name)?.LagEvents ?? 0))
-                .ToList();
-            var all = waiting.Select(one => one.Events).OrderDescending().ElementAtOrDefault(status.Faults); // One core may lie.
-            // While events arrive, the answers are from different moments.
-            var keeping = waiting.Count(one => one.Id != core && one.Events >= all - (all / 10));
-            if (all == 0 || keeping >= needed || waiting.Count(one => one.Events > 0) <= status.Faults) continue;
-            yield return (name, all);
-        }
     }
 }

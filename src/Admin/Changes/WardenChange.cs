@@ -6,9 +6,6 @@ namespace Massif.Admin;
 /// <summary>Gives a node a warden, or removes it.</summary>
 internal static class WardenChange
 {
-    /// <summary>Why a core cannot have both members and a warden.</summary>
-    public const string NoMembers = "a core cannot have both members and a warden, because members pin the key that a renewal replaces";
-
     /// <summary>Adds a warden. Returns the exit code.</summary>
     public static async Task<int> AddAsync(DomainSession session, string[] ids, bool yes, CancellationToken cancel)
     {
@@ -20,7 +17,7 @@ internal static class WardenChange
         if (PartnerChange.Exists(session, id)) return Reject(session, $"{id} runs on two machines, and a warden supervises only one.");
         var isCore = node.Role == NodeRole.Core;
         if (isCore && new MemberFiles(session).All().Any(member => member.Node.Id == id))
-            return Reject(session, $"Remove the members of {id} first: {NoMembers}.");
+            return Reject(session, $"Remove the members of {id} first: {MemberList.NoWarden}.");
         var text = isCore ? session.Directory.NodeText(id) : null;
         if (isCore && text is null) return Reject(session, $"nodes/{id}/node.yaml is missing. The warden needs a copy to renew the core.");
 

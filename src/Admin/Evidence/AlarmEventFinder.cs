@@ -4,7 +4,6 @@ using System.Text;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Replicated.Alarms;
 
 namespace Massif.Admin;
 
@@ -50,7 +49,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
         return new(_found, total, total > 0 ? _error : null);
     }
 
-    private static bool OmitsEvents(AlarmInfo alarm) => alarm.EventsOmitted > 0 || alarm.Revision > AlarmStore.RevisionsMax;
+    private static bool OmitsEvents(AlarmInfo alarm) => alarm.EventsOmitted > 0 || alarm.Revision > AlarmLimits.MaxRevisions;
 
     private static DateTimeOffset TimeOf(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
 
@@ -90,7 +89,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
             var (events, weight, answer) = request.Where is null ? default : await ReadAsync(request, alarm, cancel);
             var lacking = alarm.Process is not null ? alarm.EventsOmitted - weight : alarm.EventsOmitted - events;
             // The store has dropped revisions of a long attack, and with them their numbers.
-            if (isCount && alarm.Revision > AlarmStore.RevisionsMax && events == weight)
+            if (isCount && alarm.Revision > AlarmLimits.MaxRevisions && events == weight)
                 lacking = Math.Max(lacking, alarm.Count - alarm.Events.Count - weight);
             _lacking[alarm.Id] = counted.Count > 0 ? 0 : Math.Max(0, lacking);
             if (_lacking[alarm.Id] == 0 || answer is null || _found.Count >= MaxEvents) return;

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using static System.FormattableString;
 
 namespace Massif.Admin;

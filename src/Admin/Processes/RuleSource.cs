@@ -1,7 +1,7 @@
 using System.Text;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.RuleLanguages;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Events;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Admin;
 

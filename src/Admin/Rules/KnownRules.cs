@@ -1,7 +1,7 @@
 using Massif.Client;
 using Massif.Domain;
 using Massif.Provisioning;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Admin;
 

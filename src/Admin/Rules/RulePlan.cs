@@ -1,7 +1,7 @@
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Admin;
 

@@ -11,7 +11,7 @@ using Massif.Mis.Edge.GeoIp;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Probes;
 using Massif.Provisioning;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.Warden;
 using Massif.WebConsole.SignIn;
 

@@ -3,7 +3,7 @@ using Massif.Admin;
 using Massif.Cep.Intel;
 using Massif.Client;
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Cli;
 

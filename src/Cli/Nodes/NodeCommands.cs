@@ -7,7 +7,7 @@ using Massif.Mis.Core;
 using Massif.Mis.Edge;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Overlay;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.Storage;
 using Microsoft.Extensions.Logging;
 

@@ -6,7 +6,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using static System.FormattableString;
 
 namespace Massif.Cli;

@@ -5,7 +5,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Cli;
 

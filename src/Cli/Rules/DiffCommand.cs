@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Cli;
 

@@ -1,7 +1,7 @@
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli;

@@ -2,7 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Cli;
 

@@ -4,7 +4,7 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Cli;
 

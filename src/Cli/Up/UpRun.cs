@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using Massif.Admin;
 using Massif.Hosting;
+using Massif.Warden;
 
 namespace Massif.Cli;
 

@@ -36,6 +36,14 @@ public sealed record PastDecision(
         JsonSerializer.Deserialize(json, DecisionJsonContext.Default.PastDecision)?.Rendered()
         ?? throw new JsonException("This is not a decision.");
 
+    /// <summary>Returns whether a rule, edge or warden caused an entry. No entry from feature level 1 has details or a proof.</summary>
+    public static bool IsAutomatic(PastDecision one) =>
+        Renewal.CoreOf(one.Kind, one.Operator) is not null || one is { Kind: DecisionKind.Renewal, Proof: null } ||
+        IsOfRule(one) || one is { Kind: DecisionKind.Commands or DecisionKind.Contexts, Details: not null, Proof: null };
+
+    /// <summary>Returns whether a rule caused an entry. No operator has a name with a space.</summary>
+    public static bool IsOfRule(PastDecision one) => one.Operator.StartsWith("rule ", StringComparison.Ordinal);
+
     /// <summary>Returns the decision as JSON; equal decisions give equal bytes.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, DecisionJsonContext.Default.PastDecision);
 

@@ -13,6 +13,9 @@ public sealed record MemberList(HostPort Listen, IReadOnlyList<MemberAddress> Me
     /// <summary>Most members of a node.</summary>
     public const int Most = 64;
 
+    /// <summary>Why a core cannot have both members and a warden.</summary>
+    public const string NoWarden = "a core cannot have both members and a warden, because members pin the key that a renewal replaces";
+
     private const int DefaultSpareAbovePercent = 70;
 
     /// <summary>Gets the load of the node or of its regular members above which the spare members are used.</summary>

@@ -91,9 +91,9 @@ public sealed record NodeOptions
 
     /// <summary>Reads and checks only <c>node.yaml</c>. The options are null if and only if there are errors.</summary>
     /// <param name="path">Path of <c>node.yaml</c>.</param>
-    /// <param name="edge">Reads the section of an edge.</param>
+    /// <param name="edge">Reads the section of an edge; null to skip it.</param>
     /// <remarks><see cref="NodeConfig.Load"/> also checks it against the domain, the certificates and the files.</remarks>
-    public static (NodeOptions? Options, IReadOnlyList<ConfigError> Errors) Load(string path, EdgeSectionReader edge)
+    public static (NodeOptions? Options, IReadOnlyList<ConfigError> Errors) Load(string path, EdgeSectionReader? edge)
     {
         var errors = new ConfigErrors();
         var map = YamlDocument.Load(path, errors);

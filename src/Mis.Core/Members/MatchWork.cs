@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 using System.Text;
 using Massif.Cep;
 using Massif.Hosting.Members;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Mis.Core.Members;
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Massif.Archive;
 using Massif.Contracts;
 using Massif.Storage;
 

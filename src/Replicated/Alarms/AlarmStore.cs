@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using Massif.Cep;
+using Massif.Contracts;
 
 namespace Massif.Replicated.Alarms;
 
@@ -52,12 +53,6 @@ public sealed class AlarmStore
 
     /// <summary>Most events listed by the alarms of one page, about 2 MB of JSON. A single alarm may list more.</summary>
     public const int PageEventsMax = 32_768;
-
-    /// <summary>
-    /// Most revisions of one alarm. Above it the second one is dropped, so that an attack without an end takes no more and more room: the
-    /// first one says what caused the alarm.
-    /// </summary>
-    public const int RevisionsMax = 64;
 
     private const int EventsMax = 1_024; // Of an alarm with all its revisions.
     private const int ObjectBytes = 384; // Of one alarm, with its places in the lists.
@@ -238,7 +233,7 @@ public sealed class AlarmStore
         alarm.Revisions.Add(_alarms.AddLast(newest));
         alarm.Bytes += BytesOf(newest);
         Bytes += BytesOf(newest);
-        if (alarm.Revisions.Count > RevisionsMax) Drop(alarm, 1);
+        if (alarm.Revisions.Count > AlarmLimits.MaxRevisions) Drop(alarm, 1);
         // It is in neither ranking yet, so it stays.
         while (Count > _capacity && FirstToGo(static amount => amount.Revisions, _capacity) is { } old) Drop(old);
         while (Bytes > _bytesMax && FirstToGo(static amount => amount.Bytes, _bytesMax) is { } old) Drop(old);

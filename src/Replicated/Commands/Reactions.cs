@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.RuleFiles;
 
 namespace Massif.Replicated.Commands;
 
@@ -38,7 +39,7 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     /// <summary>Returns why only somebody who may order blocks can change rules like this; null if an analyst can.</summary>
     internal static string? WhyNotByAnalyst(RuleSet before, RuleSet after, Func<RuleDefinition, bool> actsWithoutApproval)
     {
-        var changes = Replicated.Rules.RuleChanges.Between(before, after);
+        var changes = RuleChanges.Between(before, after);
         var changed = changes.Added.Concat(changes.Changed.Select(rule => rule.After)).ToList();
         if (changed.Find(Blocks) is { Id: var id })
             return $"{id}: an analyst can only propose blocks, so the reaction needs approval: true, or an operator changes this rule";

@@ -23,7 +23,6 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
 
     private const int LinesMax = AlarmAction.AlarmsMax; // Of one decision.
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
-    private const string RulePrefix = "rule "; // No operator has a name with a space.
 
     private static readonly string[] FrequentKinds =
     [
@@ -93,32 +92,25 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     private void Trim()
     {
         if (_decisions.Count <= Most) return;
-        var automatic = _decisions.Count(IsAutomatic);
-        if (automatic > AutomaticReserve) _decisions = _decisions.RemoveAt(_decisions.FindIndex(IsAutomatic));
-        if (_decisions.Count(one => !IsAutomatic(one)) <= Most) return;
+        var automatic = _decisions.Count(PastDecision.IsAutomatic);
+        if (automatic > AutomaticReserve) _decisions = _decisions.RemoveAt(_decisions.FindIndex(PastDecision.IsAutomatic));
+        if (_decisions.Count(one => !PastDecision.IsAutomatic(one)) <= Most) return;
         // Frequent kinds have a share each and one together, so that they cannot displace changes of users and the domain.
         var counts = Array.ConvertAll(FrequentKinds, kind => _decisions.Count(one => IsOf(one, kind)));
         var many = counts.Max() > ManyMost || counts.Sum() > 2 * ManyMost ? FrequentKinds[Array.IndexOf(counts, counts.Max())] : null;
         _decisions = _decisions.RemoveAt(_decisions.FindIndex(one => IsOf(one, many ?? one.Kind)));
 
-        static bool IsOf(PastDecision one, string kind) => one.Kind == kind && !IsAutomatic(one);
+        static bool IsOf(PastDecision one, string kind) => one.Kind == kind && !PastDecision.IsAutomatic(one);
     }
-
-    /// <summary>Returns whether a rule, edge or warden caused an entry. No entry from feature level 1 has details or a proof.</summary>
-    public static bool IsAutomatic(PastDecision one) =>
-        Renewal.CoreOf(one.Kind, one.Operator) is not null || one is { Kind: DecisionKind.Renewal, Proof: null } ||
-        IsOfRule(one) || one is { Kind: DecisionKind.Commands or DecisionKind.Contexts, Details: not null, Proof: null };
 
     private int OldestToDrop()
     {
         // An attack from many addresses must not push out what people ordered.
-        if (_decisions.Count(IsOfRule) > ManyMost / 2) return _decisions.FindIndex(IsOfRule);
+        if (_decisions.Count(PastDecision.IsOfRule) > ManyMost / 2) return _decisions.FindIndex(PastDecision.IsOfRule);
         foreach (var many in new[] { DecisionKind.Alarms, DecisionKind.Commands })
             if (_decisions.Count(one => one.Kind == many) > ManyMost) return _decisions.FindIndex(one => one.Kind == many);
         return 0;
     }
-
-    private static bool IsOfRule(PastDecision one) => one.Operator.StartsWith(RulePrefix, StringComparison.Ordinal);
 
     private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
 

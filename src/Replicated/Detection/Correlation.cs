@@ -10,7 +10,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Formats;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Detection;

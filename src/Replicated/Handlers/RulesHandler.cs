@@ -8,6 +8,7 @@ using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Intel;
 using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Replicated.Handlers;
 

@@ -1,4 +1,3 @@
-using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -119,7 +118,7 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     private void CheckInputs(DomainDescription domain)
     {
         var errors = new ConfigErrors();
-        if (CoreTemplate.CheckSettings(config.Options, errors) is { Core.RulesFile: var rules }) RuleSource.Load(rules, errors);
+        if (CoreTemplate.CheckSettings(config.Options, errors) is { Core.RulesFile: var rules }) CoreTemplate.CheckRules(rules, errors);
         if (!errors.None) throw new IOException(string.Join("; ", errors.Items));
         CheckRelease(domain, image: null);
     }

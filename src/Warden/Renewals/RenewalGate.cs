@@ -1,4 +1,3 @@
-using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -15,7 +14,7 @@ internal static class RenewalGate
     public static IEnumerable<RenewalHold> Holds(DomainStatus status, string core, RenewalReason reason, RecoverySchedule schedule)
     {
         if (reason == RenewalReason.Detected) yield break;
-        foreach (var (output, _) in WaitingOutputs.AtRisk(status, core, liars: status.Faults))
+        foreach (var (output, _) in OutputBacklog.AtRisk(status, core, liars: status.Faults))
             yield return new($"without {core}, too few cores have the backlog of the output {output}", schedule.Every, IsOutput: true);
         foreach (var other in status.Replicas)
         {

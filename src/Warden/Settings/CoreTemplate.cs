@@ -1,8 +1,7 @@
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
 using Massif.Provisioning;
+using Massif.RuleFiles;
 
 namespace Massif.Warden;
 
@@ -18,7 +17,7 @@ internal static class CoreTemplate
             .Concat(mounts.Where(mount => WardenOptions.Contains(home, mount))))
             errors.Add(path, 0, "", "is a link or a mount point, which a renewal cannot replace; put the parent directory on that disk");
         foreach (var file in new[] { home, warden.Template }.Select(one => Path.Combine(one, MemberList.FileName)).Where(File.Exists))
-            if (MemberList.Load(file, errors)?.Members.Count > 0) errors.Add(file, 0, "", WardenChange.NoMembers);
+            if (MemberList.Load(file, errors)?.Members.Count > 0) errors.Add(file, 0, "", MemberList.NoWarden);
         if (Path.Combine(home, "key.pem" + KeyCredential.Suffix) is var credential && File.Exists(credential) && !warden.EncryptKeys)
             errors.Add(credential, 0, "", "a renewal would replace it with a plain key.pem; set encrypt_keys: true in warden.yaml");
     }
@@ -26,7 +25,7 @@ internal static class CoreTemplate
     /// <summary>Checks only the template, which the core cannot influence.</summary>
     public static NodeOptions? CheckSettings(WardenOptions warden, ConfigErrors errors)
     {
-        var (node, found) = NodeOptions.Load(Path.Combine(warden.Template, "node.yaml"), EdgeOptions.Read);
+        var (node, found) = NodeOptions.Load(Path.Combine(warden.Template, "node.yaml"), edge: null);
         errors.AddRange(found);
         if (node is null) return null;
         if (node.Id != warden.Id || node.Core is null) errors.Add(node.File, 0, "id", $"is not the core \"{warden.Id}\"");
@@ -47,6 +46,9 @@ internal static class CoreTemplate
             errors.Add(node.File, 0, "core.archive.directory", "must be below data, because a renewal keeps nothing of the old instance");
         return errors.None ? node : null;
     }
+
+    /// <summary>Checks the template's rules, read as a core reads them.</summary>
+    public static void CheckRules(string file, ConfigErrors errors) => RuleFile.Read(YamlDocument.Load(file, errors), errors);
 
     /// <summary>Returns the files of the template that differ in the core's directory.</summary>
     public static IEnumerable<string> Differences(WardenOptions warden) => Directory.EnumerateFiles(warden.Template)

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Threading.Channels;
-using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -50,18 +49,18 @@ internal sealed class NodeKeeper(
             var code = await run;
             if (restart.IsCompleted || Stopwatch.GetElapsedTime(began) >= RestartRule.LongEnough) failures = 1;
             if (restart.IsCompleted || cancel.IsCancellationRequested) continue;
-            if (_starts == 0 && code == ExitCodes.Usage) return ExitCodes.Usage;
-            if (_starts == 1 && code == ExitCodes.Busy && Stopwatch.GetElapsedTime(began) < StartupTime) return ExitCodes.Busy;
+            if (_starts == 0 && code == NodeExitCodes.Usage) return NodeExitCodes.Usage;
+            if (_starts == 1 && code == NodeExitCodes.Busy && Stopwatch.GetElapsedTime(began) < StartupTime) return NodeExitCodes.Busy;
 
             // A core exits as soon as its new keys are ordered, and the switch follows shortly.
-            var delay = code == ExitCodes.Removed ? RestartRule.LongEnough : RestartRule.DelayAfter(failures);
+            var delay = code == NodeExitCodes.Removed ? RestartRule.LongEnough : RestartRule.DelayAfter(failures);
             if (code is { } final && RestartRule.WhyNot(config.Role, final) is { } reason)
             {
                 log.Error("node_given_up", $"{config.Id} exited with code {final} and is not restarted: {reason}");
                 if (config.Role != NodeRole.Core) return final;
                 delay = Timeout.InfiniteTimeSpan; // The warden stays, or a compromised core could evade its renewal by exiting.
             }
-            else if (code is not (null or ExitCodes.Ok or ExitCodes.Removed))
+            else if (code is not (null or NodeExitCodes.Ok or NodeExitCodes.Removed))
             {
                 log.Warn("node_exited", $"{config.Id} exited with code {code} and will be restarted in {delay.TotalSeconds} s");
             }
@@ -83,7 +82,7 @@ internal sealed class NodeKeeper(
                 var advice = config.HasLostCore ? $". To create it again, run: massif warden renew {config.Id}" : "";
                 log.Error("start_rejected", $"{config.Id} is not started: {string.Join("; ", errors)}{advice}");
                 Attest(LaunchReport.Rejected(errors, instance.Since, instance.Image));
-                return _starts == 0 && !IsRenewable() ? ExitCodes.Usage : null;
+                return _starts == 0 && !IsRenewable() ? NodeExitCodes.Usage : null;
             }
 
             if (_starts == 0) Warn(launch);

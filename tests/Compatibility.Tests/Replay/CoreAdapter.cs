@@ -10,7 +10,7 @@ using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Posts;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.Storage;
 using Massif.Telemetry;
 

@@ -1,5 +1,5 @@
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using static Massif.Integration.Tests.Cli.CommandLineTests;
 
 namespace Massif.Integration.Tests.Cli;

@@ -2,7 +2,7 @@ using Massif.Admin;
 using Massif.Cep;
 using Massif.Cli;
 using Massif.Configuration;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.RuleLanguages;
 
 namespace Massif.Integration.Tests.Cli;

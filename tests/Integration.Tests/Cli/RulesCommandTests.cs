@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Text.Json;
 using System.Xml.Linq;
 using Massif.Admin;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Integration.Tests.Cli;
 

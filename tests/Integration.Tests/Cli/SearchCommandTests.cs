@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Integration.Tests.Cli;
 

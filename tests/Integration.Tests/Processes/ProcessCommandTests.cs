@@ -1,7 +1,7 @@
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Integration.Tests.Cli;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.RuleLanguages;
 
 namespace Massif.Integration.Tests.Processes;

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Massif.Admin;
 using Massif.Cli;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Telemetry;
+using Massif.Warden;
 
 namespace Massif.Integration.Tests.Up;
 

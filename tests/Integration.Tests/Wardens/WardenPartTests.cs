@@ -28,6 +28,15 @@ public sealed class WardenPartTests
     }
 
     [Fact]
+    public void Rules_that_name_a_model_file_are_rejected_because_the_renewed_core_would_not_start()
+    {
+        var file = Path.Combine(Checkout.Root, "samples", "shop", "payment.yaml");
+        var errors = new ConfigErrors();
+        CoreTemplate.CheckRules(file, errors);
+        Assert.Contains(errors.Items, error => error.Key.EndsWith("model", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Only_the_newest_instances_are_kept_and_their_links_are_not_followed()
     {
         using var root = new TemporaryDirectory();

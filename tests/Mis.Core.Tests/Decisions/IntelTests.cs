@@ -7,7 +7,7 @@ using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Detection;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Mis.Core.Tests.Decisions;
 

@@ -4,6 +4,7 @@ using Massif.Events;
 using Massif.Ledger;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Ledgers;
+using Massif.RuleFiles;
 
 namespace Massif.Mis.Core.Tests.Ledgers;
 
@@ -166,7 +167,7 @@ public sealed class AgreedLedgerTests
                 RestartState = restart,
                 RestartedBy = restart is null ? null : "admin",
             };
-            Test = new(domain, Replicated.Rules.RuleFile.Parse("rules", Rules, new())!, this);
+            Test = new(domain, RuleFile.Parse("rules", Rules, new())!, this);
         }
 
         public TestState Test { get; }

@@ -9,6 +9,7 @@ using Massif.Mis.Core.Members;
 using Massif.Provisioning;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Detection;
+using Massif.RuleFiles;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Core.Tests.Members;
@@ -21,7 +22,7 @@ public sealed class MemberTests : IDisposable
 
     private readonly TestDomain _test = new();
     private readonly FreePorts _ports = new();
-    private readonly RuleSet _rules = Replicated.Rules.RuleFile.Parse("rules", RulesText, new())!;
+    private readonly RuleSet _rules = RuleFile.Parse("rules", RulesText, new())!;
 
     public void Dispose()
     {
@@ -91,7 +92,7 @@ public sealed class MemberTests : IDisposable
         var (header, payload) = BatchOf(1);
         matches.Ask(header, payload);
         var other = RulesText.Replace("Invalid", "Accepted", StringComparison.Ordinal);
-        matches.Use(Replicated.Rules.RuleFile.Parse("rules", other, new())!, other);
+        matches.Use(RuleFile.Parse("rules", other, new())!, other);
         Assert.Null(matches.Take(header));
     }
 

@@ -8,7 +8,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Mis.Core.Tests.Policies;
 

@@ -31,6 +31,8 @@ internal sealed class NamedTests(string testClass, string folder, string project
         _ when IsSeparate(project, folder) => MutantCompiler.Of($"src/{project}"),
         "Replicated" or "Mis.Core" =>
             MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
+        "RuleFiles" => MutantCompiler.Of(
+            $"src/{project}", "src/Replicated", folder, "tests/Support", "tests/Mis.Core.Tests/Support/TestState.cs"),
         "Domain" => MutantCompiler.Of($"src/{project}", folder, "tests/Support", "tests/Domain.Tests/TestDomain.cs"),
         "Reb" => MutantCompiler.Of(
             $"src/{project}", folder, "tests/Support", "tests/Reb.Tests/Kernel/FakeLinks.cs", "tests/Reb.Tests/Kernel/HostDisk.cs",

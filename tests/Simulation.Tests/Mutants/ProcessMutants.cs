@@ -96,7 +96,7 @@ public sealed class ProcessMutants
         new("Other rules count predictions", "src/Cep/Engine/CorrelationEngine.cs",
             Find: "found.Process!.IsPrediction || ", Replace: "",
             Replicas: 4, KilledBy: "ProcessTests.Other_rules_count_no_predictions"),
-        new("Level 1 accepts processes", "src/Replicated/Rules/RuleFile.cs",
+        new("Level 1 accepts processes", "src/RuleFiles/RuleFile.cs",
             Find: "{ Definition.Process: not null } => \"process\",", Replace: "",
             Replicas: 4, KilledBy: "Decisions.ProcessRuleTests.Processes_need_level_2"),
         new("Predictions run reactions", "src/Replicated/Commands/Reactions.cs",
@@ -120,8 +120,9 @@ public sealed class ProcessMutants
     {
         var mutant = Mutants.Single(one => one.Name == name);
         var dot = mutant.KilledBy.LastIndexOf('.');
-        var tests = Classes.GetOrAdd(mutant.KilledBy[..dot], type => type.StartsWith("Decisions.", StringComparison.Ordinal)
-            ? new(type, "tests/Mis.Core.Tests/Decisions", "Replicated", "Mis.Core")
+        var type = mutant.KilledBy[..dot];
+        var tests = Classes.GetOrAdd($"{mutant.Project} {type}", _ => type.StartsWith("Decisions.", StringComparison.Ordinal)
+            ? new(type, "tests/Mis.Core.Tests/Decisions", Path.GetFileName(mutant.Project), "Mis.Core")
             : new(type, "tests/Cep.Tests", "Cep"));
         tests.Check(mutant with { KilledBy = mutant.KilledBy[(dot + 1)..] });
     }

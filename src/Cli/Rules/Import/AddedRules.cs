@@ -3,7 +3,7 @@ using Massif.Admin;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli;

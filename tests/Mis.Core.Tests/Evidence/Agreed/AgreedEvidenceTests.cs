@@ -3,7 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Replicated.Evidence;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Mis.Core.Tests.Evidence.Agreed;
 

@@ -3,7 +3,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 
-namespace Massif.Replicated.Rules;
+namespace Massif.RuleFiles;
 
 /// <summary>Reads the reaction of a rule.</summary>
 internal static class ReactionReader

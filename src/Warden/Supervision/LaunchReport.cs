@@ -1,10 +1,10 @@
 using Massif.Contracts;
 using Massif.Provisioning;
 
-namespace Massif.Admin;
+namespace Massif.Warden;
 
 /// <summary>Turns the result of <see cref="NodeLaunch.Prepare"/> into a warden's attestation.</summary>
-public static class LaunchReport
+internal static class LaunchReport
 {
     /// <summary>Describes a node that was started.</summary>
     public static Attestation Started(NodeLaunch launch, uint keyEpoch, string? image)

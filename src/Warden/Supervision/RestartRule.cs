@@ -1,6 +1,6 @@
 using Massif.Domain;
 
-namespace Massif.Admin;
+namespace Massif.Warden;
 
 /// <summary>
 /// Decides whether and when a node that ended is restarted, by the same rules as the units in <c>packaging/systemd</c>.
@@ -18,10 +18,10 @@ internal static class RestartRule
     /// <param name="code">Its exit code.</param>
     public static string? WhyNot(NodeRole? role, int code) => (role, code) switch
     {
-        (_, ExitCodes.Usage) => "its configuration is invalid",
-        (_, ExitCodes.Disk) => "its disk did not return the data that it had confirmed",
+        (_, NodeExitCodes.Usage) => "its configuration is invalid",
+        (_, NodeExitCodes.Disk) => "its disk did not return the data that it had confirmed",
         // A replica that may give wrong answers must stay silent until an operator has examined it.
-        (NodeRole.Core, ExitCodes.Failed) => "an internal invariant was violated, or a listener failed",
+        (NodeRole.Core, NodeExitCodes.Failed) => "an internal invariant was violated, or a listener failed",
         _ => null,
     };
 

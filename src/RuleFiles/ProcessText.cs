@@ -1,7 +1,7 @@
 using Massif.Cep;
 using Massif.Configuration;
 
-namespace Massif.Replicated.Rules;
+namespace Massif.RuleFiles;
 
 /// <summary>The parts of a process as text, for comparing and showing rules.</summary>
 internal static class ProcessText

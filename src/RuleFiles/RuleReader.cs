@@ -3,7 +3,7 @@ using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
 
-namespace Massif.Replicated.Rules;
+namespace Massif.RuleFiles;
 
 /// <summary>Reads one rule of a rule file.</summary>
 internal static class RuleReader

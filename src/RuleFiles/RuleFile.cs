@@ -3,7 +3,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
 
-namespace Massif.Replicated.Rules;
+namespace Massif.RuleFiles;
 
 /// <summary>
 /// Reads a rule file: the key <c>rules:</c> with a list of rules. All mistakes are reported together, with file and line.
@@ -59,7 +59,8 @@ public static class RuleFile
         _ => rule.Definition.Examples.Any(example => example.Indicators.Count > 0) ? "examples.indicators" : null,
     };
 
-    internal static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false)
+    /// <summary>Reads a parsed document; null if there is none, or if it has errors.</summary>
+    public static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false)
     {
         if (root is null) return null;
         var before = errors.Count;

@@ -1,7 +1,7 @@
 using Massif.Cep;
 using Massif.Configuration;
 
-namespace Massif.Replicated.Rules;
+namespace Massif.RuleFiles;
 
 /// <summary>Reads the process of a rule.</summary>
 internal static class ProcessReader

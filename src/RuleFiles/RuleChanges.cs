@@ -2,7 +2,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 
-namespace Massif.Replicated.Rules;
+namespace Massif.RuleFiles;
 
 /// <summary>What differs between two sets of rules.</summary>
 /// <param name="Added">The new rules, in the order of the file.</param>
