@@ -44,12 +44,13 @@ public sealed class RuleFileTests
         Assert.Equal(
             [
                 "rules.yaml:2: rules[0].id: 'Bad Id' is not a valid rule ID; use 1 to 64 characters of a-z, 0-9 and '-'",
-                "rules.yaml:5: rules[0].where: column 18: 'failed' is not a value of 'event.outcome'; allowed are success, failure, unknown",
+                "rules.yaml:5: rules[0].where: column 18: 'failed' is not a value of 'event.outcome'; " +
+                "allowed are success, failure, unknown",
                 "rules.yaml:6: rules[0].key: there is no field 'nowhere'",
                 "rules.yaml:7: rules[0].threshold: is 0 (allowed: 1 to 5000)",
                 "rules.yaml:9: rules[0].colour: unknown key " +
-                "(allowed: alarms_of, all_of, attack, average, close_seconds, description, distinct, examples, first_seen, id, keep, key, " +
-                "learn_seconds, percentile, percentile_of, process, reaction, sequence, severity, sum, threshold, " +
+                "(allowed: alarms_of, all_of, attack, average, close_seconds, description, distinct, examples, first_seen, id, keep, " +
+                "key, learn_seconds, percentile, percentile_of, process, reaction, sequence, severity, sum, threshold, " +
                 "title, unless, version, where, window_seconds)",
                 "rules.yaml:10: rules[1].title: is missing",
                 "rules.yaml:12: rules[1].severity: is \"terrible\" (allowed: low, medium, high, critical)",
@@ -94,7 +95,8 @@ public sealed class RuleFileTests
     {
         var reaction = RuleFile.Parse("rules", WithReaction("deny: source.ip, for: 10m"), new())!.Rules[0].Definition.Reaction!;
         Assert.Equal("simulated: deny source.ip for 10 min at all edges", RuleChanges.ReactionText(reaction));
-        const string All = "deny: source.ip, for: 2d, mode: on, edges: [edge1, edge2], at_least: 10, except: [192.0.2.0/24], approval: true";
+        const string All =
+            "deny: source.ip, for: 2d, mode: on, edges: [edge1, edge2], at_least: 10, except: [192.0.2.0/24], approval: true";
         reaction = RuleFile.Parse("rules", WithReaction(All), new())!.Rules[0].Definition.Reaction!;
         Assert.Equal(
             "on: deny source.ip for 2 days at edge1, edge2, from a count of 10 on, except 192.0.2.0/24, if a person approves it",

@@ -75,8 +75,12 @@ public class RuleFileTests
     }
 
     [Theory]
-    [InlineData("rules:\n- id: own-one\n  version: 1\n  title: One\n  where: event.action == login\n  key: [source.ip]\n", "own-one sigma-a")]
-    [InlineData("rules:\n  - id: sigma-x\n    version: 1\n    title: One\n    where: event.action == login\n    key: [source.ip]\n", "sigma-a")]
+    [InlineData(
+        "rules:\n- id: own-one\n  version: 1\n  title: One\n  where: event.action == login\n  key: [source.ip]\n",
+        "own-one sigma-a")]
+    [InlineData(
+        "rules:\n  - id: sigma-x\n    version: 1\n    title: One\n    where: event.action == login\n    key: [source.ip]\n",
+        "sigma-a")]
     public void Other_indentation_and_a_file_without_others_are_fine(string present, string ids) =>
         Assert.Equal(ids.Split(' '), IdsOf(Replace(present, Rule("sigma-a"))));
 

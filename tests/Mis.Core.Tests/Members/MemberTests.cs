@@ -18,7 +18,8 @@ namespace Massif.Mis.Core.Tests.Members;
 public sealed class MemberTests : IDisposable
 {
     private const string RulesText =
-        "rules: [{id: texts, version: 1, title: Texts, where: message contains Invalid, key: [source.ip], threshold: 3, window_seconds: 60}]\n";
+        "rules: [{id: texts, version: 1, title: Texts, where: message contains Invalid, key: [source.ip], " +
+        "threshold: 3, window_seconds: 60}]\n";
 
     private readonly TestDomain _test = new();
     private readonly FreePorts _ports = new();
