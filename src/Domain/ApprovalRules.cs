@@ -35,11 +35,7 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
     private const int MaxAdmins = 64;
 
     /// <summary>Gets the kinds that can have a rule.</summary>
-    public static IReadOnlyList<string> Kinds { get; } =
-    [
-        "domain", "recovery", "ledger", "rules", "outputs", "users", "alarms", "commands", "topics", "intel",
-        "assets", "policy", "contexts",
-    ];
+    public static IReadOnlyList<string> Kinds { get; } = KindsAt(FeatureLevels.Newest);
 
     /// <summary>Gets the default: every decision needs one signature.</summary>
     public static ApprovalRules None { get; } = new(new Dictionary<string, ApprovalRule>());
@@ -57,21 +53,12 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
     public static string NameOf(string kind) => kind == "people" ? "users" : kind;
 
     /// <summary>Returns what a kind of decision needs, including what other rules imply; null if it has no rule.</summary>
-    public ApprovalRule? For(string kind) => NameOf(kind) switch
+    public ApprovalRule? For(string kind)
     {
+        var names = DecisionKinds.Find(kind)?.Approvals ?? [kind];
         // Whoever can change the domain can remove any rule, and a recovery can install any state.
-        "domain" or "recovery" => Strongest(Kinds),
-        // These decide whether evidence survives, who can sign it, and what the cores run.
-        "retention" or "signing" or "diversity" => For("domain"),
-        // The reaction of a detection rule issues commands, and its alarms start contexts.
-        "rules" => Strongest(["rules", "contexts", "commands"]),
-        // A list decides what a rule matches.
-        "intel" => Strongest(["intel", "contexts", "commands"]),
-        // A response policy starts contexts and issues commands, and the assets decide which addresses it means.
-        "policy" or "contexts" => Strongest([kind, "contexts", "commands"]),
-        "assets" => Strongest(["assets", "policy", "contexts", "commands"]),
-        var name => Strongest([name]),
-    };
+        return Strongest(names is ["domain" or "recovery"] ? Kinds : names);
+    }
 
     /// <summary>Returns the rule of a kind if these signers do not meet it; otherwise null.</summary>
     public ApprovalRule? Missing(string kind, IEnumerable<DomainOperator> signers) =>
@@ -83,7 +70,7 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
         if (!Feature.Approvals.IsAt(level)) domain.Refuse(Key, Feature.Approvals.UpgradeMessage());
         if (!Feature.Approvals.IsAt(level) || domain.Map(Key, required: false) is not { } section) return None;
         var written = new Dictionary<string, ApprovalRule>(StringComparer.Ordinal);
-        foreach (var kind in Kinds)
+        foreach (var kind in KindsAt(level))
         {
             if (section.Map(kind, required: false) is { } rule) written.Add(kind, ReadRule(rule));
             else if (!section.Has(kind)) section.Refuse(kind, "is empty; write {admins: N} or {organizations: N}");
@@ -91,7 +78,7 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
 
         var read = new ApprovalRules(written, (int)section.Integer("valid_hours", 1, MaxHours, DefaultHours));
         section.End();
-        if (!read.Any) domain.Error(Key, "has no rule", string.Join(", ", Kinds));
+        if (!read.Any) domain.Error(Key, "has no rule", string.Join(", ", KindsAt(level)));
         if (read.For("domain") is { } strongest && !strongest.IsMetBy(operators))
         {
             var admins = operators.Where(one => one.Role == OperatorRole.Admin)
@@ -101,6 +88,10 @@ public sealed class ApprovalRules(IReadOnlyDictionary<string, ApprovalRule> rule
 
         return read;
     }
+
+    private static string[] KindsAt(int level) =>
+        [.. DecisionKinds.All.Where(row => row.IsAt(level)).SelectMany(row => row.Approvals.Take(1))
+            .Prepend("recovery").Prepend("domain").Distinct()];
 
     private static ApprovalRule ReadRule(YamlMap map)
     {

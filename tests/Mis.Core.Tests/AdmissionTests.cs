@@ -1,4 +1,3 @@
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Tests.Decisions;
 using static Massif.Domain.RejectionCodes;

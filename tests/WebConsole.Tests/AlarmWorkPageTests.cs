@@ -1,4 +1,4 @@
-using Massif.Contracts;
+using Massif.Domain;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

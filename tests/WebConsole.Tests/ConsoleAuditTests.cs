@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Tests;

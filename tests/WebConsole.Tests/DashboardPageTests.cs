@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Contracts;
+using Massif.Domain;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

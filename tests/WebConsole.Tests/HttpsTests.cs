@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.SignIn;
 

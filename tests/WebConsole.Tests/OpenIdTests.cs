@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Accounts;
 
 namespace Massif.WebConsole.Tests;

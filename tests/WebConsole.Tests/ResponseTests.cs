@@ -2,7 +2,6 @@ using Massif.Admin;
 using Massif.Analysis;
 using Massif.Analysis.Policies;
 using Massif.Client;
-using Massif.Contracts;
 using Massif.Domain;
 using Microsoft.Playwright;
 

@@ -2,7 +2,6 @@ using System.Text;
 using Massif.Admin;
 using Massif.Archive.Tests;
 using Massif.Client;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Pages.Attack;

@@ -1,5 +1,5 @@
 using System.Text;
-using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using Microsoft.Playwright;
 

@@ -24,12 +24,12 @@ public static class ApiJson
     public static string Write<T>(T value) => JsonSerializer.Serialize(value, Options);
 
     /// <summary>Reads a record. Returns null if the JSON is something else, because a faulty core can send anything.</summary>
-    public static T? TryRead<T>(ReadOnlySpan<byte> json)
+    public static T? TryRead<T>(ReadOnlySpan<byte> json, JsonSerializerOptions? options = null)
         where T : class
     {
         try
         {
-            return JsonSerializer.Deserialize<T>(json, Options);
+            return JsonSerializer.Deserialize<T>(json, options ?? Options);
         }
         catch (JsonException)
         {
@@ -37,7 +37,7 @@ public static class ApiJson
         }
     }
 
-    /// <inheritdoc cref="TryRead{T}(ReadOnlySpan{byte})"/>
+    /// <inheritdoc cref="TryRead{T}(ReadOnlySpan{byte}, JsonSerializerOptions)"/>
     public static T? TryRead<T>(JsonElement? json)
         where T : class => json is { } value ? TryRead<T>(System.Runtime.InteropServices.JsonMarshal.GetRawUtf8Value(value)) : null;
 

@@ -1,4 +1,3 @@
-using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
 
@@ -14,7 +13,7 @@ public sealed record DiversityDecision(long Replaces, ImagePool Pool, IReadOnlyL
     public static DiversityDecision? Parse(string text, ConfigErrors errors)
     {
         ArgumentNullException.ThrowIfNull(errors);
-        var decision = ApiJson.TryRead<DiversityDecision>(Encoding.UTF8.GetBytes(text));
+        var decision = DecisionJson.TryRead<DiversityDecision>(text, errors);
         if ((decision is null ? "the text is not an image pool" : decision.Pool.Check()) is not { } error) return decision;
         errors.Add(DecisionKind.Diversity, 0, "", error);
         return null;

@@ -16,7 +16,7 @@ public sealed record EvidenceDecision(KeepRequest? Keep = null, ReadRequest? Rea
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static EvidenceDecision? Parse(string text, ConfigErrors errors)
     {
-        var decision = ApiJson.TryRead<EvidenceDecision>(Encoding.UTF8.GetBytes(text));
+        var decision = DecisionJson.TryRead<EvidenceDecision>(text, errors);
         var error = decision switch
         {
             { Keep: { } keep, Read: null } => keep.Check(),

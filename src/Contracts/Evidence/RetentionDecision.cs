@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Serialization;
 using Massif.Configuration;
 using Massif.Domain;
@@ -20,7 +19,7 @@ public sealed record RetentionDecision(IReadOnlyList<string>? Release = null, Ev
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static RetentionDecision? Parse(string text, ConfigErrors errors)
     {
-        var decision = ApiJson.TryRead<RetentionDecision>(Encoding.UTF8.GetBytes(text));
+        var decision = DecisionJson.TryRead<RetentionDecision>(text, errors);
         var error = decision switch
         {
             { Release: { } ids, Limits: null, ReplaceKey: null } =>

@@ -1,29 +1,8 @@
-using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
 using Massif.Domain;
 
 namespace Massif.Contracts;
-
-/// <summary>What a person may do in a console. Each role includes those before it.</summary>
-public enum PersonRole : byte
-{
-    /// <summary>Reads and searches.</summary>
-    [JsonStringEnumMemberName("viewer")]
-    Viewer,
-
-    /// <summary>Also works with alarms, decides the rules for them, and proposes commands to edges.</summary>
-    [JsonStringEnumMemberName("analyst")]
-    Analyst,
-
-    /// <summary>Also decides the outputs, and what edges have to do.</summary>
-    [JsonStringEnumMemberName("operator")]
-    Operator,
-
-    /// <summary>Also decides who may do what.</summary>
-    [JsonStringEnumMemberName("administrator")]
-    Administrator,
-}
 
 /// <summary>A person who works with a console of the domain. How the person proves to be this one is known to the console only.</summary>
 /// <param name="Name">Unique name, as in <see cref="NameForm"/>.</param>
@@ -44,22 +23,11 @@ public sealed partial record Person(string Name, PersonRole Role)
 
     /// <summary>Returns whether the person may decide something through a console.</summary>
     /// <remarks>A decision holds for all channels, so a person who is limited to some of them makes none.</remarks>
-    public bool MayDecide(string kind) => Channels.Count == 0 && kind switch
-    {
-        DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands or DecisionKind.Contexts => Role >= PersonRole.Analyst,
-        DecisionKind.Workspace or DecisionKind.Intel or DecisionKind.Scans or DecisionKind.Evidence => Role >= PersonRole.Analyst,
-        DecisionKind.Outputs => Role >= PersonRole.Operator,
-        DecisionKind.People or DecisionKind.Policy => Role >= PersonRole.Administrator,
-        _ => false, // Members and keys are never decided through a console.
-    };
+    public bool MayDecide(string kind, string? operation = null) =>
+        Channels.Count == 0 && DecisionKinds.Allows(Role, isConsole: true, kind, operation);
 
     /// <summary>Returns whether the person may order something of edges. An analyst can only propose it.</summary>
-    public bool MayOrder(CommandDeed deed) => MayDecide(DecisionKind.Commands) && deed switch
-    {
-        CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query or CommandDeed.Restrict or CommandDeed.Suspend => true,
-        CommandDeed.Policy => Role >= PersonRole.Administrator,
-        _ => Role >= PersonRole.Operator,
-    };
+    public bool MayOrder(CommandDeed deed) => MayDecide(DecisionKind.Commands, YamlMap.Word(deed));
 
     /// <summary>Gets the role in words, as in "an analyst for the channels a, b".</summary>
     public string Description

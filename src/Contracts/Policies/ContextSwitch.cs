@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Serialization;
 using Massif.Configuration;
 using Massif.Domain;
@@ -18,7 +17,7 @@ public sealed record ContextSwitch(string Context, bool Start, string? Subject =
     public static ContextSwitch? Parse(string text, ConfigErrors errors)
     {
         ArgumentNullException.ThrowIfNull(errors);
-        var request = ApiJson.TryRead<ContextSwitch>(Encoding.UTF8.GetBytes(text));
+        var request = DecisionJson.TryRead<ContextSwitch>(text, errors);
         var error = request is null ? "must be JSON with context, start and optionally subject, seconds and reason" : request.Check();
         if (error is null) return request;
         errors.Add(DecisionKind.Contexts, 0, "", error);

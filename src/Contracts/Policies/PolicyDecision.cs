@@ -1,4 +1,3 @@
-using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
 
@@ -13,7 +12,7 @@ public sealed record PolicyDecision(long Replaces, string Text)
     public static PolicyDecision? Parse(string text, ConfigErrors errors)
     {
         ArgumentNullException.ThrowIfNull(errors);
-        var decision = ApiJson.TryRead<PolicyDecision>(Encoding.UTF8.GetBytes(text));
+        var decision = DecisionJson.TryRead<PolicyDecision>(text, errors);
         if (decision is null) errors.Add(DecisionKind.Policy, 0, "", "must be JSON with replaces and text");
         return decision;
     }

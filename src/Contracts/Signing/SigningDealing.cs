@@ -43,7 +43,7 @@ public sealed record SigningDealing(long Replaces, int Threshold, byte[] Modulus
     /// <summary>Parses the text of a decision; null after adding an error.</summary>
     public static SigningDealing? Parse(string text, ConfigErrors errors)
     {
-        var dealing = ApiJson.TryRead<SigningDealing>(Encoding.UTF8.GetBytes(text));
+        var dealing = DecisionJson.TryRead<SigningDealing>(text, errors);
         if (dealing is null) errors.Add(DecisionKind.Signing, 0, "", "is not a key from massif evidence deal");
         return dealing;
     }

@@ -45,19 +45,17 @@ public sealed record ClientEdit(
 /// <param name="Replaces">The version that the table must have; null for any.</param>
 public sealed record TopicDecision(IReadOnlyList<ClientEdit> Clients, IReadOnlyList<TopicEdit> Topics, long? Replaces = null)
 {
-    private static readonly JsonSerializerOptions Strict = new(ApiJson.Options)
-    {
-        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
-        AllowDuplicateProperties = false,
-    };
-
     /// <summary>Reads the text. Returns null if it has errors.</summary>
     public static TopicDecision? Parse(string text, ConfigErrors errors)
     {
         try
         {
-            if (JsonSerializer.Deserialize<TopicDecision>(text, Strict) is { } read && read.Clients.Count + read.Topics.Count > 0)
+            if (JsonSerializer.Deserialize<TopicDecision>(text, DecisionJson.Strict) is { } read
+                && read.Clients.Count + read.Topics.Count > 0)
+            {
                 return read;
+            }
+
             errors.Add(TopicTable.DecisionKind, 0, "", "has no edits");
         }
         catch (JsonException invalid)

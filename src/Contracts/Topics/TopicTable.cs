@@ -6,7 +6,7 @@ namespace Massif.Contracts;
 public sealed class TopicTable
 {
     /// <summary>The kind of decision that changes it.</summary>
-    public const string DecisionKind = "topics";
+    public const string DecisionKind = Domain.DecisionKind.Topics;
 
     /// <summary>The limit of <see cref="ToBytes"/>, so that the table fits into one frame.</summary>
     public const int BytesMax = 1_000_000;

@@ -25,7 +25,7 @@ public sealed record WorkspaceEdit(WorkspaceItemType Type, string Name, long Rep
     public static WorkspaceEdit? Parse(string text, ConfigErrors errors)
     {
         ArgumentNullException.ThrowIfNull(errors);
-        var edit = ApiJson.TryRead<WorkspaceEdit>(Encoding.UTF8.GetBytes(text));
+        var edit = DecisionJson.TryRead<WorkspaceEdit>(text, errors);
         if ((edit is null ? "must be JSON with type, name, replaces and optionally text" : edit.Check()) is not { } error) return edit;
         errors.Add(DecisionKind, 0, "", error);
         return null;

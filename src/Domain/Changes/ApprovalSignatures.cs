@@ -31,7 +31,8 @@ public static class ApprovalSignatures
     /// <summary>Checks the approvals of a decision whose own signature is valid, and then the domain's rule.</summary>
     internal static Rejection? Verify(DomainDescription domain, SignedText decision, DomainOperator proposer)
     {
-        var rule = domain.Approvals.For(decision.Kind);
+        // Older releases know no rule for a later kind, and all cores must vote alike.
+        var rule = DecisionKinds.Find(decision.Kind)?.IsAt(domain.FeatureLevel) is false ? null : domain.Approvals.For(decision.Kind);
         if (decision.Expires is not { } expires)
             return decision.Approvals.Count > 0 ? new(RejectionCodes.Malformed, "only a proposal can have approvals") : Check([proposer]);
         if (rule is null) return new(RejectionCodes.Unsupported, "it is a proposal, and the domain has no approval rule for its kind");

@@ -1,7 +1,6 @@
 namespace Massif.Domain;
 
-/// <summary>The wire names of the decision kinds of release 0.1.0. They are signed and stored, so they never change.</summary>
-/// <remarks>From feature level 2 on, a kind is any name that has a handler. A new kind declares its name beside its own types.</remarks>
+/// <summary>The wire names of <see cref="DecisionKinds"/>. A new kind may declare its name beside its own types.</summary>
 public static class DecisionKind
 {
     /// <summary>The description of the next epoch: members, keys, operators, constants.</summary>
@@ -55,6 +54,9 @@ public static class DecisionKind
     /// <summary>A command to edges.</summary>
     public const string Commands = "commands";
 
-    /// <summary>Gets the kinds above.</summary>
-    public static IReadOnlyList<string> Released { get; } = [Domain, Rules, Outputs, People, Alarms, Commands];
+    /// <summary>The erasure of ledger entries.</summary>
+    public const string Ledger = "ledger";
+
+    /// <summary>An edit of the broker's topics and clients.</summary>
+    public const string Topics = "topics";
 }

@@ -59,7 +59,7 @@ public static class LeafKind
 public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<string> Fields, Digest? Commitment)
 {
     /// <summary>The kind of decisions that erase bodies.</summary>
-    public const string LedgerDecision = "ledger";
+    public const string LedgerDecision = DecisionKind.Ledger;
 
     private const string NoBody = "-";
 

@@ -8,9 +8,6 @@ namespace Massif.Mis.Core.Api;
 /// <summary>The channels whose data a request may read.</summary>
 internal sealed class ReadScope
 {
-    // Decisions of other kinds quote values from events.
-    private static readonly string[] KindsWithoutEventData = [DecisionKind.Domain, DecisionKind.Rules, DecisionKind.People];
-
     private readonly IReadOnlyList<string>? _channels;
     private readonly EventFilter? _filter;
 
@@ -46,5 +43,5 @@ internal sealed class ReadScope
     public bool Allows(Alarm alarm) => _channels is null || alarm.Channels.All(_channels.Contains);
 
     /// <summary>Returns whether a history entry is readable.</summary>
-    public bool Allows(PastDecision decision) => _channels is null || KindsWithoutEventData.Contains(decision.Kind);
+    public bool Allows(PastDecision decision) => _channels is null || DecisionKinds.Find(decision.Kind) is { IsForAllReaders: true };
 }

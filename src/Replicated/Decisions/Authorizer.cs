@@ -1,20 +1,16 @@
 using Massif.Configuration;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Users;
 
 namespace Massif.Replicated.Decisions;
-
-/// <summary>What a request needs.</summary>
-/// <param name="Role">The lowest role that may make it.</param>
-/// <param name="Reason">Why, for the error message.</param>
-public sealed record Permission(PersonRole Role, string Reason);
 
 /// <summary>Decides what the signer of a decision may do, at the decision's position in the total order.</summary>
 /// <param name="domain">The domain, which has the roles of operators.</param>
 /// <param name="users">The users for whom consoles sign.</param>
 public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
 {
+    internal DomainDescription Domain => domain;
+
     /// <summary>Returns the role of the signer; null if it has none. A signer who is restricted to channels is read-only.</summary>
     public PersonRole? RoleOf(SignedText decision)
     {
@@ -23,27 +19,18 @@ public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
         if (Renewal.CoreOf(decision) is not null) return PersonRole.Administrator;
         if (decision.PersonName is { } name)
             return users.List.Find(name) is { } user ? user.Channels.Count == 0 ? user.Role : PersonRole.Viewer : null;
-        return domain.Operators.FirstOrDefault(known => known.Id == decision.Operator) switch
-        {
-            { Channels.Count: > 0 } => PersonRole.Viewer,
-            { Role: OperatorRole.Admin } => PersonRole.Administrator,
-            { Role: OperatorRole.Analyst } => PersonRole.Analyst,
-            _ => null,
-        };
+        return DecisionKinds.RoleOf(domain.Operators.FirstOrDefault(known => known.Id == decision.Operator));
     }
 
     /// <summary>Returns a rejection unless the signer may make some decision of this kind. It does not read the text.</summary>
-    /// <remarks>Only admission applies it, because feature levels 1 and 2 fix the outcome of an ordered decision.</remarks>
-    public Rejection? CheckKind(SignedText decision, Permission? minimum)
+    internal Rejection? CheckKind(SignedText decision, DecisionKindRow row)
     {
-        ArgumentNullException.ThrowIfNull(decision);
+        var isConsole = decision.PersonName is not null && Renewal.CoreOf(decision) is null;
         // A console may create the first administrator.
-        if (decision is { Kind: DecisionKind.People, PersonName: not null } && !users.List.HasAdministrator) return null;
-        if (Check(decision, minimum ?? new(PersonRole.Administrator, "only an administrator may change users")) is { } low)
-            return low;
-        return decision.PersonName is { } name && Renewal.CoreOf(decision) is null && !users.List.Find(name)!.MayDecide(decision.Kind)
+        if (isConsole && row.Name == DecisionKind.People && !users.List.HasAdministrator) return null;
+        return Check(decision, row.Minimum) ?? (isConsole && !row.Console
             ? new(RejectionCodes.Forbidden, $"a console cannot make decisions of the kind {decision.Kind}; use an operator's key")
-            : null;
+            : null);
     }
 
     /// <summary>Returns a rejection unless the signer has the required role or a higher one.</summary>

@@ -11,11 +11,14 @@ using Massif.Telemetry;
 namespace Massif.Replicated.Decisions;
 
 /// <summary>The one path of every decision: replay check, parse, authorize, validate, record, apply.</summary>
-/// <remarks>Admission is a dry run of the same checks, and of some stricter ones. The dispatcher's own state is the receipts.</remarks>
+/// <remarks>
+/// Admission is a dry run. Without <see cref="Feature.DecisionRights"/>, applying makes fewer checks than admission. The dispatcher's own
+/// state is the receipts.
+/// </remarks>
 public sealed class DecisionDispatcher : IOrderedApplication
 {
     // More than 512 KiB of plain text can have. Compressed text could have 8 million.
-    private const int MaxAdmittedValues = 1_000_000;
+    private const int MaxYamlValues = 1_000_000;
 
     private readonly Dictionary<string, DecisionHandler> _handlers;
     private readonly Authorizer _authorizer;
@@ -24,12 +27,15 @@ public sealed class DecisionDispatcher : IOrderedApplication
     private readonly ReceiptLog _receipts = new();
     private readonly IReplayCheck _replays;
     private readonly bool _isLevel1;
+    private readonly bool _hasRights;
 
     /// <summary>Creates a dispatcher. <paramref name="level1"/> is null from feature level 2 on.</summary>
     internal DecisionDispatcher(
         IEnumerable<DecisionHandler> handlers, Authorizer authorizer, DecisionHistory history, IReplayCheck? level1, Counters counters)
     {
-        _handlers = handlers.ToDictionary(handler => handler.Kind, StringComparer.Ordinal);
+        _handlers = handlers.Where(handler => handler.Row.IsAt(authorizer.Domain.FeatureLevel))
+            .ToDictionary(handler => handler.Kind, StringComparer.Ordinal);
+        _hasRights = authorizer.Domain.Has(Feature.DecisionRights);
         (_authorizer, _history, _counters) = (authorizer, history, counters);
         (_replays, _isLevel1) = (level1 ?? _receipts, level1 is not null);
     }
@@ -66,10 +72,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(decision);
         var (context, handler) = (new DecisionContext(decision, time, IsStrict: true), _handlers.GetValueOrDefault(decision.Kind));
-        if (CheckReplay(context, handler) is { } replayed) return replayed;
-        if (handler is not null && _authorizer.CheckKind(decision, MinimumOf(handler)) is { } forbidden) return forbidden;
-        return Prepare(context, handler, new() { MaxYamlValues = MaxAdmittedValues }, out var parsed)
-            ?? CheckHistoryText(parsed!.Describe());
+        return CheckReplay(context, handler) ?? Prepare(context, handler, checksAll: true, out _);
     }
 
     /// <inheritdoc />
@@ -84,9 +87,11 @@ public sealed class DecisionDispatcher : IOrderedApplication
             return;
         }
 
-        if (Prepare(context, handler, new(), out var parsed) is { } rejection)
+        // The order has checked a description and its signer, and has ended the epoch with it, so nothing may reject it here.
+        var isDescription = decision.Kind == DecisionKind.Domain;
+        if (Prepare(context, handler, _hasRights && !isDescription, out var parsed) is { } rejection)
         {
-            Invariant.Holds(decision.Kind != DecisionKind.Domain); // The order has ended the epoch with it.
+            Invariant.Holds(!isDescription);
             _replays.Record(context, null, rejection);
             CountRejection(rejection.Code == RejectionCodes.Forbidden ? "people" : handler?.Application);
             return;
@@ -123,9 +128,6 @@ public sealed class DecisionDispatcher : IOrderedApplication
         return context.Decision.Kind == DecisionKind.Domain ? null : _replays.Check(context, handler);
     }
 
-    private static Permission? MinimumOf(DecisionHandler handler) =>
-        handler.MinimumRole is { } role ? new(role, $"this requires the role {YamlMap.Word(role)}") : null;
-
     // The history truncates long values. Half a surrogate pair does not survive a snapshot, so a core that restarts would diverge.
     private static Rejection? CheckHistoryText(IReadOnlyList<Change> changes)
     {
@@ -136,14 +138,21 @@ public sealed class DecisionDispatcher : IOrderedApplication
             : $"{broken.Key}: the history would cut this text inside a character, such as an emoji; add a space before it");
     }
 
-    private Rejection? Prepare(DecisionContext context, DecisionHandler? handler, ConfigErrors errors, out ParsedDecision? parsed)
+    private Rejection? Prepare(DecisionContext context, DecisionHandler? handler, bool checksAll, out ParsedDecision? parsed)
     {
         parsed = null;
-        if (handler is null) return new(RejectionCodes.Unsupported, $"there are no decisions of the kind {context.Decision.Kind}");
-        if (_authorizer.Check(context.Decision, MinimumOf(handler)) is { } forbidden) return forbidden;
+        var decision = context.Decision;
+        if (handler is null) return new(RejectionCodes.Unsupported, $"there are no decisions of the kind {decision.Kind}");
+        var forbidden = checksAll
+            ? _authorizer.CheckKind(decision, handler.Row)
+            : _authorizer.Check(decision, Level2Rights.BeforeParsing(handler.Row));
+        if (forbidden is not null) return forbidden;
+        var errors = new ConfigErrors { MaxYamlValues = checksAll ? MaxYamlValues : int.MaxValue, IsStrictJson = _hasRights };
         parsed = handler.Prepare(context, errors);
         if (parsed is null) return Rejection.Invalid(string.Join("; ", errors.Items));
-        return _authorizer.Check(context.Decision, parsed.Requires) ?? parsed.Validate();
+        return _authorizer.Check(decision, parsed.Requires) ?? (checksAll
+            ? parsed.Validate() ?? CheckHistoryText(parsed.Describe())
+            : Level2Rights.AfterParsing(decision) ?? parsed.Validate());
     }
 
     private void CountRejection(string? by) => _counters.Of($"massif_decisions_refused_total{{by=\"{by ?? Name}\"}}").Add();

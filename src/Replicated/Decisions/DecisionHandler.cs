@@ -35,19 +35,19 @@ public readonly record struct DecisionContext(SignedText Decision, long Time, bo
 }
 
 /// <summary>One kind of decision. Derive from <see cref="DecisionHandler{T}"/>.</summary>
-/// <param name="kind">The wire name of the kind.</param>
+/// <param name="kind">The wire name of the kind, which needs a row in <see cref="DecisionKinds"/>.</param>
 /// <param name="application">The name of the application that it changes, for metrics.</param>
-/// <param name="minimumRole">The lowest role that can make any decision of this kind; null if one needs no role.</param>
-public abstract class DecisionHandler(string kind, string application, PersonRole? minimumRole)
+public abstract class DecisionHandler(string kind, string application)
 {
     /// <summary>Gets the wire name of the kind.</summary>
-    public string Kind => kind;
+    public string Kind => Row.Name;
 
     /// <summary>Gets the name of the application that it changes.</summary>
     public string Application => application;
 
-    /// <summary>Gets the role that is checked before the text is parsed, which can take seconds.</summary>
-    public PersonRole? MinimumRole => minimumRole;
+    /// <summary>Gets who may make such decisions. The dispatcher checks that before the text is parsed, which can take seconds.</summary>
+    public DecisionKindRow Row { get; } =
+        DecisionKinds.Find(kind) ?? throw new ArgumentException($"Add a row for {kind} to {nameof(DecisionKinds)}.", nameof(kind));
 
     /// <summary>Gets the text and version of the state that a decision replaces as a whole; null if decisions add to the state.</summary>
     public virtual (string Text, long Version)? Current => null;
@@ -61,14 +61,13 @@ public abstract class DecisionHandler(string kind, string application, PersonRol
 
 /// <summary>One kind of decision, whose text is a <typeparamref name="T"/>. Only <see cref="Apply"/> may change state.</summary>
 /// <inheritdoc cref="DecisionHandler"/>
-public abstract class DecisionHandler<T>(string kind, string application, PersonRole? minimumRole)
-    : DecisionHandler(kind, application, minimumRole)
+public abstract class DecisionHandler<T>(string kind, string application) : DecisionHandler(kind, application)
     where T : class
 {
     /// <summary>Parses the text. Returns null if it has errors, which are added to <paramref name="errors"/>.</summary>
     protected abstract T? Parse(string text, ConfigErrors errors);
 
-    /// <summary>Returns what this request needs beyond the minimum role; null for nothing.</summary>
+    /// <summary>Returns what the request's operation needs according to <see cref="DecisionHandler.Row"/>; null if it has none.</summary>
     protected virtual Permission? Requires(T request, SignedText decision) => null;
 
     /// <summary>Checks the request against the current state. Returns null if it can be applied.</summary>

@@ -25,10 +25,7 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
 
     private static readonly string[] FrequentKinds =
-    [
-        IntelEdit.DecisionKind, WorkspaceEdit.DecisionKind, DecisionKind.Alarms, DecisionKind.Commands, TopicTable.DecisionKind,
-        DecisionKind.Contexts, DecisionKind.Scans, DecisionKind.Evidence,
-    ];
+        [.. DecisionKinds.All.Where(row => row.FrequentRank > 0).OrderBy(row => row.FrequentRank).Select(row => row.Name)];
 
     private ImmutableList<PastDecision> _decisions = [];
 

@@ -14,7 +14,7 @@ namespace Massif.Replicated.Evidence;
 
 /// <summary>Keeps alarms (E1), and puts reads on record (E7).</summary>
 internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms, AgreedCustody custody)
-    : DecisionHandler<EvidenceDecision>(DecisionKind.Evidence, evidence.Name, PersonRole.Analyst)
+    : DecisionHandler<EvidenceDecision>(DecisionKind.Evidence, evidence.Name)
 {
     private const int MaxAlarmBytes = 1024 * 1024, MaxReads = 256, MaxReadsPerReader = 16;
     private const int NearlyFull = EvidenceLimits.MaxRecordBytes - (2 * 1024 * 1024);

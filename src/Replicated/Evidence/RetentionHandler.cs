@@ -8,13 +8,12 @@ namespace Massif.Replicated.Evidence;
 
 /// <summary>Releases records (E10), sets the quotas, and replaces a lost key (S13).</summary>
 internal sealed class RetentionHandler(DomainDescription domain, AgreedEvidence evidence)
-    : DecisionHandler<RetentionDecision>(DecisionKind.Retention, evidence.Name, PersonRole.Administrator)
+    : DecisionHandler<RetentionDecision>(DecisionKind.Retention, evidence.Name)
 {
     protected override RetentionDecision? Parse(string text, ConfigErrors errors) => RetentionDecision.Parse(text, errors);
 
     protected override Rejection? Validate(RetentionDecision request, DecisionContext context)
     {
-        if (context.Decision.PersonName is not null) return new(RejectionCodes.Forbidden, "retention cannot be decided through a console");
         if (request.ReplaceKey is true && !evidence.IsKeyLost) return Rejection.Invalid("the evidence key is not lost");
         var signers = domain.Operators.Where(one => context.Decision.Signers.Contains(one.Id));
         var mayBeEarly = domain.Approvals.For(Kind) is { Admins: >= 2 } rule && rule.IsMetBy(signers);

@@ -3,7 +3,6 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Ledger;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
@@ -14,13 +13,7 @@ public sealed class OutputCondition
 {
     private static readonly EventFilter Losses = FilterOf("event.dataset == massif and event.action == loss");
 
-    private static readonly IReadOnlyList<RecordField<PastDecision>> ChangeFields = ChangeFieldsOf(
-        [
-            .. DecisionKind.Released, Leaf.LedgerDecision, TopicTable.DecisionKind, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind,
-            DecisionKind.Renewal, DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
-            DecisionKind.Diversity,
-            DecisionKind.Evidence, DecisionKind.Retention, DecisionKind.Signing,
-        ]);
+    private static readonly IReadOnlyList<RecordField<PastDecision>> ChangeFields = ChangeFieldsAt(FeatureLevels.Newest);
 
     private static readonly IReadOnlyList<RecordField<NodeFault>> FaultFields =
     [
@@ -50,8 +43,8 @@ public sealed class OutputCondition
     /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
     public static string? MistakeIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
-        if (!Feature.CodedHistory.IsAt(featureLevel) && output is { Content: OutputContent.Changes, Where: { } where })
-            return RecordFilter.TryParse(where, ChangeFieldsOf(DecisionKind.Released), out _, out var error) ? null : error;
+        if (output is { Content: OutputContent.Changes, Where: { } where })
+            return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error) ? null : error;
         TryRead(output, out var mistake);
         return mistake;
     }
@@ -107,10 +100,13 @@ public sealed class OutputCondition
         string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, out string? mistake) =>
         RecordFilter.TryParse(where, fields, out var holds, out mistake) ? data => holds(read(data)) : null;
 
-    private static IReadOnlyList<RecordField<PastDecision>> ChangeFieldsOf(IEnumerable<string> kinds) =>
+    private static IReadOnlyList<RecordField<PastDecision>> ChangeFieldsAt(int level) =>
     [
         new("user.name", FieldKind.Text, change => [change.Operator]),
-        new("event.action", FieldKind.Word, change => [ActionOf(change.Kind)]) { Words = [.. kinds.Select(ActionOf)] },
+        new("event.action", FieldKind.Word, change => [ActionOf(change.Kind)])
+        {
+            Words = [.. DecisionKinds.At(level).Select(row => ActionOf(row.Name))],
+        },
         new("message", FieldKind.Text, change => [string.Join("; ", change.Changes)]),
     ];
 

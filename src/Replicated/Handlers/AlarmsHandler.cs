@@ -7,7 +7,7 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Handlers;
 
 /// <summary>Actions on alarms, such as acknowledging and closing them.</summary>
-internal sealed class AlarmsHandler(AlarmCases cases) : DecisionHandler<AlarmAction>(DecisionKind.Alarms, cases.Name, PersonRole.Analyst)
+internal sealed class AlarmsHandler(AlarmCases cases) : DecisionHandler<AlarmAction>(DecisionKind.Alarms, cases.Name)
 {
     protected override AlarmAction? Parse(string text, ConfigErrors errors) => AlarmAction.Parse(text, errors);
 

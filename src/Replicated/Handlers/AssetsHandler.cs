@@ -13,7 +13,7 @@ namespace Massif.Replicated.Handlers;
 /// <param name="assets">The state.</param>
 /// <param name="check">Returns why new assets would break the response policy, or null.</param>
 internal sealed class AssetsHandler(AgreedAssets assets, Func<Assets, string?> check)
-    : DecisionHandler<AssetsHandler.Request>(DecisionKind.Assets, assets.Name, PersonRole.Administrator)
+    : DecisionHandler<AssetsHandler.Request>(DecisionKind.Assets, assets.Name)
 {
     private const int MaxChanges = 16;
 

@@ -8,16 +8,11 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Commands to edges. Those of an analyst become proposals.</summary>
 internal sealed class CommandsHandler(CommandBook book)
-    : DecisionHandler<CommandRequest>(DecisionKind.Commands, book.Name, PersonRole.Analyst)
+    : DecisionHandler<CommandRequest>(DecisionKind.Commands, book.Name)
 {
     protected override CommandRequest? Parse(string text, ConfigErrors errors) => CommandRequest.Parse(text, errors);
 
-    protected override Permission? Requires(CommandRequest request, SignedText decision) => request.Deed switch
-    {
-        CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query or CommandDeed.Restrict or CommandDeed.Suspend => null,
-        CommandDeed.Policy => new(PersonRole.Administrator, "only an administrator may change the command policy"),
-        _ => new(PersonRole.Operator, "an analyst can only propose to deny or allow addresses, and query edges"),
-    };
+    protected override Permission? Requires(CommandRequest request, SignedText decision) => Row.For(YamlMap.Word(request.Deed));
 
     protected override Rejection? Validate(CommandRequest request, DecisionContext context) =>
         Rejection.Invalid(book.Validate(request, context.Decision));

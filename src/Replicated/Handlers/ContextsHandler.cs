@@ -8,12 +8,11 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Starts or ends a context. A context that an analyst starts awaits approval.</summary>
 internal sealed class ContextsHandler(AgreedPolicy policy, Authorizer authorizer)
-    : DecisionHandler<ContextSwitch>(DecisionKind.Contexts, policy.Name, PersonRole.Analyst)
+    : DecisionHandler<ContextSwitch>(DecisionKind.Contexts, policy.Name)
 {
     protected override ContextSwitch? Parse(string text, ConfigErrors errors) => ContextSwitch.Parse(text, errors);
 
-    protected override Permission? Requires(ContextSwitch request, SignedText decision) =>
-        request.Start ? null : new(PersonRole.Operator, "an analyst can only propose to start a context");
+    protected override Permission? Requires(ContextSwitch request, SignedText decision) => request.Start ? null : Row.For("end");
 
     protected override Rejection? Validate(ContextSwitch request, DecisionContext context) => Rejection.Invalid(
         policy.Contexts is { } contexts ? contexts.Validate(request, IsTrusted(context)) : "the domain has no response policy");

@@ -9,7 +9,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Replaces the image pool.</summary>
 internal sealed class DiversityHandler(DomainDescription domain, AgreedDiversity diversity)
-    : DecisionHandler<DiversityDecision>(DecisionKind.Diversity, diversity.Name, PersonRole.Administrator)
+    : DecisionHandler<DiversityDecision>(DecisionKind.Diversity, diversity.Name)
 {
     public override IOrderedApplication State => diversity;
 

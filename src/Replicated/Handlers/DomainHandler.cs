@@ -7,7 +7,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Records a new domain description. The total order validates and applies it, because it ends the epoch (T13).</summary>
 internal sealed class DomainHandler(DomainDescription domain)
-    : DecisionHandler<DomainDescription>(DecisionKind.Domain, "history", PersonRole.Administrator)
+    : DecisionHandler<DomainDescription>(DecisionKind.Domain, "history")
 {
     protected override DomainDescription? Parse(string text, ConfigErrors errors)
     {

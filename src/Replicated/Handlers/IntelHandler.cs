@@ -12,7 +12,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Edits an indicator list.</summary>
 internal sealed class IntelHandler(AgreedIntel intel, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval)
-    : DecisionHandler<IntelHandler.Request>(IntelEdit.DecisionKind, intel.Name, PersonRole.Analyst)
+    : DecisionHandler<IntelHandler.Request>(IntelEdit.DecisionKind, intel.Name)
 {
     public override IOrderedApplication State => intel;
 
@@ -39,7 +39,10 @@ internal sealed class IntelHandler(AgreedIntel intel, Correlation correlation, F
         var rules = correlation.Rules;
         var automatic = rules.WithCounted([.. rules.Rules.Select(rule => rule.Definition).Where(actsWithoutApproval)]);
         return rules.Rules.FirstOrDefault(rule => Reads(rule) && automatic.Contains(rule.Definition)) is { } reader
-            ? new(PersonRole.Operator, $"the rule {reader.Definition.Id} reacts to this list without approval, so it requires an operator")
+            ? Row.For("automatic") with
+            {
+                Reason = $"the rule {reader.Definition.Id} reacts to this list without approval, so it requires an operator",
+            }
             : null;
 
         bool Reads(Rule rule) => rule.Lists.Any(name => IndicatorList.Selects(name, request.Edit.Name));

@@ -9,7 +9,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Erases the bodies of ledger entries.</summary>
 internal sealed class LedgerHandler(AgreedLedger ledger)
-    : DecisionHandler<Erasure>(Leaf.LedgerDecision, ledger.Name, PersonRole.Administrator)
+    : DecisionHandler<Erasure>(Leaf.LedgerDecision, ledger.Name)
 {
     protected override Erasure? Parse(string text, ConfigErrors errors) => Erasure.Parse(text, errors);
 

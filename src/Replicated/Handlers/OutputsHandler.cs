@@ -8,7 +8,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Replaces the list of outputs.</summary>
 internal sealed class OutputsHandler(DomainDescription domain, AgreedFeed feed)
-    : DecisionHandler<OutputList>(DecisionKind.Outputs, feed.Name, PersonRole.Operator)
+    : DecisionHandler<OutputList>(DecisionKind.Outputs, feed.Name)
 {
     public override (string Text, long Version)? Current => (feed.Outputs.Text, feed.OutputsVersion);
 
@@ -16,7 +16,7 @@ internal sealed class OutputsHandler(DomainDescription domain, AgreedFeed feed)
 
     /// <summary>An output can send everything anywhere, or hide events. So operators can only pause, resume and retry one.</summary>
     protected override Permission? Requires(OutputList request, SignedText decision) =>
-        feed.Outputs.IsSteeredTo(request) ? null : new(PersonRole.Administrator, "an operator may only pause, resume and retry outputs");
+        feed.Outputs.IsSteeredTo(request) ? null : Row.For("define");
 
     protected override Rejection? Validate(OutputList request, DecisionContext context) =>
         context.CheckBase(request.Replaces, feed.Outputs.Hash, feed.OutputsVersion)

@@ -10,7 +10,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Replaces the response policy.</summary>
 internal sealed class PolicyHandler(AgreedPolicy agreed, AgreedAssets assets)
-    : DecisionHandler<PolicyHandler.Request>(DecisionKind.Policy, agreed.Name, PersonRole.Administrator)
+    : DecisionHandler<PolicyHandler.Request>(DecisionKind.Policy, agreed.Name)
 {
     protected override Request? Parse(string text, ConfigErrors errors) =>
         PolicyDecision.Parse(text, errors) is { } decision && agreed.Read(decision.Text, assets.Current, errors) is { } policy

@@ -9,7 +9,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Requests the renewal of a core (W5). The text of the decision is the core's ID.</summary>
 internal sealed class RenewalHandler(DomainDescription domain, AgreedRenewals renewals)
-    : DecisionHandler<CoreRenewal>(DecisionKind.Renewal, renewals.Name, PersonRole.Administrator)
+    : DecisionHandler<CoreRenewal>(DecisionKind.Renewal, renewals.Name)
 {
     public override IOrderedApplication State => renewals;
 
@@ -22,7 +22,6 @@ internal sealed class RenewalHandler(DomainDescription domain, AgreedRenewals re
 
     protected override Rejection? Validate(CoreRenewal request, DecisionContext context)
     {
-        if (context.Decision.PersonName is not null) return new(RejectionCodes.Forbidden, "a console cannot request a renewal");
         if (domain.Replicas.Count == 1) return Rejection.Invalid("a single core cannot be renewed, because no other core has its state");
         return RenewalRules.IsAway(request, AgreedRenewals.TimeOf(context.Time))
             ? new(RejectionCodes.Conflict, $"{request.Core} is already being renewed")

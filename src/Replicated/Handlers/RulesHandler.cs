@@ -16,7 +16,7 @@ namespace Massif.Replicated.Handlers;
 internal sealed class RulesHandler(
     DomainDescription domain, Correlation correlation, EarlierRules earlier, DecisionHistory history, AgreedIntel intel,
     Func<RuleDefinition, bool> actsWithoutApproval)
-    : DecisionHandler<RulesHandler.Request>(DecisionKind.Rules, correlation.Name, PersonRole.Analyst)
+    : DecisionHandler<RulesHandler.Request>(DecisionKind.Rules, correlation.Name)
 {
     public override (string Text, long Version)? Current => correlation.DecidedRules;
 
@@ -30,7 +30,9 @@ internal sealed class RulesHandler(
 
     /// <summary>An analyst may only propose blocks, and must not order them through a rule.</summary>
     protected override Permission? Requires(Request request, SignedText decision) =>
-        Reactions.WhyNotByAnalyst(correlation.Rules, request.Rules, actsWithoutApproval) is { } why ? new(PersonRole.Operator, why) : null;
+        Reactions.WhyNotByAnalyst(correlation.Rules, request.Rules, actsWithoutApproval) is { } why
+            ? Row.For("automatic") with { Reason = why }
+            : null;
 
     protected override Rejection? Validate(Request request, DecisionContext context)
     {

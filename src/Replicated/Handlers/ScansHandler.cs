@@ -10,7 +10,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Edits the scan inventory.</summary>
 internal sealed class ScansHandler(AgreedScans scans)
-    : DecisionHandler<ScansHandler.Request>(DecisionKind.Scans, scans.Name, PersonRole.Analyst)
+    : DecisionHandler<ScansHandler.Request>(DecisionKind.Scans, scans.Name)
 {
     public override IOrderedApplication State => scans;
 

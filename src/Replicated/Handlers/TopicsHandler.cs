@@ -8,7 +8,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Edits the table of the broker.</summary>
 internal sealed class TopicsHandler(DomainDescription domain, AgreedTopics topics)
-    : DecisionHandler<TopicsHandler.Request>(TopicTable.DecisionKind, topics.Name, PersonRole.Administrator)
+    : DecisionHandler<TopicsHandler.Request>(TopicTable.DecisionKind, topics.Name)
 {
     protected override Request? Parse(string text, ConfigErrors errors) => TopicDecision.Parse(text, errors) is { } edits
         ? new(edits, TopicEditor.Apply(domain, topics.Table, edits, out var next), next)

@@ -12,16 +12,14 @@ namespace Massif.Replicated.Handlers;
 /// because it could then choose the next.
 /// </remarks>
 internal sealed class UsersHandler(DomainDescription domain, AgreedPeople users)
-    : DecisionHandler<PeopleList>(DecisionKind.People, users.Name, minimumRole: null)
+    : DecisionHandler<PeopleList>(DecisionKind.People, users.Name)
 {
     public override (string Text, long Version)? Current => (users.List.Text, users.List.Version);
 
     protected override PeopleList? Parse(string text, ConfigErrors errors) => PeopleList.Parse("people", text, errors);
 
     protected override Permission? Requires(PeopleList request, SignedText decision) =>
-        decision.PersonName is { } name && users.List.GainsFirstAdministrator(name, request)
-            ? null
-            : new(PersonRole.Administrator, "only an administrator may change users");
+        decision.PersonName is { } name && users.List.GainsFirstAdministrator(name, request) ? null : Row.Minimum;
 
     protected override Rejection? Validate(PeopleList request, DecisionContext context)
     {

@@ -10,7 +10,7 @@ namespace Massif.Replicated.Handlers;
 
 /// <summary>Saves and removes dashboards and searches. Their texts are opaque, so their syntax needs no feature level.</summary>
 internal sealed class WorkspaceHandler(AgreedWorkspace workspace)
-    : DecisionHandler<WorkspaceEdit>(WorkspaceEdit.DecisionKind, workspace.Name, PersonRole.Analyst)
+    : DecisionHandler<WorkspaceEdit>(WorkspaceEdit.DecisionKind, workspace.Name)
 {
     private const int MaxItems = 500, MaxBytes = 512 * 1024;
 

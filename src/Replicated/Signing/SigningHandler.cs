@@ -10,7 +10,7 @@ namespace Massif.Replicated.Signing;
 
 /// <summary>Replaces the signing key with one that is dealt to the current custodians.</summary>
 internal sealed class SigningHandler(DomainDescription domain, AgreedSigning signing, AgreedLedger ledger)
-    : DecisionHandler<SigningDealing>(DecisionKind.Signing, signing.Name, PersonRole.Administrator)
+    : DecisionHandler<SigningDealing>(DecisionKind.Signing, signing.Name)
 {
     private const int Size = SigningDealing.Bits / 8;
 

@@ -1,3 +1,4 @@
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 
@@ -14,20 +15,11 @@ internal sealed class KeyOwner(SigningKey? key) : Visitor
         key?.Domain.Operators.FirstOrDefault(known => known.Id == key.Id)?.Channels is { Count: > 0 } channels ? channels : null;
 
     /// <inheritdoc />
-    public override bool MayDecide(string kind) => Channels is null && key?.Role switch
-    {
-        OperatorRole.Admin => true,
-        OperatorRole.Analyst => kind is DecisionKind.Rules or DecisionKind.Alarms or DecisionKind.Commands or WorkspaceEdit.DecisionKind
-            or IntelEdit.DecisionKind or DecisionKind.Scans or DecisionKind.Evidence or DecisionKind.Contexts,
-        _ => false,
-    };
+    public override bool MayDecide(string kind) => DecisionKinds.Allows(Role, isConsole: false, kind);
 
     /// <inheritdoc />
-    public override bool MayOrder(CommandDeed deed) => Channels is null && key?.Role switch
-    {
-        OperatorRole.Admin => true,
-        OperatorRole.Analyst =>
-            deed is CommandDeed.Deny or CommandDeed.Allow or CommandDeed.Query or CommandDeed.Restrict or CommandDeed.Suspend,
-        _ => false,
-    };
+    public override bool MayOrder(CommandDeed deed) =>
+        DecisionKinds.Allows(Role, isConsole: false, DecisionKind.Commands, YamlMap.Word(deed));
+
+    private PersonRole? Role => key?.Role is null ? null : DecisionKinds.RoleOf(key.Domain.Operators.First(known => known.Id == key.Id));
 }

@@ -14,12 +14,6 @@ namespace Massif.WebConsole.Access;
 internal sealed class VisitorClient(VotingClient client, Visitor visitor)
 {
     private const string Nothing = "not exists massif.channel"; // Every event has one.
-    private static readonly string[] WithValues =
-    [
-        DecisionKind.Alarms, DecisionKind.Commands, DecisionKind.Outputs, WorkspaceEdit.DecisionKind, IntelEdit.DecisionKind,
-        DecisionKind.Assets, DecisionKind.Scans, DecisionKind.Policy, DecisionKind.Contexts,
-        DecisionKind.Diversity, DecisionKind.Evidence,
-    ];
 
     // The cores enforce the limit as well. The console still filters, because cores of version 0.1.0 ignore the user's name.
     // It is sent for users without a limit too, for the cores' audit records.
@@ -98,8 +92,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     public async Task<IReadOnlyList<PastDecision>?> GetHistoryAsync(CancellationToken cancel)
     {
         if (await Cores.GetHistoryAsync(cancel) is not { } history) return null;
-        string[] hidden = visitor.Channels is null ? [] : WithValues;
-        return [.. history.Where(one => !hidden.Contains(one.Kind))];
+        return [.. history.Where(one => visitor.Channels is null || DecisionKinds.Find(one.Kind) is { IsForAllReaders: true })];
     }
 
     /// <summary>Returns whether all events of an alarm are in some channels.</summary>

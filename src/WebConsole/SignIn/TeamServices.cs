@@ -1,6 +1,6 @@
 using System.Text;
 using Massif.Client;
-using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Identity;

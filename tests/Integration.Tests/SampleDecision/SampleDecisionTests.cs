@@ -5,13 +5,15 @@ using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.SampleDecision;
 
-/// <summary>A new decision with its route, command and page needs the files below src/, and one line in each of four others.</summary>
+/// <summary>A new decision with its route, command and page needs the files below src/, and one line in each of five others.</summary>
 [Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class SampleDecisionTests
 {
     private static readonly (string File, string After, string Line)[] Registrations =
     [
+        ("src/Domain/DecisionKinds.cs", "new(Kind.Signing,",
+            "        new(\"notice\", Feature.DecisionRights, Analyst, Console: true, Approvals: [\"notice\"]),"),
         ("src/Replicated/ReplicatedState.cs", "new CommandsHandler(", "            new Notices.NoticeHandler(),"),
         ("src/Mis.Core/Api/ApiRoutes.cs", "DecisionRoutes.Map(", "        NoticeRoutes.Map(api);"),
         ("src/Cli/CommandLine.cs", "HistoryCommand.Create(", "        root.Add(NoticeCommand.Create());"),

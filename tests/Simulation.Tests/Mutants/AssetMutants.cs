@@ -12,8 +12,6 @@ public sealed class AssetMutants
     [
         Of("Stale assets replace newer ones", Handler, "RulesDecision.HashOf(assets.Source.Text)", "request.Replaces",
             "A_change_must_name_the_text_that_it_replaces"),
-        Of("An analyst changes the assets", Handler, "PersonRole.Administrator", "PersonRole.Analyst",
-            "It_requires_an_administrator_and_level_2"),
         Of("A restart loses the assets", "AssetLists/AgreedAssets.cs", "Replace(source, assets);", "Replace(source, Current);",
             "The_largest_list_fits_in_a_decision_and_survives_restarts"),
     ];

@@ -22,7 +22,6 @@ public sealed class LedgerMutants
             "A_restored_core_continues_the_same_log"),
         Of("Every event gets an entry", "src/Replicated/Ledgers/LedgerWriter.cs", ".Where(channel => channel.Ledger)", "",
             "Only_the_events_of_a_ledger_channel_get_entries"),
-        Of("An analyst erases", "src/Replicated/Handlers/LedgerHandler.cs", "PersonRole.Administrator", "PersonRole.Analyst", Erasure),
         Of("A future entry is erased", "src/Replicated/Handlers/LedgerHandler.cs", "< ledger.Size", "<= ledger.Size", Erasure),
     ];
 

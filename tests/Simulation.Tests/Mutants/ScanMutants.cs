@@ -16,7 +16,6 @@ public sealed class ScanMutants
         Of("A restart drops a running import", State, "keepsUnused: true", "keepsUnused: false", Atomic),
         Of("Unused vulnerabilities pile up", Handler, "edit.More", "true", "Only_a_newer_vulnerability_scan_replaces_findings"),
         Of("A scan from the future is accepted", Handler, "record.Time > latest", "record.Time == latest", Rejected),
-        Of("A viewer imports scans", Handler, "PersonRole.Analyst", "PersonRole.Viewer", Rejected),
         Of("The inventory is unbounded", Handler, "request.After.CheckSize()", "null", "The_inventory_is_bounded"),
         Of("Outputs name scanned hosts", Handler, "\", hosts)", "\", request.Records[^1].Key)", "Outputs_get_no_hosts_or_findings"),
     ];

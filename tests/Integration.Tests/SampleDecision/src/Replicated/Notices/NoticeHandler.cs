@@ -9,7 +9,7 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Notices;
 
 /// <summary>Replaces the notice.</summary>
-internal sealed class NoticeHandler() : DecisionHandler<string>(NoticeApi.Kind, "notice", PersonRole.Analyst)
+internal sealed class NoticeHandler() : DecisionHandler<string>(NoticeApi.Kind, "notice")
 {
     private const int LengthMax = 200;
 
