@@ -4,7 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;

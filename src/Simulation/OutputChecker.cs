@@ -3,7 +3,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

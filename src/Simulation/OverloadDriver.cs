@@ -1,5 +1,5 @@
 using Massif.Contracts;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 

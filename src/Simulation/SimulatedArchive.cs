@@ -1,7 +1,7 @@
 using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Search;
 using Massif.Reb.Kernel;
 

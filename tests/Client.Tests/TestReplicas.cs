@@ -1,4 +1,5 @@
 using Massif.Archive;
+using Massif.Mis.Core;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Alarms;
 

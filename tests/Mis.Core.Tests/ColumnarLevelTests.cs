@@ -1,7 +1,7 @@
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
 using Massif.Storage.Tests;

@@ -1,4 +1,4 @@
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;

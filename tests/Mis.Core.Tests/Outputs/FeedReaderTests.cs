@@ -1,6 +1,6 @@
 using System.Buffers;
 using Massif.Contracts;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Storage.Tests;

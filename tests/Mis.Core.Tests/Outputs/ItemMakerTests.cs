@@ -4,7 +4,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;

@@ -7,7 +7,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Replicated;

@@ -1,6 +1,6 @@
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Mis.Core.Outputs;
+using Massif.Mis.Core.Feeds;
 using Massif.Mis.Core.Tests.Topics.Agreed;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

@@ -13,7 +13,7 @@ public sealed class BrokerMutants
         Simulated("Any edge passes on messages (B1)", Topics, "topic.Edges.Contains(edge)", "true", "OnlyPublished"),
         Named("A message inherits the right of the previous client (B1)", Topics, " || !message.Client.SequenceEqual(last.Client)", "",
             "AgreedTopicsTests.Each_message_of_a_batch_needs_the_right_to_its_topic"),
-        Named("A broker gets all of a mixed batch (B1)", "Mis.Core/Outputs/ItemMaker.cs", "== entry.Events", "> 0",
+        Named("A broker gets all of a mixed batch (B1)", "Mis.Core/Feeds/ItemMaker.cs", "== entry.Events", "> 0",
             "BrokerItemTests.A_mixed_batch_leaks_no_other_event"),
         Named("A revocation has no grace period (B2)", Topics, "time + GraceNanoseconds", "time", $"{Grace} false"),
         Named("A restored grace period never ends (B2)", Topics, "{one.Value}", "{long.MaxValue}", $"{Grace} true"),

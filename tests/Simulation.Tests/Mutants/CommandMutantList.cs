@@ -12,7 +12,7 @@ public static class CommandMutantList
             Find: "same.Count < _quorums.OneCorrect",
             Replace: "same.Count < _quorums.Faults",
             Replicas: 4, KilledBy: "OnlyAgreed|Crash", Seeds: 10, Scenario: Adversary),
-        new("A new replica signs its empty book (K2)", "src/Mis.Core/Replica.cs",
+        new("A new replica signs its empty book (K2)", "src/Mis.Core/Host/Replica.cs",
             Find: "new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart }",
             Replace: "new CommandProtocol(Kernel, state.Commands) { LacksState = () => false }",
             Replicas: 4, KilledBy: "NoEmptyBook", Seeds: 10, Scenario: nameof(Scenario.CommandsInEpochs)),

@@ -49,7 +49,7 @@ public static class EpochMutantList
                     Replace: "    private static readonly System.Collections.Concurrent.ConcurrentDictionary<string, PublicKey> "
                         + "Known = new();\n    private readonly DomainDescription _domain;\n"),
             ]),
-        new("A core can give a restart to another one (T13)", "src/Mis.Core/CoreHost.cs",
+        new("A core can give a restart to another one (T13)", "src/Mis.Core/Host/CoreHost.cs",
             Find: "if (request.Sender != request.Decision.Operator)",
             Replace: "if (request.Sender is not null && request.Sender != request.Decision.Operator)",
             Replicas: 4, KilledBy: "NoGivenUpRestart", From: 1, Scenario: nameof(Scenario.GivenUpRestart)),

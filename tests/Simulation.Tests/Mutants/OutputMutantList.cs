@@ -4,7 +4,7 @@ namespace Massif.Simulation.Tests.Mutants;
 public static class OutputMutantList
 {
     private const string Scenario = nameof(Simulation.Scenario.Outputs);
-    private const string Core = "src/Mis.Core/Outputs/";
+    private const string Core = "src/Mis.Core/Feeds/";
     private const string Gateway = "src/Outputs/Gateway/";
 
     public static IReadOnlyList<Mutant> Outputs { get; } =

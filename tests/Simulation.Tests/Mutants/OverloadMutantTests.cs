@@ -38,7 +38,7 @@ public sealed class OverloadMutantTests
             Find: "if (isHeld) stream.Since = now;",
             Replace: "",
             Replicas: 4, KilledBy: "NoFalseStall", Seeds: 30, Scenario: Overload),
-        new("A restart resets the lag (R15)", "src/Mis.Core/ArchivePacer.cs",
+        new("A restart resets the lag (R15)", "src/Mis.Core/Host/ArchivePacer.cs",
             Find: "journal.AppendedBytes - BytesFrom(default);",
             Replace: "journal.AppendedBytes;",
             Replicas: 4, KilledBy: "EventsSearchable", Seeds: 30, Scenario: Overload),

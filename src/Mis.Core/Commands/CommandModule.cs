@@ -1,0 +1,18 @@
+using Massif.Contracts;
+using Massif.Mis.Core.Api;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Serves <see cref="CommandApi"/>.</summary>
+internal static class CommandRoutes
+{
+    public static void Map(ApiRouter api) => api.MapJson(CommandApi.List, async call =>
+    {
+        var page = await api.Model.QueryAsync(state => state.Commands.After(call.Request.After), call.Cancel);
+        return new(
+            page.Change,
+            page.Policy,
+            [.. page.Addresses.Select(one => new OwnAddressReport(one.Edge, one.Address.ToString()))],
+            [.. page.Commands.Select(json => new RawJson<CommandRecord>(json))]);
+    });
+}

@@ -1,0 +1,50 @@
+using Massif.Replicated.Feeds;
+using Massif.Storage;
+
+namespace Massif.Mis.Core.Feeds;
+
+/// <summary>The feed together with what is local to one replica: its log on disk, the positions of gateways, and waiting readers.</summary>
+public sealed class Feed : AgreedFeed
+{
+    private volatile FeedView _view;
+
+    /// <summary>Opens the feed on the disk of a replica.</summary>
+    /// <param name="disk">The disk.</param>
+    /// <param name="limitBytes">Size limit of its log in bytes.</param>
+    /// <param name="restartedIn">The present epoch if an operator restarted the domain with it; else 0.</param>
+    public Feed(IDisk disk, long limitBytes, uint restartedIn = 0)
+        : base(restartedIn)
+    {
+        Log = new(disk, limitBytes, Gateways.ToBytes);
+        Gateways.Restore(Log.Remembered.Span);
+        _view = new(Log.Index, Head, Events);
+    }
+
+    /// <summary>Gets the signal that readers wait on for more entries.</summary>
+    public FeedGrowth Growth { get; } = new();
+
+    /// <summary>Gets the positions of the outputs' gateways.</summary>
+    internal GatewayMemory Gateways { get; } = new();
+
+    /// <summary>Gets the log.</summary>
+    internal FeedLog Log { get; }
+
+    /// <summary>Gets the feed as of the last cut. Safe on any thread.</summary>
+    internal FeedView View => _view;
+
+    /// <inheritdoc />
+    protected override void Store(FeedRecord record) => Log.Append(record);
+
+    /// <inheritdoc />
+    protected override void OnHeadMoved()
+    {
+        _view = new(Log.Index, Head, Events);
+        Growth.Set(Head);
+    }
+}
+
+/// <summary>The feed at one moment.</summary>
+/// <param name="Index">Finds its records.</param>
+/// <param name="Head">The position of the last entry.</param>
+/// <param name="Events">The number of events up to there.</param>
+internal sealed record FeedView(FeedIndex Index, ulong Head, long Events);

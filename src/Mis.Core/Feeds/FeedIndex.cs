@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using Massif.Replicated.Feeds;
+using Massif.Storage;
+
+namespace Massif.Mis.Core.Feeds;
+
+/// <summary>An immutable index of the <see cref="FeedLog"/>, through which any thread can read it.</summary>
+/// <param name="Disk">Reads the files.</param>
+/// <param name="Files">The files with their first positions, ascending in both.</param>
+/// <param name="Recent">The latest records, ascending. Older ones are surely on disk.</param>
+/// <param name="Next">The position of the next entry.</param>
+internal sealed record FeedIndex(
+    SegmentReader Disk, ImmutableList<FeedFile> Files, ImmutableList<FeedRecord> Recent, ulong Next)
+{
+    /// <summary>The kind of log records that hold entries.</summary>
+    public const byte EntriesKind = 1;
+
+    /// <summary>Gets the lowest position whose entry is here; that of the next one if there is none.</summary>
+    public ulong Low => Files.Count > 0 ? Files[0].First : Next;
+
+    /// <summary>Returns the record with a position; null if it is not here (any more).</summary>
+    /// <param name="position">The position.</param>
+    /// <param name="cursor">Where the last record of the same reader ended, so that reading on is quick.</param>
+    public FeedRecord? Find(ulong position, FeedCursor cursor)
+    {
+        if (cursor.Record is { } last && last.First <= position && position <= last.Last) return last;
+        if (position >= Next) return null;
+        if (Recent.Count > 0 && Recent[0].First <= position) return cursor.Record = FindRecent(position);
+        var index = Files.FindLastIndex(file => file.First <= position);
+        if (index < 0 || position >= Files[index].End) return null; // The tail of a file before a hole may not be durable yet.
+        var file = Files[index].File;
+        var place = cursor.Record is { } before && before.Last < position && cursor.Next.FileIndex == file
+            ? cursor.Next
+            : SegmentLog.FirstOf(file);
+        while (ReadAt(ref place, out var kind) is { } body)
+        {
+            if (kind != EntriesKind || FeedRecord.FirstOf(body) > position) continue;
+            var record = FeedRecord.Read(body);
+            if (record.Last < position) continue;
+            (cursor.Record, cursor.Next) = (record, place);
+            return record;
+        }
+
+        return null; // Between two files, when the replica took its state from others.
+    }
+
+    /// <summary>Returns the lowest position above one at which the log goes on behind a hole; null if there is none.</summary>
+    public ulong? NextAbove(ulong position)
+    {
+        var index = Files.FindIndex(file => file.First > position);
+        return index < 0 ? null : Files[index].First;
+    }
+
+    /// <summary>Returns the first position whose agreed time is not before a time; that of the next entry if there is none.</summary>
+    /// <param name="time">Nanoseconds since 1970 UTC.</param>
+    public ulong FirstSince(long time)
+    {
+        // The last file that begins before the time.
+        var (low, high) = (0, Files.Count - 1);
+        while (low < high)
+        {
+            var middle = (low + high + 1) / 2;
+            if (Find(Files[middle].First, new()) is { } first && first.Entries[0].Head.Time < time) low = middle;
+            else high = middle - 1;
+        }
+
+        var cursor = new FeedCursor();
+        var position = Files.Count > 0 ? Files[low].First : Next;
+        while (position < Next)
+        {
+            var record = Find(position, cursor);
+            if (record?.Entries[0].Head.Time >= time) break; // A record is from one cut, so it has one time.
+            position = record is null ? NextAbove(position) ?? Next : record.Last + 1;
+        }
+
+        return position;
+    }
+
+    private FeedRecord? FindRecent(ulong position)
+    {
+        var (low, high) = (0, Recent.Count - 1);
+        while (low < high)
+        {
+            var middle = (low + high + 1) / 2;
+            if (Recent[middle].First <= position) low = middle;
+            else high = middle - 1;
+        }
+
+        return position <= Recent[low].Last ? Recent[low] : null;
+    }
+
+    /// <summary>Reads a record and moves the address behind it. Returns null at the end of its file.</summary>
+    public byte[]? ReadAt(ref RecordAddress place, out byte kind)
+    {
+        if (Disk.Read(place, out kind) is not { } body) return null;
+        place = SegmentLog.After(place, body.Length);
+        return body;
+    }
+}
+
+/// <summary>A file of the feed.</summary>
+/// <param name="File">Its index in the log.</param>
+/// <param name="First">Its first position.</param>
+/// <param name="End">The position after its last one, if that is known.</param>
+internal readonly record struct FeedFile(long File, ulong First, ulong? End = null);
+
+/// <summary>Where a reader of the feed is.</summary>
+internal sealed class FeedCursor
+{
+    /// <summary>Gets or sets the last record that was found.</summary>
+    public FeedRecord? Record { get; set; }
+
+    /// <summary>Gets or sets the address behind it in the log.</summary>
+    public RecordAddress Next { get; set; }
+}

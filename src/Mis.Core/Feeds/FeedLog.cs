@@ -1,0 +1,139 @@
+using Massif.Replicated.Feeds;
+using Massif.Storage;
+
+namespace Massif.Mis.Core.Feeds;
+
+/// <summary>The feed on the disk of one replica: which entry has which position.</summary>
+/// <remarks>
+/// The log has its own files, because it goes on through all epochs. It needs no sync of its own: after a crash the replica makes the last
+/// entries again from its journal. A file of the log ends where a later one begins, so what was written after a point to which the replica
+/// went back does not count.
+/// </remarks>
+internal sealed class FeedLog
+{
+    /// <summary>The size at which a file is full, in bytes.</summary>
+    public const int FileBytes = 1024 * 1024;
+
+    private const int RecentMax = 8_192; // Records in memory. What is not among them is surely written.
+    private const byte MemoryKind = 2;
+
+    /// <summary>Most bytes of alarms and decisions in memory: 32 MiB.</summary>
+    public const long RecentBytesMax = 32 * 1024 * 1024;
+
+    private readonly SegmentLog _log;
+    private readonly long _limitBytes;
+    private readonly long _ceiling; // After the limit was lowered, the size up to which the log waits for the archive.
+    private readonly Func<ReadOnlyMemory<byte>> _memory;
+    private FeedCursor? _replay = new(); // Null once this start has written a record.
+    private bool _mustRoll;
+    private long _recentBytes;
+
+    /// <summary>Opens the log.</summary>
+    /// <param name="disk">The disk of the replica.</param>
+    /// <param name="limitBytes">Size limit in bytes; the oldest files are deleted first.</param>
+    /// <param name="memory">Returns what every file begins with, and <see cref="Note"/> repeats.</param>
+    public FeedLog(IDisk disk, long limitBytes, Func<ReadOnlyMemory<byte>> memory)
+    {
+        (_log, _limitBytes, _memory) = (SegmentLog.Open(disk, "feed", FileBytes), limitBytes, memory);
+        _ceiling = _log.TotalBytes > limitBytes + (2 * FileBytes) ? _log.TotalBytes + limitBytes : 0;
+        Index = new(_log.Reader, [], [], 1);
+        for (var file = _log.OldestFile; file > 0 && file <= _log.NewestFile; file++)
+        {
+            var place = SegmentLog.FirstOf(file);
+            while (Index.ReadAt(ref place, out var kind) is { } body)
+            {
+                if (kind != FeedIndex.EntriesKind) continue;
+                Begin(file, FeedRecord.FirstOf(body));
+                break;
+            }
+        }
+
+        if (_log.NewestFile == 0) return;
+        _log.Scan(SegmentLog.FirstOf(Index.Files.Count > 0 ? Index.Files[^1].File : _log.NewestFile), (_, kind, body) =>
+        {
+            if (kind == MemoryKind) Remembered = body.ToArray();
+            else Index = Index with { Next = FeedRecord.Read(body).Last + 1 };
+        });
+    }
+
+    /// <summary>Gets what was noted last before this start; empty if nothing was.</summary>
+    public ReadOnlyMemory<byte> Remembered { get; private set; }
+
+    /// <summary>Gets the position of the next entry.</summary>
+    public ulong Next => Index.Next;
+
+    /// <summary>Gets the current index, which later appends do not change.</summary>
+    public FeedIndex Index { get; private set; }
+
+    /// <summary>Gets the lowest position whose entry is here; that of the next one if there is none.</summary>
+    public ulong Low => Index.Low;
+
+    /// <summary>Gets or sets the first position that the archive has not stored. A lowered limit does not delete it.</summary>
+    public ulong Unarchived { get; set; } = ulong.MaxValue;
+
+    private bool IsOldestNeeded => _log.TotalBytes <= _ceiling && Index.Files[1].First > Unarchived;
+
+    /// <summary>Appends entries. They replace what was written at their positions before the replica went back.</summary>
+    public void Append(FeedRecord record)
+    {
+        // Writing a replayed record again would discard the later ones. If the epoch then ends, no journal replays them any more.
+        if (_replay is not null && Find(record.First, _replay) is { } stored && IsSame(stored.ToBytes(), record.ToBytes())) return;
+        _replay = null;
+        if (record.First != Next)
+        {
+            if (record.First < Next) ForgetRecent(Index.Recent.Count);
+            _mustRoll = true;
+        }
+
+        if (_mustRoll || _log.NeedsRoll || _log.NewestFile == 0)
+        {
+            _log.Roll(log => log.Append(MemoryKind, _memory()));
+            if (Index.Files is [.., var last]) Index = Index with { Files = Index.Files.Replace(last, last with { End = Next }) };
+            Begin(_log.NewestFile, record.First);
+            _mustRoll = false;
+            while (_log.TotalBytes > _limitBytes && Index.Files.Count > 1 && !IsOldestNeeded && _log.DropOldest())
+                Index = Index with { Files = Index.Files.RemoveAll(file => file.File < _log.OldestFile) };
+        }
+
+        _log.Append(FeedIndex.EntriesKind, record.ToBytes());
+        Index = Index with { Next = record.Last + 1, Recent = Index.Recent.Add(record) };
+        _recentBytes += BytesOf(record);
+        if (Index.Recent.Count > RecentMax || _recentBytes > RecentBytesMax) ForgetRecent((Index.Recent.Count + 1) / 2);
+    }
+
+    /// <summary>Writes what has changed in the memory about gateways.</summary>
+    public void Note()
+    {
+        if (_log.NewestFile > 0) _log.Append(MemoryKind, _memory());
+    }
+
+    /// <inheritdoc cref="FeedIndex.Find"/>
+    public FeedRecord? Find(ulong position, FeedCursor cursor) => Index.Find(position, cursor);
+
+    /// <summary>Returns the position after which all entries are here, and not older than an agreed time.</summary>
+    public ulong PositionBefore(long time)
+    {
+        var (before, after) = (Low - 1, Next);
+        while (before + 1 < after)
+        {
+            var middle = before + ((after - before) / 2);
+            if (Find(middle, new())?[middle].Head.Time >= time) after = middle;
+            else before = middle;
+        }
+
+        return before;
+    }
+
+    private void ForgetRecent(int count)
+    {
+        foreach (var record in Index.Recent.Take(count)) _recentBytes -= BytesOf(record);
+        Index = Index with { Recent = Index.Recent.RemoveRange(0, count) };
+    }
+
+    private static bool IsSame(ReadOnlyMemory<byte> one, ReadOnlyMemory<byte> other) => one.Span.SequenceEqual(other.Span);
+
+    private static long BytesOf(FeedRecord record) => record.Entries.Sum(entry => (long)entry.Data.Length);
+
+    private void Begin(long file, ulong first) =>
+        Index = Index with { Files = Index.Files.RemoveAll(older => older.First >= first).Add(new(file, first)) };
+}

@@ -1,0 +1,108 @@
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Events;
+using Massif.Mis.Core.Api;
+using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
+using Massif.Replicated.Feeds;
+
+namespace Massif.Mis.Core.Feeds;
+
+/// <summary>Asks the host where some batches are. The result has null for each one that it lacks.</summary>
+public delegate Task<StoredBatch?[]> BatchLocator(IReadOnlyList<(StreamIncarnation Source, ulong Seq)> batches, CancellationToken cancel);
+
+/// <summary>Reads the feed for one client or for the archive. The disk is read on the caller's thread, never on the host's.</summary>
+/// <param name="feed">The feed.</param>
+/// <param name="content">What the client wants.</param>
+/// <param name="nameOf">Returns the name of a stream's incarnation.</param>
+/// <param name="locate">Finds the batches.</param>
+public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamIncarnation, SourceStream> nameOf, BatchLocator locate)
+{
+    /// <summary>Payloads of one part end at this number of bytes, exceeded by at most one batch.</summary>
+    public const int PartBytesMax = 256 * 1024;
+
+    private const int EntriesMax = 1_000;
+    private const int FoundMax = 64;
+    private const long UnpackedBytesMax = 16 * PartBytesMax; // Batches beyond this would rarely fit into the part.
+
+    private readonly FeedCursor _cursor = new();
+
+    /// <summary>Returns what is at a position and behind it.</summary>
+    public async Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel)
+    {
+        var (view, found) = (feed.View, new List<FoundEntry>());
+        var located = new Dictionary<ulong, StoredBatch?>();
+        var (next, isGap, bytes) = (position, default(bool?), 0L);
+        for (var i = 0; i < EntriesMax && found.Count < FoundMax && bytes < PartBytesMax && next <= view.Head; i++)
+        {
+            var record = view.Index.Find(next, _cursor);
+            if (record is null || record[next].IsFor(content)) // Others neither begin nor end a gap.
+            {
+                if (record is not null && content == OutputContent.Events && !located.ContainsKey(next))
+                    located = await LocateAsync(view, next, cancel);
+                var entry = record is null ? null : TryRead(next, record[next], located.GetValueOrDefault(next));
+                if (isGap == entry is not null) break; // The next part begins here.
+                isGap = entry is null;
+                if (entry is { } one) found.Add(one);
+                bytes += entry?.Bytes ?? 0;
+            }
+
+            next = record is null ? view.Index.NextAbove(next) ?? view.Head + 1 : next + 1;
+            // A hole in the log ends the part. No backup has the positions after a restored state, so a gap there could not be filled.
+            if (record is null) break;
+        }
+
+        return new(next, isGap ?? false, found);
+    }
+
+    /// <summary>Returns the first position whose agreed time is not before a time, and whether earlier ones may be deleted.</summary>
+    /// <param name="time">Nanoseconds since 1970 UTC; null for the position of the next entry.</param>
+    public (ulong Position, bool MayLack) FindTime(long? time)
+    {
+        var view = feed.View;
+        if (time is not { } since) return (view.Head + 1, false);
+        var position = Math.Min(view.Index.FirstSince(since), view.Head + 1);
+        return (position, position > 1 && view.Index.Find(position - 1, new()) is null);
+    }
+
+    /// <summary>Returns how many events are before a position; null if it is not known any more.</summary>
+    public long? CountEvents(ulong position)
+    {
+        var view = feed.View;
+        return position > view.Head ? view.Events : position == 1 ? 0 : view.Index.Find(position, new())?.CountEvents(position);
+    }
+
+    /// <summary>Locates the batches from a position on with one request to the host.</summary>
+    private async Task<Dictionary<ulong, StoredBatch?>> LocateAsync(FeedView view, ulong first, CancellationToken cancel)
+    {
+        var ahead = new FeedCursor { Record = _cursor.Record, Next = _cursor.Next };
+        var (positions, batches, bytes) = (new List<ulong>(), new List<(StreamIncarnation, ulong)>(), 0L);
+        for (var at = first; at <= view.Head && at < first + EntriesMax && batches.Count < FoundMax && bytes < UnpackedBytesMax; at++)
+        {
+            if (view.Index.Find(at, ahead) is not { } record) break;
+            if (!record[at].IsFor(content)) continue;
+            positions.Add(at);
+            batches.Add((record[at].Head.Source, record[at].Head.Seq));
+            bytes += record[at].Head.UnpackedLength;
+        }
+
+        return positions.Zip(await locate(batches, cancel)).ToDictionary();
+    }
+
+    private FoundEntry? TryRead(ulong position, in FeedEntry entry, StoredBatch? stored)
+    {
+        if (content != OutputContent.Events) return new(position, null, entry.Data) { Time = entry.Head.Time };
+        if (stored is null || stored.Read(out var place) is not { } read) return null;
+
+        // A columnar batch that was ordered at level 1 has no events in the feed, and must stay unreadable after an upgrade.
+        var length = entry.Head.UnpackedLength;
+        if (entry.Events == 0 && PackedBatch.IsColumnar(read.Payload.Span, length)) length = 0;
+        var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(read.Payload, length));
+        return new(position, batch, default)
+        {
+            Time = entry.Head.Time,
+            DeadlineMilliseconds = entry.Head.DeadlineMilliseconds,
+            Place = place,
+        };
+    }
+}

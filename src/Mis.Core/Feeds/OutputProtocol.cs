@@ -1,0 +1,190 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Links;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+
+namespace Massif.Mis.Core.Feeds;
+
+/// <summary>A replica's part in sending outputs to gateways (docs/internals/protocols/forwarding.md).</summary>
+/// <remarks>
+/// It has no journal records: what it sends follows from the feed. What gateways have acknowledged stands in the log of the feed, for a
+/// gateway that loses its own state.
+/// </remarks>
+public sealed class OutputProtocol : IProtocol
+{
+    private const int NoteMs = 1_000;
+
+    private readonly IKernel _kernel;
+    private readonly Feed _feed;
+    private readonly Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> _read;
+    private readonly HashSet<NodeIndex> _up = [];
+    private readonly VerdictCounters _onAck, _onQuestion;
+    private List<OutputSession> _sessions = [];
+    private OutputList? _known;
+    private uint _restart; // The epoch of the last restart that the gateways were told.
+    private Instant? _noteAt;
+
+    /// <summary>Makes the protocol of one replica.</summary>
+    /// <param name="kernel">The kernel.</param>
+    /// <param name="feed">The feed of the replica.</param>
+    /// <param name="read">Returns the packed payload of an ordered batch; null when it is not here any more.</param>
+    public OutputProtocol(IKernel kernel, Feed feed, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read)
+    {
+        ArgumentNullException.ThrowIfNull(kernel);
+        (_kernel, _feed, _read) = (kernel, feed, read);
+        (_onAck, _onQuestion) = (kernel.VerdictsOn("output_ack"), kernel.VerdictsOn("output_question"));
+    }
+
+    /// <inheritdoc />
+    public string Name => "outputs";
+
+    /// <inheritdoc />
+    public IReadOnlyCollection<byte> GatewayFrameTypes { get; } =
+        [(byte)FrameType.OutputAck, (byte)FrameType.OutputFetch, (byte)FrameType.OutputQuestion, (byte)FrameType.OutputFind];
+
+    /// <inheritdoc />
+    public Instant? NextDeadline
+    {
+        get
+        {
+            var next = _noteAt;
+            foreach (var session in _sessions)
+                if (!session.Definition.Paused) next = Instant.Earlier(next, session.Sender.NextDeadline(_feed.Head));
+            return next;
+        }
+    }
+
+    /// <summary>Gets the outputs that operators have defined, as this replica sees them.</summary>
+    internal IEnumerable<OutputSession> Sessions => _sessions.Where(session => !session.Definition.IsOfBroker);
+
+    /// <inheritdoc />
+    public void OnLink(NodeIndex node, bool isUp, in ClockReading now)
+    {
+        if (_kernel.Parts.Domain[node].Role != NodeRole.Gateway) return;
+        if (BrokerOf(node) is { } broker && _sessions.Remove(broker)) broker.End();
+        foreach (var session in SessionsOf(node)) session.Sender.OnLink();
+        if (isUp) _up.Add(node);
+        else _up.Remove(node);
+        if (isUp) _kernel.Parts.Links.TrySend(node, OutputFrames.Build(_feed.Agreed));
+    }
+
+    /// <inheritdoc />
+    public bool OnGatewayFrame(NodeIndex from, ReadOnlyMemory<byte> frame, in ClockReading now)
+    {
+        var body = Frames.BodyOf(frame.Span);
+        if ((FrameType)Frames.TypeOf(frame.Span) == FrameType.OutputAck)
+        {
+            if (OutputFrames.ReadAck(body) is not { } ack) return false;
+            if (ack.Output == OutputKey.OfBroker(from) && BrokerOf(from) is null) AddBroker(from, now);
+            _onAck.Count(TakeAck(from, ack, now.Now));
+            return true;
+        }
+
+        if (!OutputFrames.TryReadPosition(body, out var output, out var position)) return false;
+        if (SessionsOf(from).FirstOrDefault(one => one.Key == output) is not { Definition.Paused: false } session) return true;
+        if (!session.MayAsk(now.Now))
+        {
+            _onQuestion.Count(Verdict.Refused);
+            return true;
+        }
+
+        session.Wanted = position;
+        switch ((FrameType)Frames.TypeOf(frame.Span))
+        {
+            case FrameType.OutputFetch: session.Sender.OnFetch(position, _feed.Head, session); break;
+            case FrameType.OutputFind: session.Sender.OnFind(position, _feed.Head, session); break;
+            default: session.Sender.OnQuestion(position, _feed.Head, session); break;
+        }
+
+        return true;
+    }
+
+    /// <inheritdoc />
+    public void EndTurn(in ClockReading now)
+    {
+        if (_known != _feed.Outputs || _restart != _feed.Agreed.RestartEpoch) Renew();
+        foreach (var session in _sessions)
+        {
+            if (!session.Definition.Paused) session.Sender.Advance(_feed.Head, now.Now, session);
+            session.Look(now.Now);
+        }
+
+        if (_noteAt is not { } due || now.Now < due) return;
+        _noteAt = null;
+        _feed.Log.Note();
+    }
+
+    private Verdict TakeAck(NodeIndex from, OutputAck ack, Instant now)
+    {
+        // A gateway may still use an earlier revision, and then learns the present one.
+        if (SessionsOf(from).FirstOrDefault(one => one.Key.Number == ack.Output.Number) is not { } session)
+            return VerdictOnOther(ack.Output);
+        if (ack.Position > _feed.Head && ack.Life > 0) return Verdict.Early; // This replica is behind.
+        if (ack.Life == ulong.MaxValue) return Verdict.NotEntitled; // No later life could follow.
+        if (ack.Life > session.Sender.Life && !session.MayAsk(now)) return Verdict.Refused; // It would get everything again.
+        var before = (session.Sender.Life, session.Sender.Acked);
+        session.OnAck(ack, now);
+        if (before == (session.Sender.Life, session.Sender.Acked)) return Verdict.Duplicate;
+        if (session.Definition.IsOfBroker) return Verdict.Accepted;
+        _feed.Gateways.Set(ack.Output.Number, session.Sender.Life, session.Sender.Acked);
+        _noteAt ??= now.PlusMilliseconds(NoteMs);
+        return Verdict.Accepted;
+    }
+
+    /// <summary>
+    /// Judges the acknowledgement of an output that this gateway does not have here. That is normal while gateway and replica learn at
+    /// different times that it was added, removed, or given to another gateway.
+    /// </summary>
+    private Verdict VerdictOnOther(OutputKey output)
+    {
+        if (_sessions.Find(one => one.Key.Number == output.Number) is not { Key: var present })
+            return output.Number < _feed.NumberNext ? Verdict.Old : Verdict.Early;
+        if (output.Revision == present.Revision) return Verdict.NotEntitled;
+        return output.Revision < present.Revision ? Verdict.Old : Verdict.Early;
+    }
+
+    private OutputSession? BrokerOf(NodeIndex gateway) => _sessions.Find(session => session.Key == OutputKey.OfBroker(gateway));
+
+    /// <summary>The output of a broker lasts as long as its link. A broker without state starts at the oldest unexpired entry.</summary>
+    private void AddBroker(NodeIndex gateway, in ClockReading now)
+    {
+        if (_feed.Topics is not { } topics) return;
+        var definition = OutputDefinition.OfBroker(_kernel.Parts.Domain[gateway].Id);
+        var start = Math.Min(_feed.Head, _feed.Log.PositionBefore(now.WallNanoseconds - topics.Table.KeepNanoseconds));
+        var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel);
+        _sessions.Add(new(_kernel, _feed, definition, OutputKey.OfBroker(gateway), start, maker));
+    }
+
+    private IEnumerable<OutputSession> SessionsOf(NodeIndex gateway) =>
+        _sessions.Where(session => session.Definition.Gateway == _kernel.Parts.Domain[gateway].Id);
+
+    /// <summary>The outputs have changed. What did not change goes on as it is.</summary>
+    private void Renew()
+    {
+        var agreed = _feed.Agreed;
+        (_known, _restart) = (_feed.Outputs, agreed.RestartEpoch);
+        var sessions = _sessions.FindAll(session => session.Definition.IsOfBroker);
+        for (var i = 0; i < agreed.Keys.Count; i++)
+        {
+            var ((key, start), definition) = (agreed.Keys[i], _known.Outputs[i]);
+            if (_sessions.Find(one => one.Key == key && one.Definition.IsEqualTo(definition)) is { } same)
+            {
+                sessions.Add(same);
+                continue;
+            }
+
+            var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel);
+            var session = new OutputSession(_kernel, _feed, definition, key, start, maker);
+            // A gateway that was replaced with this epoch begins with a life of its own, whatever the old one had said.
+            var isNew = _kernel.Parts.Domain.Find(definition.Gateway)?.Since == _kernel.Parts.Domain.Epoch;
+            if (_feed.Gateways[key.Number] is var (life, position)) session.Sender.Restore(isNew ? 0 : life, position);
+            sessions.Add(session);
+        }
+
+        foreach (var gone in _sessions.Where(one => !sessions.Exists(other => other.Key.Number == one.Key.Number))) gone.End();
+        _sessions = sessions;
+        foreach (var gateway in _up) _kernel.Parts.Links.TrySend(gateway, OutputFrames.Build(agreed));
+    }
+}

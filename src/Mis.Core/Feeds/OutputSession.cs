@@ -1,0 +1,209 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Core.Feeds;
+
+/// <summary>One output at this replica: sends its items and their digests to its gateway.</summary>
+internal sealed class OutputSession : IForwardingSenderEffects
+{
+    private const int QuestionsPerSecond = 20;
+    private const int ReportMs = 5_000; // A gateway reports every second.
+    private const ulong OutOfOrderMax = 1_024; // Positions.
+
+    private readonly IKernel _kernel;
+    private readonly Feed _feed;
+    private readonly NodeIndex _gateway;
+    private readonly ItemMaker _maker;
+    private readonly FeedCursor _forDigests = new();
+    private readonly FeedCursor _forItems = new();
+    private RateCredit _questions = new(QuestionsPerSecond);
+    private readonly FeedCursor _forStatus = new();
+    private readonly Counters.Counter _lag;
+    private readonly Standstill _standstill = new();
+    private Instant _seen; // End of the last turn.
+    private Instant _countAt;
+    private Instant? _reportDue;
+
+    /// <summary>Begins an output, or a new revision of it.</summary>
+    public OutputSession(IKernel kernel, Feed feed, OutputDefinition definition, OutputKey key, ulong start, ItemMaker maker)
+    {
+        (_kernel, _feed, _maker) = (kernel, feed, maker);
+        (Definition, Key, Start) = (definition, key, start);
+        var domain = kernel.Parts.Domain;
+        _gateway = domain.Find(definition.Gateway)?.Index ?? default;
+        _lag = kernel.Parts.Counters.Of($"massif_output_lag_events{{output=\"{definition.Name}\"}}");
+        Sender = new(kernel.Self, domain.Quorums, domain.Epoch, key.Number, new());
+    }
+
+    /// <summary>Gets the definition.</summary>
+    public OutputDefinition Definition { get; }
+
+    /// <summary>Gets the number and revision.</summary>
+    public OutputKey Key { get; }
+
+    /// <summary>Gets the position before the first entry.</summary>
+    public ulong Start { get; }
+
+    /// <summary>Gets the core that decides what is sent when.</summary>
+    public ForwardingSender Sender { get; }
+
+    /// <summary>Gets or sets the last position that the gateway asked for.</summary>
+    public ulong Wanted { get; set; }
+
+    /// <summary>Gets the last report of the gateway; null if there was none since this replica started.</summary>
+    public OutputAck? Report { get; private set; }
+
+    /// <summary>Gets when the last report came.</summary>
+    public Instant ReportedAt { get; private set; }
+
+    /// <summary>
+    /// Returns whether a question of the gateway is answered now. A short question can have megabytes as its answer, and a correct gateway
+    /// asks only when something is wrong.
+    /// </summary>
+    public bool MayAsk(Instant now)
+    {
+        _questions.Refill(now);
+        if (_questions.Left <= 0) return false;
+        _questions.Left--;
+        return true;
+    }
+
+    /// <summary>The gateway reports.</summary>
+    public void OnAck(OutputAck ack, Instant now)
+    {
+        if (ack.Life == 0 || ack.Output != Key || !Sender.OnAck(ack.Life, ack.Position, now))
+        {
+            var position = Math.Max(Start, Sender.Acked);
+            _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(new OutputMemory(Key, Sender.Life, position)));
+            return;
+        }
+
+        (Report, ReportedAt) = (ack, now);
+    }
+
+    /// <summary>Notes at the end of a turn whether the output moves, and once a second how much waits.</summary>
+    public void Look(Instant now)
+    {
+        var fails = Report is { Trouble.Length: > 0 };
+        _standstill.Look(Position, !Definition.Paused && Position < _feed.Head, !Definition.Paused && fails, now);
+        _seen = now;
+        _reportDue ??= now.PlusMilliseconds(ReportMs);
+        if (now < _countAt) return;
+        (_lag.Value, _countAt) = (Waiting().Events, now.PlusMilliseconds(1_000));
+    }
+
+    /// <summary>The output does not exist any more.</summary>
+    public void End() => _lag.Value = 0;
+
+    /// <summary>Returns the status of the output.</summary>
+    public OutputReport Status()
+    {
+        var (lag, since) = Waiting();
+        return new(Definition.Name, Definition.Gateway, Position, lag, Report?.Records ?? 0, Report?.Refused ?? 0, Trouble())
+        {
+            WaitingSince = since,
+            StandsSeconds = _standstill.Nanoseconds / 1_000_000_000,
+            GatewayIsLinked = _kernel.Parts.Links.IsUp(_gateway),
+            Paused = Definition.Paused,
+        };
+    }
+
+    /// <inheritdoc />
+    public void SendDigests(ulong first, ulong last)
+    {
+        last = Math.Min(last, first + OutputFrames.DigestsMax - 1);
+        var digests = new List<Digest>((int)(last - first) + 1);
+        for (var position = first; position <= last; position++)
+        {
+            if (Make(position, _forDigests, needsPayload: false, out var item) is false) break;
+            digests.Add(item?.Head.Digest ?? default);
+        }
+
+        if (digests.Count == 0) SendGone(first);
+        else _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(Key, first, [.. digests]));
+    }
+
+    /// <inheritdoc />
+    public bool SendItem(ulong position)
+    {
+        if (!Make(position, _forItems, needsPayload: true, out var item)) return SendGone(position);
+        return item is not { } found
+            || _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(Key, position, found.Head, found.Payload.Span));
+    }
+
+    /// <inheritdoc />
+    public void SendLow(ulong position)
+    {
+        if (!Make(position, _forItems, needsPayload: true, out var item) || item is null) SendGone(position);
+    }
+
+    /// <summary>Gets the position up to which everything is written, or before which the output does not begin.</summary>
+    private ulong Position => Math.Max(Sender.Acked, Start);
+
+    /// <summary>Returns how many events wait, as far as the feed still has them, and since when the first entry does.</summary>
+    private (long Events, DateTimeOffset? Since) Waiting()
+    {
+        var next = Math.Max(Position + 1, _feed.Log.Low);
+        if (next > _feed.Head || _feed.Log.Find(next, _forStatus) is not { } record) return (0, null);
+        var before = record.EventsBefore + record.Entries.Take((int)(next - record.First)).Sum(entry => entry.Events);
+        return (_feed.Events - before, DateTimeOffset.UnixEpoch.AddTicks(record[next].Head.Time / TimeSpan.NanosecondsPerTick));
+    }
+
+    private string? Trouble()
+    {
+        var gateway = Definition.Gateway;
+        if (_kernel.Parts.Domain[_gateway].Role != NodeRole.Gateway) return $"{gateway} is no longer part of the domain";
+        if (!_kernel.Parts.Links.IsUp(_gateway)) return $"{gateway} has no link to the cores";
+        if (Report is null) return _seen > _reportDue ? $"{gateway} does not report" : null;
+        return Report.Trouble.Length > 0 ? Report.Trouble : null;
+    }
+
+    private bool Make(ulong position, FeedCursor cursor, bool needsPayload, out OutputItem? item)
+    {
+        item = null;
+        return _feed.Log.Find(position, cursor) is { } record && _maker.TryMake(record[position], needsPayload, out item);
+    }
+
+    /// <summary>Says from which position on this replica has items, if the gateway needs it next or has asked for it.</summary>
+    private bool SendGone(ulong position) =>
+        (position > Sender.Acked + 1 && position != Wanted)
+        || _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(FrameType.OutputGone, Key, LowAbove(position)));
+
+    /// <summary>Returns the lowest position above one from which on this replica still has the entries.</summary>
+    /// <remarks>
+    /// Retention deletes from below, but the journal has batches in the order in which they came. So a search by halves is followed by one
+    /// in steps.
+    /// </remarks>
+    private ulong LowAbove(ulong position)
+    {
+        var (gone, here) = (position, _feed.Head + 1);
+        while (here - gone > 1)
+        {
+            var middle = gone + ((here - gone) / 2);
+            if (Has(middle)) here = middle;
+            else gone = middle;
+        }
+
+        for (var below = here - 1; below > position && here - below <= OutOfOrderMax; below--)
+            if (Has(below)) here = below;
+        return here;
+    }
+
+    /// <summary>Returns whether the entry at a position is here, or for events the next batch from there on.</summary>
+    private bool Has(ulong position)
+    {
+        var cursor = new FeedCursor();
+        for (; position <= _feed.Head; position++)
+        {
+            if (_feed.Log.Find(position, cursor) is not { } record) return false;
+            if (Definition.Content is not (OutputContent.Events or OutputContent.Gaps)) return true;
+            if (record[position].Head.Kind == OutputItemKind.Batch) return _maker.HasPayload(record[position].Head);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,331 @@
+using System.Globalization;
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Feeds;
+using Massif.Mis.Core.Ledgers;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
+using Massif.Replicated;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Outages;
+using Massif.Replicated.Rules;
+using Massif.Replicated.Users;
+using Massif.Storage;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Core;
+
+/// <summary>The host of a core replica: the kernel with its protocols and applications. Between turns it answers the API.</summary>
+/// <remarks>Synchronous and deterministic: production and simulation use this class.</remarks>
+public sealed class CoreHost
+{
+    // Verdicts that are normal at every start and for every batch, and are no sign of a fault: repeated, old or early messages
+    // (R8), messages of an incarnation that is not enrolled yet, and further answers to one query.
+    private static readonly string[] WithoutSuspicion =
+    [
+        .. new[] { "accepted", "duplicate", "old", "early", "unknown_incarnation", "not_wanted" }
+            .Select(verdict => $"verdict=\"{verdict}\""),
+        // After restarts, peers ask again and again for what is not here yet, or more often than they get answers.
+        .. new[] { "fetch", "order_position", "order_checkpoint", "checkpoint_query", "checkpoint_fetch" }
+            .Select(question => $"input=\"{question}\",verdict=\"refused\""),
+        "reason=\"journal_behind\"", // Under load batches wait for the disk. If it fails or is full, the status says so.
+        "reason=\"not_ready\"", // Register requests arrive while a core starts, and are repeated.
+        "reason=\"recorded\"", // An audit claim that was submitted again while the cores could not order it.
+    ];
+
+    // Envelopes that were sent, or not sent because a link was down; the latter are repeated. The status shows outputs by themselves.
+    private static readonly string[] Sending =
+        ["massif_path_sent_envelopes_total", "massif_path_unsent_envelopes_total", "massif_output_lag_events"];
+
+    // For all incarnations together, so that an edge with many incarnations cannot make the status megabytes long. A few digests
+    // per incarnation are enough for the comparison.
+    private const int ChainPointsMax = 8_192;
+    private const int ChainPointsMin = 16;
+
+    private const int FeedPart = 16; // Of the size limit of the journal, for the log of the feed.
+
+    // Clients show a warning only if f + 1 cores report it.
+    private const string ArchivesLag = "the archives of several cores are behind, so the edges hold back bulk events in their spools";
+
+    private const string RestoreHint = ". If all cores have lost their data, run: massif domain restore DIR";
+
+    private readonly DomainDescription _domain;
+    private readonly ReplicaParts _parts;
+    private readonly Replica _replica;
+    private readonly JournalSpan _span;
+    private readonly EdgeStatuses _edges;
+    private readonly Admission _admission;
+    private readonly LedgerStaging? _staging;
+
+    /// <summary>Restores the replica from its journal and starts it.</summary>
+    /// <param name="parts">Links, disk, keys and the other parts.</param>
+    /// <param name="rules">The correlation rules.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="hasArchive">Whether an archive reads the feed and reports its progress to <see cref="Pacer"/>.</param>
+    /// <param name="ledger">Stores the leaves of the ledger; null to keep none.</param>
+    /// <exception cref="StorageFormatException">The journal has another format version.</exception>
+    public CoreHost(ReplicaParts parts, RuleSet rules, in ClockReading now, bool hasArchive = false, ILedgerStore? ledger = null)
+    {
+        ArgumentNullException.ThrowIfNull(parts);
+        ArgumentNullException.ThrowIfNull(rules);
+        (_domain, _parts) = (parts.Domain, parts);
+        _edges = new(parts.Domain);
+        Deliveries = new(parts.Domain);
+        var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
+        Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch);
+        if (hasArchive) Feed.Log.Unarchived = 1;
+        State = new(parts.Domain, rules, Feed, parts.Counters, ledger);
+        _admission = new(parts.Domain, State, parts.Counters);
+        _staging = ledger as LedgerStaging;
+        _replica = new(parts with { HasArchive = hasArchive }, Deliveries, State, Feed, now);
+        _span = new(_replica, Feed);
+        Deliveries.Delivered += _edges.Take;
+        if (hasArchive) Pacer = new(_replica, Feed, feedLimit);
+    }
+
+    /// <summary>Gets what slows the edges down while the archive lags; null without an archive.</summary>
+    public ArchivePacer? Pacer { get; }
+
+    /// <summary>Gets the replicated applications.</summary>
+    public ReplicatedState State { get; }
+
+    /// <summary>Gets the batches as they are delivered.</summary>
+    public DeliveredBatches Deliveries { get; }
+
+    /// <summary>Gets correlation and its alarms.</summary>
+    public Correlation Correlation => State.Correlation;
+
+    /// <summary>Gets the work of people on alarms.</summary>
+    public AlarmCases Cases => State.Cases;
+
+    /// <summary>Gets the commands to edges.</summary>
+    public CommandBook Commands => State.Commands;
+
+    /// <summary>Gets which edges do not block what they should.</summary>
+    public EdgeTroubles EdgeTroubles => State.EdgeTroubles;
+
+    /// <summary>Gets which nodes are agreed to be down; null at feature level 1.</summary>
+    public OutageAlarms? Outages => State.Outages;
+
+    /// <summary>Gets the decisions of operators.</summary>
+    public DecisionHistory History => State.History;
+
+    /// <summary>Gets the present rules and those before them.</summary>
+    public EarlierRules EarlierRules => State.EarlierRules;
+
+    /// <summary>Gets the people of the domain and their roles.</summary>
+    public AgreedPeople People => State.People;
+
+    /// <summary>Gets the feed: everything that was agreed on, in one sequence.</summary>
+    public Feed Feed { get; }
+
+    /// <summary>Gets the replica below the API, which may be read between turns.</summary>
+    public Replica Replica => _replica;
+
+    /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
+    public Instant? NextDeadline => _replica.Kernel.NextDeadline;
+
+    /// <summary>Gets whether this core has not got the domain's state, so that it cannot respond to queries about it.</summary>
+    public bool LacksState => _replica.Order.LacksStart || (_replica.Start.IsHeld && _replica.Order.Core.Agreed.Height == 0);
+
+    /// <summary>Gets whether this core has no state, and the cores have no quorum.</summary>
+    internal bool AwaitsRestore => LacksState && _replica.Voters.Health.Trouble is not null;
+
+    /// <summary>Gets why the cores cannot agree on new events, with the remedy; null if they can.</summary>
+    internal string? AgreementTrouble => AwaitsRestore ? _replica.Voters.Health.Trouble + RestoreHint : _replica.Voters.Health.Trouble;
+
+    /// <summary>Gets the time of the latest input.</summary>
+    internal Instant Now { get; private set; }
+
+    /// <summary>Processes one input.</summary>
+    public void Step(in HostInput input, in ClockReading now)
+    {
+        Now = now.Now;
+        if (input.Kind == HostInputKind.Request) input.Request!.Answer(this);
+        else _replica.Kernel.Step(input, now);
+    }
+
+    /// <summary>Processes expired deadlines.</summary>
+    public void OnDeadline(in ClockReading now) => _replica.Kernel.OnDeadline(now);
+
+    /// <summary>Ends a turn: its records are synced once, and its messages are sent after that.</summary>
+    public void EndTurn(in ClockReading now)
+    {
+        _replica.Kernel.EndTurn(now);
+        if (_staging?.EndTurn() is > 0 and var staged)
+        {
+            _replica.Kernel.Journal.CountAppended(staged);
+            _replica.Kernel.EndTurn(now);
+        }
+
+        Pacer?.EndTurn();
+        _span.EndTurn();
+    }
+
+    /// <summary>Takes the signed decision of an operator. Returns why it does not count; null if it does.</summary>
+    /// <param name="decision">The bytes of a <see cref="SignedText"/>.</param>
+    /// <param name="now">The time of this machine.</param>
+    /// <param name="sender">The API client that submitted it.</param>
+    public Rejection? Decide(ReadOnlySpan<byte> decision, DateTimeOffset now, string sender = "")
+    {
+        if (!SignedText.TryParse(decision, out var text))
+            return new(RejectionCodes.Malformed, "it is not a signed decision, or exceeds 512 KiB");
+        var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
+        if (Claim.Is(text, _domain)) return _admission.CheckClaim(text, sender, time) ?? _replica.Order.Submit(decision);
+        if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
+        if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
+        if ((_admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision)) is { } rejected) return rejected;
+        // An administrator goes on without a backup. Anybody else could replay a description that the lost domain had ordered.
+        if (text.Kind == DecisionKind.Domain && sender.EndsWith($"/{DomainTrust.OperatorRole}/{text.Operator}", StringComparison.Ordinal))
+            _replica.Start.IsHeld = false;
+        return null;
+    }
+
+    /// <summary>
+    /// An operator restarts the domain, because its cores cannot agree any more. Returns why this core stays in its epoch; null if it
+    /// leaves.
+    /// </summary>
+    public string? Restart(RestartRequest request, DateTimeOffset now = default)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        if (request.Decision.Refusal(_domain) is { } refusal) return refusal;
+        if (now > request.Decision.Expires) return "the proposal has expired";
+        // No cut has a restart, so nothing ends one that was given up. A faulty core could keep it, and give it to others in an outage.
+        if (request.Sender != request.Decision.Operator) return "a restart must be sent by the operator who signed it";
+        if (Replica.Voters.Health.Trouble is null) return "the cores have a quorum, so no restart is needed";
+        if (DomainDescription.Parse(request.Decision.Text).Domain is { } next && StateAttestation.IsRestore(next)
+            && _replica.Order.Core.Agreed.Height > 0)
+        {
+            return "this core has a state, which a restore would roll back";
+        }
+
+        return _replica.Order.Restart(request.Decision, request.State, request.Seen);
+    }
+
+    /// <summary>Signs this core's permit for new keys of a core; null unless that core has an unused grant (W8).</summary>
+    public Approval? Permit(string core) => State.Renewals?.PermitFor(core) is { } statement
+        ? new(_domain[_parts.Self].Id, Convert.ToBase64String(_parts.Signer.Sign(statement)))
+        : null;
+
+    /// <summary>Returns with which state an operator could restart the domain here.</summary>
+    public RestartPoint RestartPoint()
+    {
+        var (point, lost) = (_replica.Order.StateForRestart(), _replica.Start.EchoForbidden);
+        var epoch = point?.Height > 0 ? default(uint?) : _domain.Epoch; // Cores with a state must send the same bytes in every release.
+        return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost, epoch);
+    }
+
+    /// <summary>Returns the status of this replica.</summary>
+    public ReplicaReport Status(int processId, string version)
+    {
+        var tips = new List<StreamTip>();
+        _replica.Core.CopyTips(tips);
+        var points = Math.Max(ChainPointsMin, ChainPointsMax / Math.Max(1, tips.Count));
+        var linked = _domain.Edges.Where(edge => _parts.Links.IsUp(edge.Index)).ToList();
+        return new()
+        {
+            NodeId = _domain[_parts.Self].Id,
+            Version = version,
+            ProcessId = processId,
+            StartCounter = _replica.StartCounter,
+            Epoch = _domain.Epoch,
+            VoteLog = _replica.Start.EchoForbidden ? "lost" : _replica.IsSettled ? "ok" : "checking",
+            LacksState = LacksState ? true : null,
+            RulesDigest = Convert.ToHexStringLower(Correlation.Rules.Digest.AsSpan()),
+            Alarms = Correlation.Store.Alarms,
+            AlarmsChanging = Correlation.ChangedAlarms,
+            EventsDelivered = Correlation.EventsApplied,
+            JournalBytes = _replica.Kernel.Journal.TotalBytes,
+            DiskTrouble = _replica.Kernel.Journal.Trouble,
+            OrderTrouble = _replica.Order.Trouble,
+            AgreementTrouble = AgreementTrouble,
+            StreamTroubles = _replica.Voters.Health.Trouble is null ? [.. _replica.Broadcast.Missing.Select(TroubleOf)] : [],
+            Warnings =
+            [
+                .. _replica.Voters.Health.Warnings,
+                .. Correlation.Clocks.Warnings,
+                .. _domain.Edges.Select(PairWarning).OfType<string>(),
+                // The last report of a machine without a link is out of date.
+                .. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) == 0).SelectMany(_edges.PairWarningsOf),
+                .. linked.SelectMany(_edges.GeoIpWarningsOf),
+                .. Pacer?.IsLimiting == true ? [ArchivesLag] : Array.Empty<string>(),
+            ],
+            EdgeTroubles = [.. EdgeTroubles.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
+            EdgeMembers = [.. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) != 1).SelectMany(_edges.MembersOf)],
+            Streams = [.. tips.Select(tip => StreamOf(tip, points))
+                .OrderBy(s => s.Edge, StringComparer.Ordinal).ThenBy(s => s.Class).ThenBy(s => s.Incarnation)],
+            Peers = [.. _domain.Members.Where(node => node.Index != _parts.Self).Select(PeerOf)],
+            Evidence = [.. _replica.Kernel.Evidence.Latest().Select(e => new EvidenceReport(
+                e.Kind, e.Against, NameOf(e.Instance), e.First.ToString(), e.Second.ToString(), e.Number))],
+            Gaps = [.. _replica.Transfer.Gaps.Select(gap => new GapReport(
+                _domain.Nodes[gap.Incarnation.Stream.Source].Id, (byte)gap.Incarnation.Stream.Class, gap.Incarnation.Number, gap.From,
+                    gap.To))],
+            Reasons = [.. _parts.Counters.All().Where(IsReason)
+                .Select(c => new ReasonReport(c.Name, c.Value))
+                .OrderBy(r => r.Reason, StringComparer.Ordinal)],
+            Outputs = [.. _replica.Outputs.Sessions.Select(session => session.Status())],
+            JournalLimitBytes = _parts.JournalLimitBytes,
+            DiskFreeBytes = _parts.Disk.FreeBytes,
+            DiskBytes = _parts.Disk.TotalBytes,
+        };
+    }
+
+    /// <summary>Locates a delivered batch by the parts of an event id; null if this replica does not have it.</summary>
+    public (SourceStream Stream, StoredBatch Batch)? LocateBatch(string edge, ulong number, ulong seq)
+    {
+        if (_domain.Find(edge) is not { } node) return null;
+        foreach (var streamClass in Enum.GetValues<StreamClass>())
+        {
+            var incarnation = new StreamIncarnation(new(node.Index.Value, streamClass), number);
+            if (Deliveries.Applied(incarnation) >= seq && _replica.Locate(incarnation, seq) is { } batch)
+                return (Deliveries.StreamOf(incarnation), batch);
+        }
+
+        return null;
+    }
+
+    private StreamReport StreamOf(StreamTip tip, int points) => new()
+    {
+        Edge = _domain.Nodes[tip.Incarnation.Stream.Source].Id,
+        Class = (byte)tip.Incarnation.Stream.Class,
+        Incarnation = tip.Incarnation.Number,
+        Delivered = tip.Delivered,
+        Durable = tip.Durable,
+        Waiting = Math.Max(tip.Delivered, _replica.Broadcast.NewestOf(tip.Incarnation)) - tip.Delivered,
+        Chain = [.. Deliveries.RecentChain(tip.Incarnation).TakeLast(points).Select(point => new ChainReport(point.Seq,
+            point.Chain.ToString()))],
+    };
+
+    private string TroubleOf(Tip missing) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"events of {_domain.Nodes[missing.Incarnation.Stream.Source].Id} wait: no core has batch {missing.Seq} of incarnation " +
+        $"{missing.Incarnation.Number}");
+
+    private string NameOf(InstanceId instance) => string.Create(
+        CultureInfo.InvariantCulture, $"{_domain.Nodes[instance.Stream.Source].Id}/{instance.IncarnationNumber}/{instance.Seq}");
+
+    private string? PairWarning(DomainNode edge) => _parts.Links.MissingMachine(edge.Index) is > 0 and var missing
+        ? string.Create(
+            CultureInfo.InvariantCulture,
+            $"{edge.Id} has two machines, and machine {missing} has no link to the cores: what {edge.Id} acknowledges may be on one disk only")
+        : null;
+
+    private PeerReport PeerOf(DomainNode node) =>
+        new(node.Id, node.Role.ToString().ToLower(CultureInfo.InvariantCulture), _parts.Links.IsUp(node.Index));
+
+    /// <summary>Returns whether an operator should see a counter: drops, refusals, faults, evidence, and suspicious verdicts.</summary>
+    internal static bool IsReason(Counters.Counter counter) =>
+        counter.Value > 0
+        && counter.Name.Contains('{', StringComparison.Ordinal)
+        && !WithoutSuspicion.Any(verdict => counter.Name.Contains(verdict, StringComparison.Ordinal))
+        && !counter.Name.StartsWith("massif_events_late_total", StringComparison.Ordinal) // The result of any outage; nothing is lost.
+        && !counter.Name.StartsWith("massif_posts_rejected_total", StringComparison.Ordinal) // Correct senders race each other.
+        && !Sending.Any(name => counter.Name.StartsWith(name, StringComparison.Ordinal));
+}

@@ -1,0 +1,198 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Feeds;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
+using Massif.Reb.Wire;
+using Massif.Replicated;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Formats;
+
+namespace Massif.Mis.Core;
+
+/// <summary>The API's view of a running replica: every question is an input of the host and answered in one of its turns.</summary>
+/// <param name="post">Posts an input to the host's inbox for questions, waiting while it is full; false when the host has ended.</param>
+/// <param name="feed">The feed.</param>
+/// <param name="domain">The domain in its current epoch.</param>
+/// <param name="descriptions">The descriptions that the node received.</param>
+/// <param name="version">Version of the program.</param>
+public sealed class CoreReadModel(
+    Func<HostInput, CancellationToken, ValueTask<bool>> post,
+    Feed feed,
+    DomainDescription domain,
+    DescriptionFiles descriptions,
+    string version) : ICoreReadModel
+{
+    private static readonly TimeSpan StatePause = TimeSpan.FromMilliseconds(100);
+
+    private volatile SignedText? _restart; // The last one that the host took. Its file is written when the epoch has ended.
+
+    /// <summary>Gets or sets what says why no new events can be searched; null if nothing is wrong.</summary>
+    public Func<string?> ArchiveTrouble { get; set; } = static () => null;
+
+    /// <summary>Gets or sets the function that describes the archive; it returns null if there is none.</summary>
+    public Func<ArchiveReport?> Archive { get; set; } = static () => null;
+
+    /// <summary>Gets the function that describes the time that the journal and the archive cover.</summary>
+    public Func<RetentionReport?> Retention { get; init; } = static () => null;
+
+    /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
+    public Func<ImmutableArray<MemberReport>> Members { get; set; } = static () => [];
+
+    /// <summary>Gets the function that describes the core's features. It is called in a turn of the host.</summary>
+    public required Func<CoreFeatures> Features { get; init; }
+
+    /// <inheritdoc />
+    public Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel) => AskAnyTimeAsync(_ => Features(), cancel);
+
+    /// <inheritdoc />
+    public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) =>
+        AskAnyTimeAsync(host => PathListing.Of(domain, host.Replica.Paths, host.Now), cancel);
+
+    /// <inheritdoc />
+    public IFeedReader OpenFeed(OutputContent content) =>
+        new Reader(this, new(feed, content, source => StreamNames.Of(domain, source), LocateAsync), feed.Growth);
+
+    /// <inheritdoc />
+    public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
+    {
+        var status = await AskAnyTimeAsync(host => host.Status(Environment.ProcessId, version), cancel);
+        status = status with { ArchiveTrouble = ArchiveTrouble(), Archive = Archive(), Retention = Retention(), Members = Members() };
+        return status with { Time = DateTimeOffset.UtcNow }; // Last, so that a client can measure how far the clocks differ.
+    }
+
+    /// <inheritdoc />
+    public async Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel)
+    {
+        while (await AskAnyTimeAsync(host => host.LacksState, cancel)) await Task.Delay(StatePause, cancel);
+        return await AskAsync(host => host.Feed.LastRestart, cancel);
+    }
+
+    /// <inheritdoc />
+    public Task<AlarmPage> GetAlarmsAsync(long after, int limit, long? known, CancellationToken cancel) =>
+        AskAsync(host => host.Correlation.Store.After(after, limit, known), cancel);
+
+    /// <inheritdoc />
+    public Task<Alarm?> FindAlarmAsync(AlarmId id, CancellationToken cancel) =>
+        AskAsync(host => host.Correlation.Store.Find(id), cancel);
+
+    /// <inheritdoc />
+    public Task<T> QueryAsync<T>(Func<ReplicatedState, T> query, CancellationToken cancel) => AskAsync(host => query(host.State), cancel);
+
+    /// <inheritdoc />
+    public async Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
+        await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
+        && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
+            ? new(stream, seq, new(
+                BatchFormats.At(domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength), header.UnpackedLength))
+            : null;
+
+    /// <inheritdoc />
+    public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel) =>
+        AskAnyTimeAsync(host => host.Decide(decision.Span, TimeProvider.System.GetUtcNow(), sender), cancel);
+
+    /// <inheritdoc />
+    public Task<Approval?> GetPermitAsync(string core, CancellationToken cancel) => AskAsync(host => host.Permit(core), cancel);
+
+    /// <inheritdoc />
+    public Task<RestartPoint> GetRestartPointAsync(CancellationToken cancel) => AskAnyTimeAsync(host => host.RestartPoint(), cancel);
+
+    /// <inheritdoc />
+    public Task<ReadOnlyMemory<byte>> GetRestartStateAsync(CancellationToken cancel) => AskAnyTimeAsync(
+        host =>
+        {
+            var state = new ArrayBufferWriter<byte>();
+            if (!host.Replica.Order.LacksStart) host.Replica.Order.WriteStateForRestart(state);
+            return state.WrittenMemory;
+        },
+        cancel);
+
+    /// <inheritdoc />
+    public async Task<string?> RestartAsync(RestartRequest request, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        var refusal = await AskAnyTimeAsync(host => host.Restart(request, TimeProvider.System.GetUtcNow()), cancel);
+        if (refusal is null) _restart = request.Decision;
+        return refusal;
+    }
+
+    /// <inheritdoc />
+    public ReadOnlyMemory<byte>? DescriptionAfter(uint epoch) =>
+        descriptions.After(epoch) ?? (_restart is { } restart && restart.Epoch == epoch ? restart.ToBytes() : null);
+
+    /// <summary>Passes the progress of the archive to <see cref="CoreHost.Pacer"/>.</summary>
+    public async Task ReportArchivedAsync(ulong next, JournalPlace? last, CancellationToken cancel) => await AskAnyTimeAsync(
+        host =>
+        {
+            host.Pacer?.OnProgress(next, last);
+            return true;
+        },
+        cancel);
+
+    /// <summary>
+    /// Asks about the agreed state. If f + 1 new replicas gave their empty one, a client would believe it. A change that is made from it
+    /// would replace the real rules, outputs or people.
+    /// </summary>
+    /// <exception cref="StateMissingException">The replica lacks the state with which the epoch began.</exception>
+    internal async Task<T> AskAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
+    {
+        var (lacksStart, answer) = await AskAnyTimeAsync(host => (host.LacksState, question(host)), cancel);
+        return lacksStart ? throw new StateMissingException() : answer;
+    }
+
+    /// <summary>Asks about the replica itself, or reads its feed from a known position, which waits for what is not there yet.</summary>
+    internal async Task<T> AskAnyTimeAsync<T>(Func<CoreHost, T> question, CancellationToken cancel)
+    {
+        var request = new Question<T>(question);
+        if (!await post(HostInput.OfRequest(request), cancel)) throw new InvalidOperationException("The replica has stopped.");
+        return await request.Answered.WaitAsync(cancel);
+    }
+
+    private Task<StoredBatch?[]> LocateAsync(IReadOnlyList<(StreamIncarnation Source, ulong Seq)> batches, CancellationToken cancel) =>
+        AskAnyTimeAsync(host => batches.Select(one => host.Replica.Locate(one.Source, one.Seq)).ToArray(), cancel);
+
+    /// <summary>Positions and counts are wrong until the replica has the state of its epoch, so those requests check that first.</summary>
+    private sealed class Reader(CoreReadModel model, FeedReader reader, FeedGrowth growth) : IFeedReader
+    {
+        public Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel) => reader.ReadAsync(position, cancel);
+
+        public async Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel)
+        {
+            await model.AskAsync(static _ => true, cancel);
+            return reader.FindTime(time);
+        }
+
+        public async Task<long?> CountEventsAsync(ulong position, CancellationToken cancel)
+        {
+            await model.AskAsync(static _ => true, cancel);
+            return reader.CountEvents(position);
+        }
+
+        public Task ReachAsync(ulong position, CancellationToken cancel) => growth.ReachAsync(position, cancel);
+    }
+
+    private sealed class Question<T>(Func<CoreHost, T> question) : IHostRequest
+    {
+        private readonly TaskCompletionSource<T> _answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Task<T> Answered => _answer.Task;
+
+        public void Answer(object host)
+        {
+            try
+            {
+                _answer.TrySetResult(question((CoreHost)host));
+            }
+            catch (Exception wrong) when (wrong is not InvariantViolationException)
+            {
+                _answer.TrySetException(wrong); // What a client sends ends only its own question.
+            }
+        }
+    }
+}

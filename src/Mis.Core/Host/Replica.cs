@@ -1,0 +1,108 @@
+using Massif.Domain;
+using Massif.Mis.Core.Commands;
+using Massif.Mis.Core.Feeds;
+using Massif.Mis.Core.Renewals;
+using Massif.Mis.Core.Topics;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
+using Massif.Reb.Protocols.Epochs;
+using Massif.Reb.Protocols.Order;
+using Massif.Reb.Protocols.Paths;
+using Massif.Reb.Protocols.Presence;
+using Massif.Reb.Protocols.Start;
+using Massif.Reb.Protocols.Transfer;
+using Massif.Reb.Protocols.Voters;
+using Massif.Reb.Registers;
+using Massif.Replicated;
+
+namespace Massif.Mis.Core;
+
+/// <summary>The parts of a core replica: its kernel, and one line for each protocol and application.</summary>
+public sealed class Replica
+{
+    /// <summary>Restores the replica from its journal and starts it.</summary>
+    /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
+    public Replica(ReplicaParts parts, DeliveredBatches deliveries, ReplicatedState state, Feed feed, in ClockReading now)
+    {
+        ArgumentNullException.ThrowIfNull(deliveries);
+        ArgumentNullException.ThrowIfNull(state);
+        Kernel = new(parts);
+        Start = Kernel.Add(new StartProtocol(Kernel) { HasHistory = () => Order!.Core.Agreed.Height > 0 });
+        Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));
+        Transfer = Kernel.Add(new TransferProtocol(Kernel, Broadcast));
+        Past = Kernel.Add(new PastEpochs(Kernel));
+        Order = Kernel.Add(new OrderProtocol(Kernel, Start, Broadcast, Transfer, Past));
+        Voters = Kernel.Add(new VoterProtocol(Kernel, Start, Broadcast) { LacksState = () => Order!.LacksStart });
+        if (state.Topics is { } topics) Kernel.Add(new TopicProtocol(Kernel, topics));
+        Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
+        Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
+        if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
+        if (state.Renewals is { Current.Cores.Count: > 0 } renewals) Kernel.Add(new RenewalProtocol(Kernel, Order, Voters, renewals));
+        if (parts.Domain.Has(Feature.AdaptivePaths)) Paths = Kernel.Add(new PathProtocol(Kernel));
+        if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
+        Kernel.Add(deliveries);
+        foreach (var application in state.Applications) Kernel.Add(application);
+        Kernel.Start(now);
+        // A batch may be evaluated in the cut that orders it, so members get it as soon as it is delivered.
+        deliveries.Delivered = (header, payload) =>
+        {
+            if (header.Instance.Seq > Order.Core.HandedOn(header.Instance.Incarnation)) state.Correlation.Ahead?.Ask(header, payload);
+        };
+    }
+
+    /// <summary>Gets the kernel, which takes the inputs.</summary>
+    public ReplicaKernel Kernel { get; }
+
+    /// <summary>Gets the start protocol (R13).</summary>
+    public StartProtocol Start { get; }
+
+    /// <summary>Gets the reliable broadcast.</summary>
+    public BroadcastProtocol Broadcast { get; }
+
+    /// <summary>Gets the state transfer (R11).</summary>
+    public TransferProtocol Transfer { get; }
+
+    /// <summary>Gets the journals of earlier epochs.</summary>
+    public PastEpochs Past { get; }
+
+    /// <summary>Gets the total order.</summary>
+    public OrderProtocol Order { get; }
+
+    /// <summary>Gets which replicas can vote.</summary>
+    public VoterProtocol Voters { get; }
+
+    /// <summary>Gets what the edges report about their paths; null at feature level 1.</summary>
+    public PathProtocol? Paths { get; }
+
+    /// <summary>Gets what goes to gateways, and the feed behind it.</summary>
+    public OutputProtocol Outputs { get; }
+
+    /// <summary>Gets the core of the broadcast, which may be read between turns.</summary>
+    public ReliableBroadcast Core => Broadcast.Core;
+
+    /// <summary>Gets whether votes may be sent (R13).</summary>
+    public bool IsSettled => Start.IsSettled;
+
+    /// <summary>Gets the counter of this start.</summary>
+    public ulong StartCounter => Start.Counter;
+
+    /// <summary>Reads a delivered batch; false if it was never here or retention has deleted it.</summary>
+    public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) =>
+        Broadcast.TryRead(incarnation, seq, out batch) || Past.TryRead(incarnation, seq, out batch);
+
+    /// <summary>Returns where a delivered batch is; null if it was never here or retention has deleted it.</summary>
+    public StoredBatch? Locate(StreamIncarnation incarnation, ulong seq) =>
+        Broadcast.Locate(incarnation, seq) ?? Past.Locate(incarnation, seq);
+
+    /// <summary>Returns the packed payload of a delivered batch; null if it was never here or retention has deleted it.</summary>
+    public ReadOnlyMemory<byte>? ReadPayload(StreamIncarnation incarnation, ulong seq)
+    {
+        if (TryRead(incarnation, seq, out var batch)) return batch.Payload;
+        return null; // Not in one expression with the payload: there null would become an empty payload.
+    }
+
+    /// <summary>Reads a batch that this replica has, delivered or not; false if it was never here or retention has deleted it.</summary>
+    public bool TryRead(in InstanceId instance, in Digest digest, out EncodedBatch batch) =>
+        Broadcast.TryRead(instance, digest, out batch);
+}

@@ -1,0 +1,56 @@
+using System.Buffers;
+using System.Text;
+using Massif.Archive.Search;
+using Massif.Cep.Intel;
+using Massif.Contracts;
+using Massif.Mis.Core.Api;
+using Massif.Replicated.Intel;
+using Microsoft.AspNetCore.Http;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Serves <see cref="IntelApi"/>.</summary>
+internal static class IntelRoutes
+{
+    private const int PageBytes = 384 * 1024;
+
+    public static void Map(ApiRouter api)
+    {
+        api.MapQuery(IntelApi.Lists, (state, _) => state.Intel.Table.Summary);
+        api.MapJson(IntelApi.Entries, async call => PageOf(await TableAsync(api.Model, call.Cancel), call.Request));
+        api.MapJson(IntelApi.Lookup, async call => Find(await TableAsync(api.Model, call.Cancel), call.Request));
+    }
+
+    /// <summary>Gives a search the lists that it reads. Returns null after sending an error.</summary>
+    public static async Task<SearchQuestion?> BindAsync(SearchQuestion question, ApiCall<SearchParameters> call, ICoreReadModel model)
+    {
+        if (question.Where is not { } where || !where.Lists.Any()) return question;
+        var table = await TableAsync(model, call.Cancel);
+        if ((call.Request.Intel ?? table.Version) != table.Version)
+            await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status409Conflict, "this core has another version of the lists");
+        else if (table.CheckKnown(where.Lists) is { } unknown)
+            await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status400BadRequest, $"where: {unknown}");
+        else
+            return question with { Where = where.With(table.Lists), IsSelfContained = false };
+        return null;
+    }
+
+    private static Task<IntelTable> TableAsync(ICoreReadModel model, CancellationToken cancel) =>
+        model.QueryAsync(state => state.Intel.Table, cancel);
+
+    private static IntelPage? PageOf(IntelTable table, IntelPageRequest request)
+    {
+        if (table.All.FirstOrDefault(list => list.Info.Revision == request.Revision) is not { Entries: var entries }) return null;
+        var (records, next) = (new ArrayBufferWriter<byte>(), request.From);
+        while (next < IndicatorSet.Buckets && records.WrittenCount < PageBytes) records.Write(entries.RecordsOf(next++));
+        return new(Convert.ToBase64String(records.WrittenSpan), next < IndicatorSet.Buckets ? next : null);
+    }
+
+    private static IntelMatches Find(IntelTable table, IntelLookup request)
+    {
+        var (value, matches) = (Encoding.UTF8.GetBytes(request.Value), new List<IntelMatch>());
+        foreach (var list in table.All)
+            if ((list.Entries.Find(value, request.At) ?? list.Entries.Find(value, 0)) is { } entry) matches.Add(list.Describe(entry));
+        return new(table.Version, matches);
+    }
+}

@@ -1,0 +1,79 @@
+using System.Text.Json;
+using Massif.Events;
+using Massif.Ledger;
+using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Ledgers;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Finds events by ID for one request: in the journal, or else in the archive, at the position that their seal names.</summary>
+/// <param name="model">Has the journal.</param>
+/// <param name="ledger">Has the seals and the archive; null at feature level 1.</param>
+internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger)
+{
+    // An alarm can refer to a thousand batches. A response with some of them is better than a timeout.
+    private static readonly TimeSpan ArchiveTime = TimeSpan.FromSeconds(3);
+
+    private readonly long _began = TimeProvider.System.GetTimestamp();
+    private IReadOnlyList<SealedBatch> _sealed = [];
+    private long? _lastSeal;
+
+    /// <summary>Returns where an event is among the parts of its batch; null if it is missing or outside the scope.</summary>
+    public static (BatchPart Part, int Index)? Locate(IEnumerable<BatchPart> parts, EventId id, ReadScope scope)
+    {
+        foreach (var part in parts)
+        {
+            var index = part.Numbers.IsEmpty ? id.Index : id.Index > ushort.MaxValue ? -1 : part.Numbers.Span.IndexOf((ushort)id.Index);
+            if (index >= 0 && BatchReader.TryOpen(part.Batch.Span, out var events, out _) && index < events.Count)
+                return scope.Allows(events[index]) ? (part, index) : null;
+        }
+
+        return null;
+    }
+
+    /// <summary>Writes an event that <see cref="Locate"/> has found.</summary>
+    public static void Write(Utf8JsonWriter json, (BatchPart Part, int Index) place, EventId id)
+    {
+        if (BatchReader.TryOpen(place.Part.Batch.Span, out var events, out _)) EventJson.Write(json, events[place.Index], id);
+    }
+
+    /// <summary>Returns the unpacked parts of the batch at a position of the archive.</summary>
+    /// <exception cref="IOException">Its block cannot be read.</exception>
+    public static BatchPart[] ReadArchived(CoreLedger ledger, ulong position) =>
+        [.. ledger.Archive()?.View.Read(position).Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers)) ?? []];
+
+    /// <summary>Returns the unpacked parts of an event's batch; empty if this core does not have it.</summary>
+    public async Task<BatchPart[]> FindBatchAsync(EventId id, CancellationToken cancel)
+    {
+        if (await model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel) is { } stored)
+            return [new(stored.Batch.Unpack().Bytes, default)];
+        if (ledger?.Archive() is null || TimeProvider.System.GetElapsedTime(_began) > ArchiveTime) return [];
+        try
+        {
+            return await FindSealedAsync(ledger, id with { Index = 0 }, cancel) is { } batch ? ReadArchived(ledger, batch.Position) : [];
+        }
+        catch (IOException)
+        {
+            return []; // This core is still copying, or its copy is damaged. The others answer.
+        }
+    }
+
+    private async Task<SealedBatch?> FindSealedAsync(CoreLedger own, EventId batch, CancellationToken cancel)
+    {
+        if (InLastSeal() is { } known) return known;
+        var (reader, subjects) = (own.Current.Reader, new SubjectIndex(own.Scrubber.Files));
+        var size = reader.Tree.Head.Size;
+        // The events of an alarm are in order, so the next one is usually under one of the next seals.
+        var near = _lastSeal is { } last ? Enumerable.Range(1, 16).Select(step => last + step).Where(index => index < size) : [];
+        foreach (var index in near.Concat(subjects.Find(batch.ToString(), size, cancel)))
+        {
+            if (await reader.ReadAsync(index, cancel) is not { Leaf.Kind: LeafKind.Seal, Body: { } body }) continue;
+            (_lastSeal, _sealed) = (index, Seal.BatchesOf(body.Data.Span));
+            if (InLastSeal() is { } found) return found;
+        }
+
+        return null;
+
+        SealedBatch? InLastSeal() => _sealed.FirstOrDefault(one => one.Batch == batch);
+    }
+}

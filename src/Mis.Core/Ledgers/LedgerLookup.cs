@@ -1,0 +1,124 @@
+using System.Text;
+using Massif.Cep;
+using Massif.Events;
+using Massif.Ledger;
+using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Ledgers;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Finds an alarm or an event in the ledger of a core, and makes its proof.</summary>
+/// <param name="ledger">The ledger.</param>
+/// <param name="model">Has the batches and alarms.</param>
+/// <param name="scope">What the client may read. Anything else is reported as absent.</param>
+/// <remarks>The methods throw <see cref="LedgerGapException"/> with the reason if they find nothing.</remarks>
+internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, ReadScope scope)
+{
+    private readonly LedgerReader _reader = ledger.Current.Reader;
+
+    private string Absent => ledger.Scrubber is { IsChecked: true, Incomplete: 0 }
+        ? "the ledger has no alarm or event with this ID; it may have been erased, or be older than the ledger"
+        : "the ID was not found, but the cores' copies are incomplete or still being checked; see: massif ledger status";
+
+    /// <summary>Returns the indexes of the entries that may be about an alarm or an event, newest first.</summary>
+    public async Task<IReadOnlyList<long>> FindEntriesAsync(string id, CancellationToken cancel)
+    {
+        var candidates = Candidates(id, _reader.Tree.Head.Size, cancel);
+        if (!EventId.TryParse(id, out var wanted)) return [.. candidates];
+        return await FindEventAsync(wanted, candidates, cancel) is ({ Leaf.Kind: LeafKind.Event } entry, _) ? [entry.Index] : [];
+    }
+
+    /// <summary>Returns the proof for the newest revision of an alarm, or for an event.</summary>
+    public async Task<Proof> ProveAsync(string id, long? size, CancellationToken cancel)
+    {
+        if (ledger.Scrubber.MayKeepErased) throw new LedgerGapException(Absent);
+        var checkpoint = await ledger.SignAsync(size, cancel);
+        var candidates = Candidates(id, checkpoint.Head.Size, cancel);
+        var (entry, data) = EventId.TryParse(id, out var wanted)
+            ? await ProveEventAsync(wanted, candidates, cancel)
+            : await ProveAlarmAsync(id, candidates, cancel);
+        var path = await _reader.Tree.PathAsync(Merkle.InclusionRanges(entry.Index, checkpoint.Head.Size), cancel);
+        return new Proof(data, entry.Index, path, checkpoint).WithChecksum();
+    }
+
+    private static ProofData DataOf(Leaf leaf, Body body) =>
+        new(Encoding.ASCII.GetString(leaf.ToBytes()), body.Salted[..Body.SaltLength], body.Data);
+
+    private IEnumerable<long> Candidates(string id, long size, CancellationToken cancel) =>
+        new SubjectIndex(ledger.Scrubber.Files).Find(id, size, cancel);
+
+    private async Task<(LedgerEntry, ProofData)> ProveAlarmAsync(string id, IEnumerable<long> candidates, CancellationToken cancel)
+    {
+        var isReadable = !scope.IsRestricted
+            || (AlarmId.TryParse(id, out var alarmId) && await model.FindAlarmAsync(alarmId, cancel) is { } alarm && scope.Allows(alarm));
+        if (!isReadable) throw new LedgerGapException(Absent);
+        foreach (var index in candidates)
+        {
+            if (await _reader.ReadAsync(index, cancel) is { Leaf.Kind: LeafKind.Alarm, Body: { } body } entry)
+                return (entry, DataOf(entry.Leaf, body));
+        }
+
+        throw new LedgerGapException(Absent);
+    }
+
+    private async Task<(LedgerEntry, ProofData)> ProveEventAsync(EventId id, IEnumerable<long> candidates, CancellationToken cancel)
+    {
+        var (entry, item) = await FindEventAsync(id, candidates, cancel) ?? throw new LedgerGapException(Absent);
+        if (entry.Leaf.Channel is { } channel)
+        {
+            if (!scope.AllowsChannel(channel)) throw new LedgerGapException(Absent);
+            return (entry, DataOf(entry.Leaf, entry.Body ?? throw new LedgerGapException("the entry of this event has been erased")));
+        }
+
+        var lines = entry.Body!.Value.Data;
+        var batch = Seal.BatchesOf(lines.Span)[item];
+        var stored = await model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel);
+        var content = new ContentSplitter()
+            .Split(stored is null ? ReadArchived(batch.Position) : [new(stored.Batch.Unpack().Bytes, default)])
+            .FirstOrDefault(one => one.JsonOf(id, batch.Cutoff) is not null);
+        if (content is null && stored is null && id.Index < batch.Channels.Sum(one => one.Events) && !scope.IsRestricted)
+            throw new LedgerGapException("the event has no entry of its own, and is no longer in the journal or the archive");
+        if (content is null || !scope.AllowsChannel(content.Channel)) throw new LedgerGapException(Absent);
+        if (!batch.Matches(content)) throw new LedgerGapException("the stored batch is not the one that was sealed");
+        var hashes = Seal.HashesOf(lines.Span);
+        var path = Merkle.InclusionRanges(item, hashes.Length)
+            .Select(range => Base64Text.Of(Merkle.Root(hashes.AsSpan((int)range.First..(int)range.End))));
+        return (entry, new(
+            Encoding.ASCII.GetString(entry.Leaf.ToBytes()),
+            ChannelContent.SaltOf(batch.Salt.Span, content.Channel),
+            content.ToBytes(),
+            new(batch.Item, item, [.. path], content.Channel, id.Index)));
+    }
+
+    private BatchPart[] ReadArchived(ulong position)
+    {
+        try
+        {
+            return EventLookup.ReadArchived(ledger, position);
+        }
+        catch (IOException)
+        {
+            throw new LedgerGapException("the event's block in the archive cannot be read; see: massif status");
+        }
+    }
+
+    /// <summary>Returns the event's own entry, even if it is erased; otherwise its seal, with the index of its batch there.</summary>
+    private async Task<(LedgerEntry Entry, int Item)?> FindEventAsync(EventId id, IEnumerable<long> candidates, CancellationToken cancel)
+    {
+        foreach (var index in candidates)
+        {
+            var entry = await _reader.ReadAsync(index, cancel);
+            if (entry.Body is not { } body) continue;
+            var batches = entry.Leaf.Kind == LeafKind.Seal ? Seal.BatchesOf(body.Data.Span).ToList() : null;
+            var item = batches?.FindIndex(batch => batch.Batch == id with { Index = 0 }) ?? 0;
+            if (item < 0) continue;
+            var position = batches?[item].Position ?? entry.Leaf.Position;
+            var first = await _reader.FindFirstAsync(leaf => leaf.Position >= position, cancel);
+            await foreach (var (at, leaf) in _reader.ReadLeavesAsync(first, cancel).TakeWhile(one => one.Leaf.Position == position))
+                if (leaf.Kind == LeafKind.Event && leaf.NumberAt(1) == id.Index) return (await _reader.ReadAsync(at, cancel), 0);
+            if (batches is not null) return (entry, item);
+        }
+
+        return null;
+    }
+}

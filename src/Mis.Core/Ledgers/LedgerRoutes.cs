@@ -1,0 +1,123 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using Massif.Contracts;
+using Massif.Ledger;
+using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Ledgers;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Serves <see cref="LedgerApi"/>. Everything is verified against the core's own tree before it is sent.</summary>
+/// <param name="api">The router.</param>
+/// <param name="ledger">The ledger; null at feature level 1.</param>
+internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
+{
+    private CoreLedger Ledger => ledger ?? throw new LedgerGapException(LedgerApi.NeedsUpgrade);
+
+    public void Map()
+    {
+        api.MapJson(LedgerApi.Status, async call =>
+            ledger?.Report(await api.Model.QueryAsync(state => state.Ledger!.CoveringSize, call.Cancel)));
+        Map(LedgerApi.Checkpoint, async call => Encoding.UTF8.GetBytes($"{await Ledger.SignAsync(call.Request.Size, call.Cancel)}"));
+        Map(LedgerApi.Tile, async call =>
+            Tile.Parse($"tile/{Uri.UnescapeDataString(call.Request.Path)}") is { } tile // Generated clients escape the slashes.
+            && await Ledger.Current.Reader.Tree.ReadAsync(tile, call.Cancel) is { } bytes
+                ? bytes
+                : throw new LedgerGapException("no such tile"));
+        Map(LedgerApi.Bodies, ReadBodiesAsync);
+        Map(LedgerApi.Proof, ProveAsync);
+        api.MapJson(LedgerApi.Holders, _ => Task.FromResult(ledger is null ? null : new HolderReports(ledger.Holders.ReadAll())));
+        api.Map(LedgerApi.Endorse, call => EndorseAsync(call.Context, call.Cancel));
+        Map(LedgerApi.Entries, async call => JsonSerializer.SerializeToUtf8Bytes(
+            new LedgerEntries(await new LedgerLookup(Ledger, api.Model, call.Scope).FindEntriesAsync(call.Request.Id, call.Cancel)),
+            ApiJson.Options));
+    }
+
+    private void Map<TRequest, TResponse>(ApiEndpoint<TRequest, TResponse> endpoint, Func<ApiCall<TRequest>, Task<byte[]>> read)
+        where TRequest : class
+        where TResponse : class => api.Map(endpoint, async call =>
+        {
+            call.Context.Response.Headers.CacheControl = "no-store"; // Even a tile changes after a disaster recovery.
+            try
+            {
+                await api.Responses.AnswerBytesAsync(
+                    call.Context, endpoint.MediaType!, async body => body.Write(await read(call)), call.Cancel);
+            }
+            catch (LedgerGapException missing)
+            {
+                var status = missing.IsDamage ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status404NotFound;
+                await ApiAnswers.ErrorAsync(call.Context, status, missing.Message);
+            }
+        });
+
+    private async Task<byte[]> ProveAsync(ApiCall<ProofRequest> call)
+    {
+        var proof = await new LedgerLookup(Ledger, api.Model, call.Scope).ProveAsync(call.Request.Id, call.Request.Size, call.Cancel);
+        // The seals name every batch, so these proofs would let a holder read the whole journal.
+        return proof.Data.Sealed is not null && Ledger.Holders.Find(ApiClients.Of(call.Context).Operator) is not null
+            ? throw new LedgerGapException("a holder can prove only events that have their own entries")
+            : Encoding.UTF8.GetBytes($"{proof}");
+    }
+
+    private async Task EndorseAsync(HttpContext context, CancellationToken cancel)
+    {
+        if (await TryEndorseAsync(context, cancel) is not var (status, error))
+        {
+            context.Response.StatusCode = StatusCodes.Status202Accepted;
+            return;
+        }
+
+        api.CountRejection("endorsement");
+        await ApiAnswers.ErrorAsync(context, status, error);
+    }
+
+    private async Task<(int Status, string Error)?> TryEndorseAsync(HttpContext context, CancellationToken cancel)
+    {
+        if (ledger is null) return (StatusCodes.Status404NotFound, LedgerApi.NeedsUpgrade);
+        if (ledger.Holders.Find(ApiClients.Of(context).Operator) is not { } holder)
+            return (StatusCodes.Status403Forbidden, "only a holder may endorse the ledger");
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = HolderReport.BytesMax;
+        using var body = new MemoryStream();
+        try
+        {
+            await context.Request.Body.CopyToAsync(body, cancel);
+        }
+        catch (BadHttpRequestException)
+        {
+            return (StatusCodes.Status413PayloadTooLarge, "a report must not exceed 128 KiB");
+        }
+
+        return ledger.Holders.TryStore(holder, body.ToArray())
+            ? null
+            : (StatusCodes.Status400BadRequest, "this is not a report with the signature of this holder");
+    }
+
+    private async Task<byte[]> ReadBodiesAsync(ApiCall<LedgerBodiesRequest> call)
+    {
+        if (Ledger.Scrubber.MayKeepErased) throw new LedgerGapException("this core is checking its copy") { IsDamage = true };
+        var (bundle, ofSeals) = (call.Request.First / Tile.FullWidth, call.Request.What == "seals");
+        var leaves = await Ledger.Current.Reader.Tree.ReadBundleAsync(bundle, call.Cancel);
+        var bytes = new ArrayBufferWriter<byte>();
+        var bodies = Ledger.Scrubber.Files.ReadBodies(bundle, ofSeals, Ledger.Scrubber.RequestPass).Where(IsServed);
+        foreach (var body in LedgerFiles.FirstOf(bodies, call.Request.First))
+        {
+            if (Leaf.Parse(leaves[(int)(body.Index % Tile.FullWidth)]).Kind == LeafKind.Event) ReadAudit.OnEventData(call.Context);
+            body.Write(bytes);
+        }
+
+        return bytes.WrittenSpan.ToArray();
+
+        bool IsServed(Body body)
+        {
+            if (body.Index - (bundle * Tile.FullWidth) is var slot && (slot < 0 || slot >= leaves.Count)) return false;
+            var leaf = Leaf.Parse(leaves[(int)slot]);
+            if (body.Matches(leaf) && leaf.Kind == LeafKind.Epoch) return true; // Public keys, which verify the records of edges.
+            if (body.Matches(leaf)) return !call.Scope.IsRestricted || (leaf.Channel is { } channel && call.Scope.AllowsChannel(channel));
+            Ledger.Scrubber.RequestPass();
+            return false;
+        }
+    }
+}

@@ -1,0 +1,98 @@
+using System.Globalization;
+using Massif.Archive.Blocks;
+using Massif.Archive.Search;
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Events;
+using Massif.Mis.Core.Api;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Reads a search from the query of a request.</summary>
+internal static class SearchQuery
+{
+    private const long SecondsMax = 366 * 24 * 3600;
+    private const int ChannelsMax = 64; // More than a domain has, because removed ones may still have events.
+
+    /// <summary>Parses a request. Returns null and an error if it is invalid.</summary>
+    public static SearchQuestion? Read(SearchParameters request, ReadScope scope, out string error)
+    {
+        error = "";
+        if (!TryChannels(request.Channels ?? "", out var channels)) error = "channels must be names and positions: debug:8000,payments:1";
+        var place = default(FeedPlace?);
+        if (request.From is { Length: > 0 } from)
+        {
+            if (FeedPlace.TryParse(from, out var parsed)) place = parsed;
+            else error = "from must be a cursor such as 1234.17";
+        }
+
+        var question = new SearchQuestion((ulong)request.First, (ulong)request.Last)
+        {
+            Channels = channels,
+            Limit = request.Limit,
+            From = place,
+            NewestFirst = request.Order == "newest",
+            MayEstimate = request.Accuracy == "bounded",
+        };
+        question = ReadWhere(request, ReadResult(request, question, ref error), ref error);
+        return error.Length > 0 ? null : question with { Where = scope.Narrow(question.Where) };
+    }
+
+    private static SearchQuestion ReadResult(SearchParameters request, SearchQuestion question, ref string error)
+    {
+        var result = Enum.Parse<SearchResult>(request.Result, ignoreCase: true);
+        var field = result == SearchResult.Values ? SearchField.Find(request.Field ?? "") : question.Field;
+        if (field is null) error = $"there is no field '{request.Field}'";
+        if (request.SplitBy is not null && result != SearchResult.Times) error = "split_by requires result=times";
+        if (request.SortBy is not null && (result != SearchResult.Events || question.From is not null))
+            error = "sort_by requires result=events, and cannot be combined with from";
+        if (result == SearchResult.Rows && string.IsNullOrEmpty(request.Sql)) error = "sql must be a SELECT";
+        var step = result == SearchResult.Times ? request.Step ?? 0 : 0;
+        if (result == SearchResult.Times && step is 0 or > SecondsMax)
+            error = string.Create(CultureInfo.InvariantCulture, $"step must be a whole number of seconds from 1 to {SecondsMax}");
+        return question with
+        {
+            Result = result,
+            Field = field ?? question.Field,
+            SplitBy = ReadField(request.SplitBy, "split", ref error),
+            SortBy = ReadField(request.SortBy, "sort", ref error),
+            Sql = request.Sql ?? "",
+            Step = step * 1_000_000_000,
+        };
+    }
+
+    private static SearchField? ReadField(string? name, string verb, ref string error)
+    {
+        if (name is null) return null;
+        var field = SearchField.Find(name);
+        if (field is null) error = $"there is no field '{name}'";
+        else if (!field.IsSingleValued) error = $"cannot {verb} by '{name}', because it has several values";
+        return field;
+    }
+
+    private static SearchQuestion ReadWhere(SearchParameters request, SearchQuestion question, ref string error)
+    {
+        var (since, until) = (question.Since, question.Until);
+        if ((request.Since is { } from && !Rfc3339.TryParse(from, out since))
+            || (request.Until is { } to && !Rfc3339.TryParse(to, out until)))
+            error = "since and until must be times such as 2026-12-01T08:00:00Z";
+        EventFilter? filter = null;
+        if (request.Where is { } where && !EventFilter.TryParseSearch(where, out filter, out var invalid)) error = $"where: {invalid}";
+        return question with { Since = since, Until = until, Where = filter };
+    }
+
+    private static bool TryChannels(string text, out Dictionary<string, ulong> channels)
+    {
+        channels = new(StringComparer.Ordinal);
+        foreach (var one in text.Split(',', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (one.Split(':') is not [var name, var position] || !Person.IsChannel(name) || !TryPosition(position, out var first)
+                || !channels.TryAdd(name, first) || channels.Count > ChannelsMax) return false;
+        }
+
+        return true;
+    }
+
+    private static bool TryPosition(string text, out ulong position) =>
+        ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out position) && position is > 0 and <= long.MaxValue;
+}
