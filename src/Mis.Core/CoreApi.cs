@@ -10,12 +10,12 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Backups;
-using Massif.Mis.Core.Ledgers;
+using Massif.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
@@ -39,7 +39,7 @@ public sealed class CoreApi : IAsyncDisposable
     private readonly OperatorCertificates? _operators;
     private WebApplication? _web;
 
-    private CoreApi(DomainTrust trust, CoreApiLimits limits, OperatorCertificates? operators)
+    internal CoreApi(DomainTrust trust, CoreApiLimits limits, OperatorCertificates? operators)
     {
         (_trust, _limits, _operators) = (trust, limits, operators);
         _door = new(limits.NewcomersMax, limits.NewcomersPerAddressMax, limits.FirstByteTimeout);
@@ -63,37 +63,42 @@ public sealed class CoreApi : IAsyncDisposable
     /// <summary>Gets the endpoints that it serves.</summary>
     public IReadOnlyList<ApiEndpoint> Endpoints { get; private set; } = [];
 
-    /// <summary>Starts the API.</summary>
-    /// <param name="endpoint">The address to listen on.</param>
-    /// <param name="identity">The certificate of the replica with its key.</param>
-    /// <param name="trust">Checks the certificates of clients.</param>
-    /// <param name="model">The source of the data.</param>
-    /// <param name="limits">Limits; null for the defaults.</param>
-    /// <param name="operators">Notes when the certificates of operators end; null if nobody asks for it.</param>
-    /// <param name="archive">Returns the archive, or null while it is not open; null for a replica without one.</param>
-    /// <param name="ledger">The ledger; null at feature level 1.</param>
-    /// <param name="audit">Takes the records of reads; null at feature level 1.</param>
-    /// <param name="pieces">Reads the pieces of kept records; null at feature level 1.</param>
-    /// <param name="backup">Serves backups and restores; null at feature level 1.</param>
-    /// <param name="cancel">Ends the attempt.</param>
+    /// <summary>Gets the endpoints whose requests the audit only counts.</summary>
+    internal IReadOnlyList<ApiEndpoint> Polls { get; private set; } = [];
+
+    /// <summary>Starts the API without a node, so that it serves only what the model, the archive and the audit queue provide.</summary>
     /// <exception cref="IOException">The address cannot be used, for example because another program uses the port.</exception>
-    public static async Task<CoreApi> StartAsync(
+    public static Task<CoreApi> StartAsync(
         IPEndPoint endpoint,
         NodeIdentity identity,
         DomainTrust trust,
         ICoreReadModel model,
         CoreApiLimits? limits = null,
-        OperatorCertificates? operators = null,
         Func<EventArchive?>? archive = null,
-        CoreLedger? ledger = null,
         AuditQueue? audit = null,
-        PieceReader? pieces = null,
-        IBackupHost? backup = null,
         CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(identity);
-        limits ??= new();
-        var api = new CoreApi(trust, limits, operators);
+        var modules = CoreModules.Create();
+        modules.OfType<SearchModule>().Single().Archive = archive;
+        modules.OfType<AuditModule>().Single().Queue = audit;
+        return new CoreApi(trust, limits ?? new(), null).OpenAsync(endpoint, identity, model, modules, cancel);
+    }
+
+    /// <summary>Adds the memory that clients can make the server use, apart from that of the features.</summary>
+    internal static void AddMemory(MemoryBound bound, long batchBytes)
+    {
+        var limits = new CoreApiLimits();
+        bound.Add("API connections without a certificate", limits.NewcomersMax, NodeLimits.NewcomerBytes);
+        bound.Add("API connections of clients", limits.ConnectionsMax, NodeLimits.WebConnectionBytes + ResponseLimiter.SmallBytes);
+        bound.Add("API responses being created", limits.AnswersAtOnce,
+            (2 * (limits.AnswerBytesMax + (ApiAnswers.JsonOfBatch * batchBytes))) + (ApiAnswers.BatchesHeld * batchBytes));
+        bound.Add("unread API responses", limits.AnswersWaitingBytesMax);
+    }
+
+    /// <summary>Listens, and serves the routes of the modules.</summary>
+    internal async Task<CoreApi> OpenAsync(
+        IPEndPoint endpoint, NodeIdentity identity, ICoreReadModel model, CoreModule[] modules, CancellationToken cancel = default)
+    {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.Services.AddRoutingCore();
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(options =>
@@ -101,31 +106,31 @@ public sealed class CoreApi : IAsyncDisposable
             options.AddServerHeader = false;
             options.Limits.MaxRequestBodySize = 0;
             options.Limits.MaxRequestLineSize = RequestLineBytesMax;
-            options.Limits.RequestHeadersTimeout = limits.HandshakeTimeout;
+            options.Limits.RequestHeadersTimeout = _limits.HandshakeTimeout;
             options.Listen(endpoint, listen =>
             {
                 listen.Protocols = HttpProtocols.Http1;
-                api._door.Guard(listen);
-                listen.UseHttps(api.Tls(identity)); // Checked below HTTP, so a refused client cannot send a request.
+                _door.Guard(listen);
+                listen.UseHttps(Tls(identity)); // Checked below HTTP, so a refused client cannot send a request.
                 ConnectionLimiter.Pass(listen);
-                listen.Use(next => connection => api._clients.ServeAsync(connection, next));
+                listen.Use(next => connection => _clients.ServeAsync(connection, next));
             });
         });
-        api._web = builder.Build();
-        var router = new ApiRouter(api._web, model, trust, limits, api.Refuse)
-        {
-            Audit = audit is null ? null : new(audit, TimeProvider.System),
-        };
-        ApiRoutes.Map(api._web, router, archive, ledger, pieces, backup);
-        api.Endpoints = router.Endpoints;
+        _web = builder.Build();
+        Polls = [.. modules.SelectMany(module => module.Polls)];
+        var router = new ApiRouter(_web, model, _trust, _limits, Refuse) { Polls = Polls };
+        _web.Use(router.ReportFailuresAsync);
+        foreach (var module in modules) module.Map(router);
+        _web.MapFallback("{*path}", context => ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "no such path"));
+        Endpoints = router.Endpoints;
         try
         {
-            await api._web.StartAsync(cancel);
-            return api;
+            await _web.StartAsync(cancel);
+            return this;
         }
         catch (Exception failure) when (ListenFailure.Is(failure))
         {
-            await api._web.DisposeAsync();
+            await _web.DisposeAsync();
             throw ListenFailure.Of("core.api_listen", endpoint, failure);
         }
     }

@@ -1,13 +1,11 @@
 using System.Reflection;
 using Massif.Cep;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Ledgers;
 using Massif.Mis.Core.Members;
-using Massif.Mis.Core.Search;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Storage;
@@ -16,7 +14,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core;
 
-/// <summary>A core replica: <see cref="CoreHost"/>, links, journal, read API, metrics.</summary>
+/// <summary>A core replica: <see cref="CoreHost"/>, links, journal, members, read API and <see cref="CoreModules"/>.</summary>
 public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
 {
     private static readonly Dictionary<string, long> NoRefusals = [];
@@ -25,21 +23,16 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly PairwiseKeys _keys;
     private readonly CoreHost _host;
     private readonly ILogger _logger;
-    private readonly CoreCustody _custody;
     private readonly OperatorCertificates _operators;
     private readonly NodeMembers _members;
-    private readonly CoreLedger? _ledger;
-    private readonly RetentionReporter _retention;
-    private CoreAudit? _audit;
+    private readonly CoreReadModel _model;
+    private readonly CoreContext _context;
     private CoreApi? _api;
-    private CoreEvidence? _evidence;
-    private ArchiveKeeper? _archive;
     private VoterState _said = VoterState.Starting;
 
     private CoreNode(NodeConfig config, NodeSupervisor actors, RuleSet rules, ILogger logger)
     {
         _logger = logger;
-        _custody = new(config, logger);
         _operators = new(TimeProvider.System, warning => LogOperator(logger, warning));
         _runtime = new(config, actors, static input => input, logger);
         _keys = new(config.Domain, config.Index, config.Keys.Agreement);
@@ -61,15 +54,19 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         };
         var staging = config.Domain.Has(Feature.Ledger) ? new LedgerStaging(parts.Disk) : null;
         _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null, staging);
-        _ledger = staging is null ? null : new(config, staging, logger);
         _runtime.OnShown = shown => _ = _runtime.AskAsync(HostInput.OfRequest(new ShownNext(shown)), default).AsTask();
         var memberFile = Path.Combine(Path.GetDirectoryName(config.Options.File)!, MemberList.FileName);
         _members = new(memberFile, config.Options.Id, () => config.Identity.Certificate, CoreMember.Build, logger);
         _host.Correlation.Ahead = new MatchByMembers(config.Domain, ReadOwn(options.RulesFile), _members);
-        if (_host.Pacer?.Budget.SafeJournalBytes is { } safe && options.JournalLimitBytes < safe)
-            LogSmallJournal(logger, (long)Math.Ceiling(safe / (1024.0 * 1024)));
-        _retention = new(config.Options, _host.Replica.Kernel.Journal, () => _archive?.Archive, MembersStoreArchive);
-        CoreMemory.AddTo(_runtime.Memory, config.Domain, rules, _host.Replica);
+        var version = typeof(CoreNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+        _model = new(_runtime.AskAsync, _host.Feed, config.Domain, config.Options.Descriptions, version)
+        {
+            Members = () => _members.Reports,
+            Features = Features,
+        };
+        _context = new(_runtime, rules, _model, staging, logger) { Services = { _members.Service }, Metrics = { _members.Metrics } };
+        _host.Replica.Kernel.AddTo(_runtime.Memory);
+        CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax);
     }
 
     /// <inheritdoc />
@@ -92,58 +89,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         var node = new CoreNode(config, actors, rules, logger);
         try
         {
-            await node._runtime.StartAsync(node);
-            await node._runtime.ServeMetricsAsync(node.ApiMetrics, node.Trouble);
-            var version = typeof(CoreNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
-            var model = new CoreReadModel(
-                node._runtime.AskAsync, node._host.Feed, config.Domain, config.Options.Descriptions, version)
-            {
-                Members = () => [.. node._archive?.WithStoredBytes(node._members.Reports) ?? node._members.Reports],
-                Features = node.Features,
-                Retention = () => node._retention.Report(TimeProvider.System.GetUtcNow()),
-            };
-            if (config.Options.Core!.Archive is { } settings)
-            {
-                var archive = node._archive = new(model, settings, TimeProvider.System, logger)
-                {
-                    IsColumnar = config.Domain.Has(Feature.ColumnarArchive),
-                    Members = node._members,
-                    OnProgress = model.ReportArchivedAsync,
-                    IsLimiting = () => node._host.Pacer!.IsLimiting,
-                    OnOutOfSpace = isOut => node._host.Pacer!.IsOutOfSpace = isOut,
-                    StopAtFreePercent = config.Options.Core!.StopAtFreePercent,
-                    Healing = node._ledger?.CreateHealing(logger),
-                };
-                node._ledger?.Archive = () => archive.Archive;
-                model.Archive = node.ArchiveStatus;
-                model.ArchiveTrouble = () => archive.Trouble;
-                // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
-                node._runtime.Start(new("archive", archive.RunAsync) { ShowsInHealth = false });
-            }
-
-            foreach (var service in node._ledger?.Services ?? []) node._runtime.Start(service);
-            node._audit = node._ledger is null ? null : new(config, logger);
-            if (node._audit is not null) node._runtime.Start(node._audit.Service);
-            node._runtime.Start(node._members.Service);
-            if (config.Domain.Has(Feature.EpochChains))
-                node._runtime.Start(new ChainKeeper(config, node._runtime.Links.IsUp, node._runtime.Adopt).Service);
-            var evidence = node._evidence = node._ledger is null ? null : new(config, model, node._ledger, logger);
-            if (evidence is not null) node._runtime.Start(new("evidence", evidence.RunAsync) { ShowsInHealth = false });
-            if (node._ledger is not null) node._runtime.Start(node._custody.Service);
-            var trust = new DomainTrust(config.Domain, config.Identity.Authority);
-            node._runtime.Start(await Service.OpenServerAsync(
-                "api",
-                async () => node._api = await CoreApi.StartAsync(
-                    config.Options.Core!.ApiListen,
-                    config.Identity,
-                    trust,
-                    model,
-                    operators: node._operators,
-                    audit: node._audit?.Queue,
-                    pieces: evidence is null ? null : evidence.Store.Serve,
-                    backup: evidence is null ? null : new CoreBackup(config, model, node._custody, evidence, node._runtime.Adopt),
-                    archive: node._archive is { } keeper ? () => keeper.Archive : null,
-                    ledger: node._ledger)));
+            await node.StartAsync(config, CoreModules.Create());
             return node;
         }
         catch
@@ -157,9 +103,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     public async ValueTask DisposeAsync()
     {
         await _runtime.DisposeAsync();
-        _audit?.Dispose();
-        _evidence?.Dispose();
-        _ledger?.Dispose();
+        while (_context.Resources.TryPop(out var resource)) resource.Dispose();
         _keys.Dispose();
     }
 
@@ -173,7 +117,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     {
         _host.EndTurn(_runtime.Clock.Read());
         if (_host.Replica.Order.Next is { } next) _runtime.GoOnWith(next);
-        _custody.Publish(_host.State.Custody.State);
+        foreach (var action in _context.AfterTurn) action(_host.State);
         var state = _host.Replica.Voters.Own;
         if (state == _said) return;
         if (state == VoterState.VotesLost) LogVotesLost(_logger);
@@ -184,6 +128,18 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
 
     // Only members need the text. The rules themselves were read before.
     private static string ReadOwn(string file) => File.Exists(file) ? File.ReadAllText(file) : "";
+
+    private async Task StartAsync(NodeConfig config, CoreModule[] modules)
+    {
+        foreach (var module in modules) module.Open(_context);
+        foreach (var module in modules.OfType<IHostModule>()) module.Connect(_context, _host, _model, _members);
+        await _runtime.StartAsync(this);
+        await _runtime.ServeMetricsAsync(Metrics, Trouble);
+        foreach (var service in _context.Services) _runtime.Start(service);
+        var trust = new DomainTrust(config.Domain, config.Identity.Authority);
+        _runtime.Start(await Service.OpenServerAsync("api", async () => _api = await new CoreApi(trust, new(), _operators)
+            .OpenAsync(config.Options.Core!.ApiListen, config.Identity, _model, modules)));
+    }
 
     private CoreFeatures Features()
     {
@@ -212,37 +168,12 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         public void Answer(object host) => ((CoreHost)host).Replica.Order.OnShown(shown);
     }
 
-    private IEnumerable<Metric> ApiMetrics() =>
+    private IEnumerable<Metric> Metrics() =>
     [
         Metric.By("reason", "massif_api_refused_total", _api?.Refused ?? NoRefusals),
         _operators.ToMetric(),
-        .. _members.Metrics(),
-        .. _audit?.Metrics() ?? [],
-        .. _ledger?.Metrics() ?? [],
-        .. _evidence?.Metrics() ?? [],
-        .. _archive?.Metrics() ?? [],
-        .. _retention.Metrics(TimeProvider.System.GetUtcNow()),
-        .. ArchiveStatus() is { } archive ? LagMetrics(archive) : [],
+        .. _context.Metrics.SelectMany(metrics => metrics()),
     ];
-
-    private bool MembersStoreArchive() => _archive is { IsColumnar: true, Members.Listed.IsEmpty: false };
-
-    private ArchiveReport? ArchiveStatus() =>
-        _host.Pacer?.Report(TimeProvider.System.GetUtcNow()) is { } report ? _archive?.Complete(report) ?? report : null;
-
-    private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)
-    {
-        yield return Metric.Of("massif_archive_lag_bytes", archive.LagBytes);
-        yield return Metric.Of("massif_archive_lag_limit_bytes", archive.LagLimitBytes);
-        if (archive.LagEvents is { } events) yield return Metric.Of("massif_archive_lag_events", events);
-        if (archive.LagSeconds is { } seconds) yield return Metric.Of("massif_archive_lag_seconds", seconds);
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "the journal is too small for this number of edges, so the archive may miss events under overload. "
-            + "Set journal_limit_mib to at least {Mebibytes}")]
-    private static partial void LogSmallJournal(ILogger logger, long mebibytes);
 
     [LoggerMessage(
         Level = LogLevel.Error,

@@ -3,7 +3,6 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Api;
 using Massif.Replicated.Alarms;
 
 namespace Massif.Mis.Core.Tests;

@@ -37,7 +37,7 @@ public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
         _domain.Dispose();
     }
 
-    /// <summary>A new route belongs here if it can return events, and otherwise in <see cref="ReadAudit.Polls"/>.</summary>
+    /// <summary>A new route belongs here if it can return events, and otherwise in <see cref="CoreModule.Polls"/>.</summary>
     [Fact]
     public async Task Every_route_is_either_recorded_or_a_poll()
     {
@@ -49,7 +49,7 @@ public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
         var reads = _api.Endpoints.Where(endpoint => endpoint.Body is null).ToList();
         Assert.Equal(
             reads.Select(one => one.Path).Order(StringComparer.Ordinal),
-            recorded.Concat(ReadAudit.Polls).Append(LedgerApi.Bodies).Select(one => one.Path).Order(StringComparer.Ordinal));
+            recorded.Concat(_api.Polls).Append(LedgerApi.Bodies).Select(one => one.Path).Order(StringComparer.Ordinal));
         Assert.DoesNotContain(recorded, WardenAccess.Allows);
         foreach (var endpoint in reads)
         {
@@ -95,7 +95,7 @@ public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
         using var bytes = new MemoryStream();
         var alarm = Alarm.Join([Of("a"), Of("b")], 10);
         await using (var json = new Utf8JsonWriter(bytes))
-            await ApiAnswers.WriteEventsAsync(json, alarm, _ => Task.FromResult<BatchPart[]>([]), () => false);
+            await AlarmModule.WriteEventsAsync(json, alarm, _ => Task.FromResult<BatchPart[]>([]), () => false);
         Assert.Equal(2, JsonElement.Parse(bytes.ToArray()).GetProperty("missing").GetArrayLength());
     }
 

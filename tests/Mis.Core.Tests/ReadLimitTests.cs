@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core.Tests;
 

@@ -1,17 +1,27 @@
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Events;
+using Massif.Ledger;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Ledgers;
 using Massif.Replicated.Alarms;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves <see cref="AlarmApi"/>.</summary>
-internal static class AlarmRoutes
+internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
 {
-    public static void Map(ApiRouter api, CoreLedger? ledger)
+    private const int AlarmBytes = 20 * 1024; // An alarm with 1,024 events.
+
+    public override IEnumerable<ApiEndpoint> Polls => [AlarmApi.List, AlarmApi.Cases];
+
+    public override void Open(CoreContext core)
+    {
+        core.Memory.Add("alarm triage state, with a copy of it", 2, AlarmCases.BytesMax * 2L); // As JSON and as objects.
+        core.Memory.Add("stored alarms, with their copies in snapshots and checkpoints", 3, AlarmStore.BytesDefault + AlarmBytes);
+    }
+
+    public override void Map(ApiRouter api)
     {
         api.Map(AlarmApi.List, call => ListAsync(api, call));
         api.Map(AlarmApi.Get, async call =>
@@ -19,9 +29,43 @@ internal static class AlarmRoutes
             if (await FindAsync(api, call) is { } alarm)
                 await api.Responses.AnswerAsync(call.Context, json => AlarmJson.Write(json, alarm), call.Cancel);
         });
-        api.Map(AlarmApi.Events, call => EventsAsync(api, new(api.Model, ledger), call));
+        api.Map(AlarmApi.Events, call => EventsAsync(api, new(api.Model, ledger.Ledger), call));
         api.MapJson(AlarmApi.Cases, async call =>
             ToResponse(await api.Model.QueryAsync(state => state.Cases.After(call.Request.After), call.Cancel)));
+    }
+
+    /// <summary>
+    /// Writes the events of an alarm. The field <c>missing</c> lists events whose batches are deleted or that do not fit into the
+    /// answer.
+    /// </summary>
+    /// <param name="json">The destination.</param>
+    /// <param name="alarm">The alarm.</param>
+    /// <param name="find">Finds the batch of an event. Few are in memory at a time, because an alarm can refer to a thousand.</param>
+    /// <param name="isFull">Returns whether the answer has reached its largest size.</param>
+    public static async ValueTask WriteEventsAsync(
+        Utf8JsonWriter json, Alarm alarm, Func<EventId, Task<BatchPart[]>> find, Func<bool> isFull)
+    {
+        var missing = new List<EventId>();
+        var held = new (EventId First, BatchPart[] Parts)[ApiAnswers.BatchesHeld];
+        json.WriteStartObject();
+        json.WriteString("alarm", alarm.Id.ToString());
+        json.WriteStartArray("events");
+        foreach (var id in alarm.Events)
+        {
+            var first = id with { Index = 0 };
+            // Events of two edges alternate: each edge keeps its last batch. An earlier revision can have an edge that the last lacks.
+            var place = (alarm.Edges.IndexOf(id.Edge) + 1) % ApiAnswers.BatchesHeld;
+            if (held[place].First != first) held[place] = (first, isFull() ? [] : await find(id));
+            if (!isFull() && EventLookup.Locate(held[place].Parts, id, ReadScope.All) is { } found) EventLookup.Write(json, found, id);
+            else missing.Add(id);
+        }
+
+        json.WriteEndArray();
+        json.WriteStartArray("missing");
+        foreach (var id in missing) json.WriteStringValue(id.ToString());
+        json.WriteEndArray();
+        json.WriteNumber("omitted", alarm.EventsOmitted);
+        json.WriteEndObject();
     }
 
     private static async Task ListAsync(ApiRouter api, ApiCall<AlarmsRequest> call)
@@ -38,8 +82,7 @@ internal static class AlarmRoutes
         if (await FindAsync(api, call) is not { } alarm) return;
         await api.Responses.AnswerAsync(
             call.Context,
-            json => ApiAnswers.WriteEventsAsync(
-                json, alarm, id => events.FindBatchAsync(id, call.Cancel), () => api.Responses.IsFull(json)),
+            json => WriteEventsAsync(json, alarm, id => events.FindBatchAsync(id, call.Cancel), () => api.Responses.IsFull(json)),
             call.Cancel);
     }
 

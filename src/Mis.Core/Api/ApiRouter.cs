@@ -38,8 +38,11 @@ internal sealed class ApiRouter(
     /// <summary>Gets what every JSON response passes through.</summary>
     public ResponseLimiter Responses { get; } = new(limits, refused);
 
-    /// <summary>Gets what records the requests; null at feature level 1.</summary>
-    public ReadAudit? Audit { get; init; }
+    /// <summary>Gets the routes whose requests the audit only counts.</summary>
+    public required IReadOnlyList<ApiEndpoint> Polls { get; init; }
+
+    /// <summary>Gets or sets what records the requests; null at feature level 1.</summary>
+    public ReadAudit? Audit { get; set; }
 
     /// <summary>Counts a rejected request.</summary>
     public void CountRejection(string reason) => refused(reason);
@@ -84,6 +87,34 @@ internal sealed class ApiRouter(
             var isLookup = endpoint.Errors is [StatusCodes.Status404NotFound];
             await ApiAnswers.ErrorAsync(context, isLookup ? StatusCodes.Status404NotFound : StatusCodes.Status400BadRequest, error);
         });
+    }
+
+    /// <summary>Reports the errors of a request to the client. They must not end the process.</summary>
+    public async Task ReportFailuresAsync(HttpContext context, RequestDelegate next)
+    {
+        try
+        {
+            await next(context);
+        }
+        catch (ClientTooSlowException)
+        {
+            refused("reads_too_slowly");
+            context.Abort();
+        }
+        catch (Exception) when (context.RequestAborted.IsCancellationRequested)
+        {
+            // The client is gone, so nothing can be reported.
+        }
+        catch (StateMissingException missing) when (!context.Response.HasStarted)
+        {
+            refused("no_state_yet");
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, missing.Message);
+        }
+        catch (OperationCanceledException) when (!context.Response.HasStarted)
+        {
+            refused("no_answer_in_time");
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, "the core timed out");
+        }
     }
 
     private static string? TextOf(HttpRequest request, string name) =>

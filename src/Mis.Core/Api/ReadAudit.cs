@@ -7,9 +7,7 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core.Api;
 
 /// <summary>Records the requests of a core's API: reads of event data individually, and everything else as counts.</summary>
-/// <param name="queue">Takes the records.</param>
-/// <param name="clock">The clock.</param>
-internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
+internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> polls, TimeProvider clock)
 {
     // What a core reads from the others to repair its copies.
     private static readonly ApiEndpoint[] Replication = [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies];
@@ -18,19 +16,6 @@ internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
     private static readonly string[] CountParameters = ["first", "last", "channels", "since", "until", "result", "step", "order", "limit"];
 
     private readonly ConcurrentDictionary<string, string> _lastPage = new(StringComparer.Ordinal); // By client.
-
-    /// <summary>Gets the routes that return no events, whose requests are only counted. A route that is not listed is recorded.</summary>
-    public static IReadOnlyList<ApiEndpoint> Polls { get; } =
-    [
-        StatusApi.Status, StatusApi.Features, StatusApi.Paths, StatusApi.Streams, RestartApi.Point, SearchApi.Archive,
-        LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders,
-        DecisionApi.Receipt, DecisionApi.History, DecisionApi.Outputs, DecisionApi.Rules, DecisionApi.EarlierRules, DecisionApi.RuleHistory,
-        DecisionApi.RuleVersion, DecisionApi.Users, DecisionApi.NextDescription, DecisionApi.Chain,
-        AlarmApi.List, AlarmApi.Cases, CommandApi.List, ProcessApi.List, PolicyApi.Get, WorkspaceApi.Get, AssetApi.Get, TopicApi.Get,
-        CustodyApi.State, CustodyApi.Answers, SigningApi.Get, EvidenceApi.List, EvidenceApi.Status, EvidenceApi.Risk, EvidenceApi.Get,
-        AttestationApi.Get, RenewalApi.State, RenewalApi.Permit, DiversityApi.Get, BackupApi.Snapshot, BackupApi.Transfer,
-        IntelApi.Lists, IntelApi.Entries, IntelApi.Lookup, ScanApi.Summary, ScanApi.Records,
-    ];
 
     /// <summary>Records a request that was only counted, because its response turns out to contain events.</summary>
     public static void OnEventData(HttpContext context)
@@ -48,7 +33,7 @@ internal sealed class ReadAudit(AuditQueue queue, TimeProvider clock)
         if (endpoint.Body is not null) return; // Decisions have entries of their own, and a claim must not cause the next one.
         var (client, user) = (ApiClients.Of(context), (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
         var actor = new AuditActor(client.Name, isAllowed ? user : null);
-        var isPoll = Polls.Contains(endpoint) || (client.IsCore && Replication.Contains(endpoint)) || IsCount(endpoint, textOf);
+        var isPoll = polls.Contains(endpoint) || (client.IsCore && Replication.Contains(endpoint)) || IsCount(endpoint, textOf);
         if (isPoll && client.IsWarden && isAllowed) return; // Wardens poll all the time, and see no events.
         // Followers repeat these while they wait. A record for each read of the ledger would also make them read it again.
         var isWaiting = isAllowed && (endpoint == LedgerApi.Bodies

@@ -1,46 +1,48 @@
 using Massif.Client;
 using Massif.Domain;
-using Massif.Hosting;
+using Massif.Mis.Core.Api;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core;
 
 /// <summary>Submits a core's record of its API reads. What is waiting when the node stops or the epoch ends goes to a file.</summary>
-internal sealed partial class CoreAudit : IDisposable
+internal sealed partial class AuditModule : CoreModule, IDisposable
 {
-    private readonly string _file;
-    private readonly VotingClient _client;
-    private readonly Action<string> _warn;
+    private Action? _save;
 
-    public CoreAudit(NodeConfig config, ILogger logger)
+    /// <summary>Gets or sets the records that are not in the ledger yet; null without the feature.</summary>
+    public AuditQueue? Queue { get; set; }
+
+    public override void Open(CoreContext core)
     {
-        (_file, _warn) = (Path.Combine(config.Options.DataDirectory, AuditQueue.FileName), warning => LogWarning(logger, warning));
-        _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate));
-        if (Queue.Load(_file) is { } error) _warn(error);
-        var reporter = new AuditReporter(Queue, _client, config.Domain, Claim.NameOfCore(config.Self.Id), config.Keys.Signature)
+        if (!core.Domain.Has(Feature.Audit)) return;
+        var config = core.Config;
+        var file = Path.Combine(config.Options.DataDirectory, AuditQueue.FileName);
+        var client = new VotingClient(ClientOptions.For(config.Domain, config.Identity.Certificate));
+        var queue = Queue = new(TimeProvider.System);
+        Warn(queue.Load(file));
+        _save = () => Warn(queue.Save(file));
+        core.Resources.Push(client);
+        core.Resources.Push(this);
+        var reporter = new AuditReporter(queue, client, config.Domain, Claim.NameOfCore(config.Self.Id), config.Keys.Signature)
         {
-            Warn = _warn,
+            Warn = Warn,
         };
-        Service = new("audit", reporter.RunAsync) { ShowsInHealth = false };
+        core.Services.Add(new("audit", reporter.RunAsync) { ShowsInHealth = false });
+        core.Memory.Add("waiting audit records", 2, AuditQueue.BytesMax);
+        core.Metrics.Add(() =>
+            [Metric.Of("massif_audit_waiting_bytes", queue.WaitingBytes), Metric.Of("massif_audit_omitted_total", queue.Omitted)]);
+
+        void Warn(string? warning)
+        {
+            if (warning is not null) LogWarning(core.Logger, warning);
+        }
     }
 
-    /// <summary>Gets the records that are not in the ledger yet.</summary>
-    public AuditQueue Queue { get; } = new(TimeProvider.System);
+    public override void Map(ApiRouter api) => api.Audit = Queue is null ? null : new(Queue, api.Polls, TimeProvider.System);
 
-    /// <summary>Gets the service that submits them.</summary>
-    public Service Service { get; }
-
-    /// <summary>Returns the metrics.</summary>
-    public IEnumerable<Metric> Metrics() =>
-        [Metric.Of("massif_audit_waiting_bytes", Queue.WaitingBytes), Metric.Of("massif_audit_omitted_total", Queue.Omitted)];
-
-    /// <summary>Saves the queue. The API and the service must have stopped.</summary>
-    public void Dispose()
-    {
-        if (Queue.Save(_file) is { } error) _warn(error);
-        _client.Dispose();
-    }
+    public void Dispose() => _save?.Invoke();
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
     private static partial void LogWarning(ILogger logger, string warning);

@@ -4,7 +4,6 @@ using Massif.Archive.Copies;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Backups;
 using Massif.Mis.Core.Healing;
 using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Http;
@@ -16,7 +15,7 @@ namespace Massif.Mis.Core;
 /// <param name="api">The router.</param>
 /// <param name="host">The core; null at feature level 1.</param>
 /// <param name="ledger">The ledger; null at feature level 1.</param>
-internal sealed class BackupRoutes(ApiRouter api, IBackupHost? host, CoreLedger? ledger)
+internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? ledger)
 {
     private const int MaxShareBytes = 4 * 1024;
 
@@ -24,7 +23,7 @@ internal sealed class BackupRoutes(ApiRouter api, IBackupHost? host, CoreLedger?
 
     private int _transfers;
 
-    private IBackupHost Host => host!;
+    private CoreBackup Host => host!;
 
     public void Map()
     {

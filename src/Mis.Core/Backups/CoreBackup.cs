@@ -5,9 +5,9 @@ using Massif.Mis.Core.Backups;
 namespace Massif.Mis.Core;
 
 /// <summary>Connects backups and restores to the parts of a running core.</summary>
+/// <remarks><see cref="InvalidDataException"/> rejects a request, and <see cref="IOException"/> is a transient failure.</remarks>
 internal sealed class CoreBackup(
     NodeConfig config, CoreReadModel model, CoreCustody custody, CoreEvidence evidence, Action<IReadOnlyList<SignedText>> adopt)
-    : IBackupHost
 {
     public Snapshots Snapshots { get; } =
         new(config.Domain, config.Keys.Signature, (query, cancel) => model.AskAsync(host => query(host.Replica.Order), cancel));

@@ -6,6 +6,9 @@ using NSec.Cryptography;
 
 namespace Massif.Mis.Core.Backups;
 
+/// <summary>Runs a function in a turn of a core that has a state, and returns the number of a cut from it.</summary>
+public delegate Task<ulong> OrderQuery(Func<OrderProtocol, ulong> query, CancellationToken cancel);
+
 /// <summary>Takes and signs snapshots of the replicated state for backups. It holds one at a time. Thread-safe.</summary>
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="key">The core's signature key.</param>

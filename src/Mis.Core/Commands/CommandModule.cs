@@ -3,10 +3,11 @@ using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves <see cref="CommandApi"/>.</summary>
-internal static class CommandRoutes
+internal sealed class CommandModule : CoreModule
 {
-    public static void Map(ApiRouter api) => api.MapJson(CommandApi.List, async call =>
+    public override IEnumerable<ApiEndpoint> Polls => [CommandApi.List];
+
+    public override void Map(ApiRouter api) => api.MapJson(CommandApi.List, async call =>
     {
         var page = await api.Model.QueryAsync(state => state.Commands.After(call.Request.After), call.Cancel);
         return new(

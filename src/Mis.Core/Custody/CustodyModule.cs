@@ -1,12 +1,25 @@
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves <see cref="CustodyApi"/>.</summary>
-internal static class CustodyRoutes
+internal sealed class CustodyModule : CoreModule
 {
-    public static void Map(ApiRouter api)
+    /// <summary>Gets the custodian; null without the feature.</summary>
+    public CoreCustody? Custody { get; private set; }
+
+    public override IEnumerable<ApiEndpoint> Polls => [CustodyApi.State, CustodyApi.Answers];
+
+    public override void Open(CoreContext core)
+    {
+        if (!core.Domain.Has(Feature.Custody)) return;
+        var custody = Custody = new(core.Config, core.Logger);
+        core.Services.Add(custody.Service);
+        core.AfterTurn.Add(state => custody.Publish(state.Custody.State));
+    }
+
+    public override void Map(ApiRouter api)
     {
         api.MapJson(CustodyApi.State, async call =>
         {

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Evidence;
 using Massif.Vault.Custody;
@@ -7,35 +8,46 @@ using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Returns a core's piece of a record; empty if it has none.</summary>
-public delegate ReadOnlyMemory<byte> PieceReader(string id, RecordHeader header);
-
-/// <summary>Serves resilient storage.</summary>
-internal sealed class EvidenceRoutes(ApiRouter api, PieceReader? pieces)
+internal sealed class EvidenceModule(LedgerModule ledger) : CoreModule
 {
-    public void Map()
+    /// <summary>Gets this core's pieces; null without the feature.</summary>
+    public CoreEvidence? Evidence { get; private set; }
+
+    public override IEnumerable<ApiEndpoint> Polls => [EvidenceApi.List, EvidenceApi.Status, EvidenceApi.Risk, EvidenceApi.Get];
+
+    public override void Open(CoreContext core)
     {
-        api.MapJson(EvidenceApi.List, async call => await ReadAsync((table, custody) => table.Page(call.Request, custody), call.Cancel));
-        api.MapJson(EvidenceApi.Status, async call => (await GetTableAsync(call.Cancel)).Status());
-        api.MapJson(EvidenceApi.Get, call => ReadAsync((table, custody) => table.Describe(call.Request.Id, custody), call.Cancel));
-        api.MapJson(EvidenceApi.Risk, async call => (await GetTableAsync(call.Cancel)).RiskWithout(call.Request.Without.Split(',')));
-        api.Map(EvidenceApi.Piece, call => ServePieceAsync(call, needsRead: true));
-        api.Map(BackupApi.Piece, call => ServePieceAsync(call, needsRead: false));
+        core.Memory.Add("index of kept evidence, with its copies", 5, (EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog);
+        core.Memory.Add("a kept record that is being built or rebuilt", 8, EvidenceLimits.MaxRecordBytes);
+        if (!core.Domain.Has(Feature.Evidence)) return;
+        core.Resources.Push(Evidence = new(core.Config, core.Model, ledger.Ledger!, core.Logger));
+        core.Services.Add(new("evidence", Evidence.RunAsync) { ShowsInHealth = false });
+        core.Metrics.Add(Evidence.Metrics);
     }
 
-    private Task<EvidenceTable> GetTableAsync(CancellationToken cancel) =>
+    public override void Map(ApiRouter api)
+    {
+        api.MapJson(EvidenceApi.List, async call => await ReadAsync(api, (table, keys) => table.Page(call.Request, keys), call.Cancel));
+        api.MapJson(EvidenceApi.Status, async call => (await GetTableAsync(api, call.Cancel)).Status());
+        api.MapJson(EvidenceApi.Get, call => ReadAsync(api, (table, keys) => table.Describe(call.Request.Id, keys), call.Cancel));
+        api.MapJson(EvidenceApi.Risk, async call => (await GetTableAsync(api, call.Cancel)).RiskWithout(call.Request.Without.Split(',')));
+        api.Map(EvidenceApi.Piece, call => ServePieceAsync(api, call, needsRead: true));
+        api.Map(BackupApi.Piece, call => ServePieceAsync(api, call, needsRead: false));
+    }
+
+    private static Task<EvidenceTable> GetTableAsync(ApiRouter api, CancellationToken cancel) =>
         api.Model.QueryAsync(state => state.Evidence?.Table ?? new(), cancel);
 
     // After a key was replaced, each record costs a proof check, which must not run on the host's thread.
-    private async Task<T> ReadAsync<T>(Func<EvidenceTable, CustodyBook, T> read, CancellationToken cancel)
+    private static async Task<T> ReadAsync<T>(ApiRouter api, Func<EvidenceTable, CustodyBook, T> read, CancellationToken cancel)
     {
         var (table, custody) = await api.Model.QueryAsync(state => (state.Evidence?.Table ?? new(), state.Custody.Copy()), cancel);
         return read(table, custody);
     }
 
-    private async Task ServePieceAsync(ApiCall<RecordRequest> call, bool needsRead)
+    private async Task ServePieceAsync(ApiRouter api, ApiCall<RecordRequest> call, bool needsRead)
     {
-        var (context, id, table) = (call.Context, call.Request.Id, await GetTableAsync(call.Cancel));
+        var (context, id, table) = (call.Context, call.Request.Id, await GetTableAsync(api, call.Cancel));
         var client = ApiClients.Of(context);
         var reader = client.Operator + (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var user) ? $"/{user}" : "");
         var header = table.Find(id)?.Info.Header;
@@ -57,7 +69,7 @@ internal sealed class EvidenceRoutes(ApiRouter api, PieceReader? pieces)
 
         ValueTask Write(IBufferWriter<byte> body)
         {
-            if (header is null || pieces?.Invoke(id, header) is not { IsEmpty: false } piece)
+            if (header is null || Evidence?.Store.Serve(id, header) is not { IsEmpty: false } piece)
                 throw new FileNotFoundException("this core has no intact piece of this record");
             body.Write(piece.Span);
             return ValueTask.CompletedTask;

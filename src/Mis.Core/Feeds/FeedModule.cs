@@ -1,19 +1,32 @@
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Ledgers;
+using Massif.Mis.Core.Feeds;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves single events.</summary>
-internal static class EventRoutes
+internal sealed class FeedModule(LedgerModule ledger) : CoreModule
 {
-    public static void Map(ApiRouter api, CoreLedger? ledger) => api.MapJson(FeedApi.Event, async call =>
+    public override void Open(CoreContext core)
     {
-        var (edge, incarnation, seq, index) = call.Request;
-        var id = new EventId(edge, incarnation, seq, index);
-        return EventLookup.Locate(await new EventLookup(api.Model, ledger).FindBatchAsync(id, call.Cancel), id, call.Scope) is { } place
-            ? ApiAnswers.Raw<EventRecord>(json => EventLookup.Write(json, place, id))
-            : null;
-    });
+        long batch = core.Domain.Protocol.BatchBytesMax;
+        core.Memory.Add("latest alarms and decisions of the feed", 1, FeedLog.RecentBytesMax);
+        core.Memory.Add(
+            "live streams", new CoreApiLimits().StreamsMax, FeedReader.PartBytesMax + batch + (2 * ApiAnswers.JsonOfBatch * batch));
+    }
+
+    public override void Map(ApiRouter api)
+    {
+        api.Map(FeedApi.Page, new FeedPages(api.Model, api.Responses).AnswerAsync);
+        api.Map(FeedApi.Follow, new FeedStreams(api.Model, api.Limits, api.CountRejection).AnswerAsync);
+        api.Map(FeedApi.Batches, new BatchExport(api.Model, api.Limits).AnswerAsync);
+        api.MapJson(FeedApi.Event, async call =>
+        {
+            var id = new EventId(call.Request.Edge, call.Request.Incarnation, call.Request.Seq, call.Request.Index);
+            var parts = await new EventLookup(api.Model, ledger.Ledger).FindBatchAsync(id, call.Cancel);
+            return EventLookup.Locate(parts, id, call.Scope) is { } place
+                ? ApiAnswers.Raw<EventRecord>(json => EventLookup.Write(json, place, id))
+                : null;
+        });
+    }
 }

@@ -314,7 +314,8 @@ public sealed class CoreHost
     private string? PairWarning(DomainNode edge) => _parts.Links.MissingMachine(edge.Index) is > 0 and var missing
         ? string.Create(
             CultureInfo.InvariantCulture,
-            $"{edge.Id} has two machines, and machine {missing} has no link to the cores: what {edge.Id} acknowledges may be on one disk only")
+            $"{edge.Id} has two machines, and machine {missing} has no link to the cores: " +
+            $"what {edge.Id} acknowledges may be on one disk only")
         : null;
 
     private PeerReport PeerOf(DomainNode node) =>

@@ -39,8 +39,8 @@ public sealed class CoreReadModel(
     /// <summary>Gets or sets the function that describes the archive; it returns null if there is none.</summary>
     public Func<ArchiveReport?> Archive { get; set; } = static () => null;
 
-    /// <summary>Gets the function that describes the time that the journal and the archive cover.</summary>
-    public Func<RetentionReport?> Retention { get; init; } = static () => null;
+    /// <summary>Gets or sets the function that describes the time that the journal and the archive cover.</summary>
+    public Func<RetentionReport?> Retention { get; set; } = static () => null;
 
     /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
     public Func<ImmutableArray<MemberReport>> Members { get; set; } = static () => [];

@@ -9,12 +9,16 @@ using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves <see cref="IntelApi"/>.</summary>
-internal static class IntelRoutes
+internal sealed class IntelModule : CoreModule
 {
     private const int PageBytes = 384 * 1024;
 
-    public static void Map(ApiRouter api)
+    public override IEnumerable<ApiEndpoint> Polls => [IntelApi.Lists, IntelApi.Entries, IntelApi.Lookup];
+
+    public override void Open(CoreContext core) =>
+        core.Memory.Add("indicator lists, with their index and copies in checkpoints", 4, IntelEdit.TotalBytesMax);
+
+    public override void Map(ApiRouter api)
     {
         api.MapQuery(IntelApi.Lists, (state, _) => state.Intel.Table.Summary);
         api.MapJson(IntelApi.Entries, async call => PageOf(await TableAsync(api.Model, call.Cancel), call.Request));

@@ -4,10 +4,11 @@ using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves <see cref="ProcessApi"/>.</summary>
-internal static class ProcessRoutes
+internal sealed class ProcessModule : CoreModule
 {
-    public static void Map(ApiRouter api) =>
+    public override IEnumerable<ApiEndpoint> Polls => [ProcessApi.List];
+
+    public override void Map(ApiRouter api) =>
         api.MapQuery(ProcessApi.List, (state, _) => new ProcessesResponse([.. state.Correlation.Processes.Select(CountsOf)]));
 
     private static ProcessCounts CountsOf(ProcessStatistics one) =>

@@ -4,10 +4,14 @@ using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves <see cref="ScanApi"/>.</summary>
-internal static class ScanRoutes
+internal sealed class ScanModule : CoreModule
 {
-    public static void Map(ApiRouter api)
+    public override IEnumerable<ApiEndpoint> Polls => [ScanApi.Summary, ScanApi.Records];
+
+    public override void Open(CoreContext core) =>
+        core.Memory.Add("scan inventory, with its index and copies in checkpoints", 8, Analysis.Inventory.ScanTable.BytesMax);
+
+    public override void Map(ApiRouter api)
     {
         api.MapQuery(ScanApi.Summary, (state, _) => new ScansResponse(state.Scans.Revision, state.Scans.Table.Bytes));
         api.MapJson(ScanApi.Records, async call =>

@@ -86,7 +86,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
             return;
         }
 
-        if (await IntelRoutes.BindAsync(parsed, call, model) is not { } question) return;
+        if (await IntelModule.BindAsync(parsed, call, model) is not { } question) return;
 
         // Searches check it again. But who asks for too much should not have to wait for a turn first.
         if (archive.Range is var range && !range.Has(question))

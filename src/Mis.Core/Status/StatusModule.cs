@@ -1,12 +1,20 @@
 using Massif.Contracts;
+using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 
 namespace Massif.Mis.Core;
 
-/// <summary>Serves <see cref="StatusApi"/>.</summary>
-internal static class StatusRoutes
+internal sealed class StatusModule : CoreModule, IHostModule
 {
-    public static void Map(ApiRouter api)
+    private const int ChainPointBytes = 48;
+
+    public override IEnumerable<ApiEndpoint> Polls => [StatusApi.Status, StatusApi.Features, StatusApi.Paths, StatusApi.Streams];
+
+    public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members) => core.Memory.Add(
+        "chained digests of incarnations, for the status", host.Replica.Broadcast.IncarnationsMax,
+        ChainPointBytes * IncarnationProgress.RecentMax);
+
+    public override void Map(ApiRouter api)
     {
         api.MapJson(StatusApi.Status, async call => await api.Model.GetStatusAsync(call.Cancel));
         api.MapJson(StatusApi.Features, async call => await api.Model.GetFeaturesAsync(call.Cancel));

@@ -7,7 +7,6 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Core;
-using Massif.Mis.Core.Api;
 using Massif.Mis.Edge;
 using Massif.Provisioning;
 

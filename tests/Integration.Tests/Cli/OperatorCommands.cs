@@ -1,7 +1,6 @@
 using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core;
-using Massif.Mis.Core.Api;
 using Massif.Mis.Edge;
 using Massif.Provisioning;
 

@@ -15,7 +15,7 @@ public sealed class SampleDecisionTests
         ("src/Domain/DecisionKinds.cs", "new(Kind.Signing,",
             "        new(\"notice\", Feature.DecisionRights, Analyst, Console: true, Approvals: [\"notice\"]),"),
         ("src/Replicated/ReplicatedState.cs", "new CommandsHandler(", "            new Notices.NoticeHandler(),"),
-        ("src/Mis.Core/Api/ApiRoutes.cs", "DecisionRoutes.Map(", "        NoticeRoutes.Map(api);"),
+        ("src/Mis.Core/CoreModules.cs", "new AuditModule(", "            new NoticeModule(),"),
         ("src/Cli/CommandLine.cs", "HistoryCommand.Create(", "        root.Add(NoticeCommand.Create());"),
         ("src/WebConsole/Shell/MainLayout.razor", "Name=\"Topology\"",
             "    <PageLink To=\"/notice\" Name=\"Notice\" Shape=\"M2 3h12v9H2z\" />"),

@@ -1,0 +1,41 @@
+namespace Massif.Mis.Core;
+
+/// <summary>The features of a core, one line each, in the order of the API reference.</summary>
+internal static class CoreModules
+{
+    public static CoreModule[] Create()
+    {
+        var ledger = new LedgerModule();
+        var evidence = new EvidenceModule(ledger);
+        var custody = new CustodyModule();
+        return
+        [
+            new FeedModule(ledger),
+            new SearchModule(ledger),
+            ledger,
+            evidence,
+            new StatusModule(),
+            new ProcessModule(),
+            custody,
+            new AlarmModule(ledger),
+            new IntelModule(),
+            new ScanModule(),
+            new CommandModule(),
+            new DecisionModule(),
+            new OutputModule(),
+            new RuleModule(),
+            new UserModule(),
+            new AttestationModule(),
+            new RenewalModule(),
+            new DiversityModule(),
+            new AssetModule(),
+            new SigningModule(),
+            new WorkspaceModule(),
+            new PolicyModule(),
+            new TopicModule(),
+            new EpochModule(),
+            new BackupModule(ledger, custody, evidence),
+            new AuditModule(),
+        ];
+    }
+}

@@ -1,0 +1,31 @@
+using Massif.Contracts;
+using Massif.Mis.Core.Api;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Rules;
+
+namespace Massif.Mis.Core;
+
+internal sealed class RuleModule : CoreModule
+{
+    public override IEnumerable<ApiEndpoint> Polls =>
+        [DecisionApi.Rules, DecisionApi.EarlierRules, DecisionApi.RuleHistory, DecisionApi.RuleVersion];
+
+    public override void Open(CoreContext core)
+    {
+        var tables = core.Rules.StateBytesMax(core.Domain.Edges.Count, new());
+        core.Memory.Add("tables of rules, for live events and for replayed events per edge", 1, tables);
+        core.Memory.Add("copies of these tables in snapshots and checkpoints", 2, tables);
+        core.Memory.Add("batches that wait for earlier ones of other edges", 1, TimeOrder.BytesMax + core.Domain.Protocol.BatchBytesMax);
+        core.Memory.Add("matches of these batches", 2, EarlyMatches.BytesMax);
+        core.Memory.Add("earlier rules, with a copy of them", 2, EarlierRules.LengthMax * 2L);
+    }
+
+    public override void Map(ApiRouter api)
+    {
+        api.MapQuery(DecisionApi.Rules, (state, _) => new(state.Correlation.DecidedRules.Text, state.Correlation.DecidedRules.Version));
+        api.MapQuery(DecisionApi.EarlierRules, (state, _) => new(state.EarlierRules.Text, state.Correlation.DecidedRules.Version));
+        api.MapQuery(DecisionApi.RuleHistory, (state, _) => new(state.EarlierRules.Versions, state.Correlation.DecidedRules.Version));
+        api.MapQuery(DecisionApi.RuleVersion, (state, request) =>
+            state.EarlierRules.Find(request.Number) is { } text ? new(text, state.Correlation.DecidedRules.Version) : null);
+    }
+}

@@ -1,0 +1,77 @@
+using Massif.Archive;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Hosting.Members;
+using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Search;
+using Massif.Telemetry;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Mis.Core;
+
+internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IHostModule
+{
+    /// <summary>Gets or sets the function that returns the archive, or null while it is not open. Null for a core without one.</summary>
+    public Func<EventArchive?>? Archive { get; set; }
+
+    public override IEnumerable<ApiEndpoint> Polls => [SearchApi.Archive];
+
+    public override void Open(CoreContext core)
+    {
+        var searches = new CoreApiLimits().Searches;
+        core.Memory.Add("large searches", searches.Large, EventArchive.SearchBytesMax);
+        core.Memory.Add("other searches", searches.Total - searches.Large, EventArchive.SmallSearchBytesMax);
+        core.Memory.Add("cached search results", EventArchive.CacheBytesMax);
+        core.Memory.Add("new blocks of the archive", 1, EventArchive.WriteBytesMax);
+        core.Memory.Add("blocks that are being back-filled or verified", 1, ArchiveRepair.BytesMax);
+    }
+
+    public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
+    {
+        var options = core.Config.Options.Core!;
+        var isColumnar = core.Domain.Has(Feature.ColumnarArchive);
+        var retention = new RetentionReporter(
+            core.Config.Options, host.Replica.Kernel.Journal, () => Archive?.Invoke(), () => isColumnar && !members.Listed.IsEmpty);
+        model.Retention = () => retention.Report(TimeProvider.System.GetUtcNow());
+        core.Metrics.Add(() => retention.Metrics(TimeProvider.System.GetUtcNow()));
+        if (options.Archive is not { } settings || host.Pacer is not { } pacer) return;
+        if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
+            LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
+        var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
+        {
+            IsColumnar = isColumnar,
+            Members = members,
+            OnProgress = model.ReportArchivedAsync,
+            IsLimiting = () => pacer.IsLimiting,
+            OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,
+            StopAtFreePercent = options.StopAtFreePercent,
+            Healing = ledger.Ledger?.CreateHealing(core.Logger),
+        };
+        Archive = () => keeper.Archive;
+        ledger.Ledger?.Archive = Archive;
+        model.Archive = Report;
+        model.ArchiveTrouble = () => keeper.Trouble;
+        model.Members = () => [.. keeper.WithStoredBytes(members.Reports)];
+        // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
+        core.Services.Add(new("archive", keeper.RunAsync) { ShowsInHealth = false });
+        core.Metrics.Add(() => keeper.Metrics().Concat(LagMetrics(Report())));
+
+        ArchiveReport Report() => keeper.Complete(pacer.Report(TimeProvider.System.GetUtcNow()));
+    }
+
+    public override void Map(ApiRouter api) => new SearchRoutes(Archive, api.Responses, api.Limits, api.CountRejection).Map(api);
+
+    private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)
+    {
+        yield return Metric.Of("massif_archive_lag_bytes", archive.LagBytes);
+        yield return Metric.Of("massif_archive_lag_limit_bytes", archive.LagLimitBytes);
+        if (archive.LagEvents is { } events) yield return Metric.Of("massif_archive_lag_events", events);
+        if (archive.LagSeconds is { } seconds) yield return Metric.Of("massif_archive_lag_seconds", seconds);
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "the journal is too small for this number of edges, so the archive may miss events under overload. "
+            + "Set journal_limit_mib to at least {Mebibytes}")]
+    private static partial void LogSmallJournal(ILogger logger, long mebibytes);
+}
