@@ -65,63 +65,6 @@ public sealed record AlarmsResponse(long Next, long Oldest, long Dropped, IReadO
 /// <param name="Alarm">The revision.</param>
 public sealed record ListedAlarm(long Ordinal, RawJson<AlarmRecord> Alarm);
 
-/// <summary>A revision of an alarm. An alarm represents one attack, and gets new revisions while the attack continues.</summary>
-/// <param name="Id">32 hex digits, equal for all revisions.</param>
-/// <param name="Revision">Number of the revision, from 1.</param>
-/// <param name="Rule">ID of the rule.</param>
-/// <param name="Version">Version of the rule.</param>
-/// <param name="Title">Title of the rule.</param>
-/// <param name="Severity"><c>low</c>, <c>medium</c>, <c>high</c> or <c>critical</c>.</param>
-/// <param name="Edge">The edge of the last event; empty for an alarm without events.</param>
-/// <param name="Class"><c>bulk</c> or <c>urgent</c>.</param>
-/// <param name="Edges">All edges that contributed events.</param>
-/// <param name="Channels">All channels that contributed events.</param>
-/// <param name="Replayed">Whether the events were replayed from old log files.</param>
-/// <param name="Key">The fields that all events have in common.</param>
-/// <param name="First">Time of the first event: RFC 3339, UTC, with nanoseconds.</param>
-/// <param name="Last">Time of the last event.</param>
-/// <param name="Closes">When the alarm closes unless another event arrives.</param>
-/// <param name="Count">The cumulative value that the rule measures: a number of events or distinct values, or a sum.</param>
-/// <param name="Events">IDs of the events since the previous revision.</param>
-/// <param name="EventsOmitted">Number of additional events not listed.</param>
-/// <param name="Target">The attacked machine, if the key names none. Absent if unknown, and at feature level 1.</param>
-/// <param name="Process">The finding, if the rule is a process.</param>
-public sealed record AlarmRecord(
-    string Id,
-    int Revision,
-    string Rule,
-    int Version,
-    string Title,
-    string Severity,
-    string Edge,
-    string Class,
-    IReadOnlyList<string> Edges,
-    IReadOnlyList<string> Channels,
-    bool Replayed,
-    OrderedDictionary<string, string> Key,
-    string First,
-    string Last,
-    string Closes,
-    long Count,
-    IReadOnlyList<string> Events,
-    int EventsOmitted,
-    AlarmTarget? Target = null,
-    AlarmFinding? Process = null);
-
-/// <summary>What a process found in a case.</summary>
-/// <param name="Kind"><c>deviated</c>, <c>violated</c>, <c>inevitable</c>, <c>possible</c> or <c>due_soon</c>.</param>
-/// <param name="Goal">Name of the goal; empty for a deviation.</param>
-/// <param name="Activity">The latest activity of the case.</param>
-/// <param name="Steps">The fewest activities to the violation when it was predicted; 0 if that does not apply.</param>
-/// <param name="Withdrawn">Whether the prediction no longer holds.</param>
-/// <param name="CameTrue">Whether the predicted violation occurred.</param>
-public sealed record AlarmFinding(string Kind, string Goal, string Activity, int Steps, bool Withdrawn, bool CameTrue);
-
-/// <summary>The destination, or else the host, of the event that raised an alarm.</summary>
-/// <param name="Field"><c>destination.ip</c> or <c>host.name</c>.</param>
-/// <param name="Value">The value of that field.</param>
-public sealed record AlarmTarget(string Field, string Value);
-
 /// <summary>The events of an alarm.</summary>
 /// <param name="Alarm">ID of the alarm.</param>
 /// <param name="Events">The events.</param>

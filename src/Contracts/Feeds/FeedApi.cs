@@ -108,7 +108,3 @@ public sealed record FeedItem(string Next, RawJson<EventRecord>? Event, RawJson<
 /// <param name="To">The cursor at its end.</param>
 /// <param name="Events">Number of events in it, even if the request was for alarms. Absent if unknown.</param>
 public sealed record FeedGap(string? From, string To, long? Events);
-
-/// <summary>An event. Field names follow the Elastic Common Schema, or start with <c>massif.</c>. Unset fields are omitted.</summary>
-/// <remarks>It has no properties, because its fields are defined by the event schema.</remarks>
-public sealed record EventRecord;
