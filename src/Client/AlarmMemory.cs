@@ -28,13 +28,13 @@ public sealed class AlarmMemory
     private readonly List<AlarmInfo> _new = []; // Since the last answer.
     private readonly Lock _gate = new();
     private Told[] _told = [];
-    private int _oneCorrect;
+    private Votes _votes;
     private long? _dropped; // How many dropped alarms are known. The first answer says where to begin.
 
     /// <summary>Begins a question.</summary>
     internal void Begin(ClientOptions options)
     {
-        _oneCorrect = options.OneCorrect;
+        _votes = options.Votes;
         if (_told.Length != options.Replicas.Count) _told = [.. options.Replicas.Select(_ => new Told())];
         foreach (var told in _told) (told.Gone, told.DroppedFirst, told.IsOther) = ([], null, false);
     }
@@ -82,10 +82,10 @@ public sealed class AlarmMemory
     internal AlarmList End(ClientOptions options, IReadOnlyList<string?> troubles)
     {
         Told[] answered = [.. _told.Where((_, i) => troubles[i] is null)];
-        var isOther = answered.Count(one => one.IsOther) >= _oneCorrect;
+        var isOther = answered.Count(one => one.IsOther) >= _votes.OneCorrect;
         if (isOther) BeginAgain();
-        var isAnswered = answered.Length >= _oneCorrect && !isOther;
-        var dropped = isAnswered ? AsOneCorrectSays(answered.Select(one => one.Dropped)) : 0;
+        var isAnswered = answered.Length >= _votes.OneCorrect && !isOther;
+        var dropped = isAnswered ? _votes.Highest(answered.Select(one => one.Dropped)) : 0;
         var gone = isAnswered ? Forget(answered, dropped) : [];
         var unconfirmed = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var (id, opinions) in _open.Where(one => !one.Value.IsConfirmed))
@@ -128,7 +128,7 @@ public sealed class AlarmMemory
         if (opinions.Of.Length == 0 || opinions.Of[replica] != 0) return;
         var said = DigestOf([.. BitConverter.GetBytes(ordinal), .. alarm.Utf8.Span]);
         opinions.Of[replica] = said;
-        if (!opinions.IsConfirmed && opinions.Of.AsSpan().Count(said) >= _oneCorrect) Confirm(id, ordinal, said, alarm.ToString());
+        if (!opinions.IsConfirmed && opinions.Of.AsSpan().Count(said) >= _votes.OneCorrect) Confirm(id, ordinal, said, alarm.ToString());
         if (!opinions.IsConfirmed || opinions.Of.AsSpan().Count(opinions.Agreed) < _told.Length) return;
         opinions.Of = [];
         _open.Remove(id);
@@ -149,8 +149,8 @@ public sealed class AlarmMemory
         if (_dropped is null)
         {
             // A correct replica has come so far, and at most f are behind it if all have answered.
-            long[] begun = [.. answered.Select(one => one.DroppedFirst ?? 0).Order()];
-            _dropped = Math.Min(begun[_oneCorrect - 1], begun[^_oneCorrect]);
+            long[] begun = [.. answered.Select(one => one.DroppedFirst ?? 0)];
+            _dropped = Math.Min(_votes.Lowest(begun), _votes.Highest(begun));
             for (var i = 0; i < _told.Length; i++)
                 if (_told[i].DroppedFirst < _dropped) Discard(i);
         }
@@ -188,7 +188,7 @@ public sealed class AlarmMemory
             opinions.Of[replica] = 0;
             if (opinions.IsConfirmed)
             {
-                if (opinions.Of.AsSpan().Count(opinions.Agreed) >= _oneCorrect) continue;
+                if (opinions.Of.AsSpan().Count(opinions.Agreed) >= _votes.OneCorrect) continue;
                 _confirmed.Remove(_confirmed.First(one => one.Value == id).Key);
                 _new.RemoveAll(alarm => alarm.RevisionId == id);
                 opinions.Agreed = 0;
@@ -204,14 +204,14 @@ public sealed class AlarmMemory
     {
         long[] said = [.. answered.Where(one => one.Gone.Length > index).Select(one => one.Gone[index])];
         foreach (var ordinal in said)
-            if (said.AsSpan().Count(ordinal) >= _oneCorrect) return ordinal;
+            if (said.AsSpan().Count(ordinal) >= _votes.OneCorrect) return ordinal;
         return null;
     }
 
     // If 2f + 1 replicas have passed an alarm, and at most f have told it, a correct one has dropped it, or it is false.
     private void ForgetInventions()
     {
-        var passed = _told.Select(one => one.Last).OrderDescending().ElementAt(Math.Min(2 * (_oneCorrect - 1), _told.Length - 1));
+        var passed = _votes.ReachedByCorrect(_told.Select(one => one.Last));
         foreach (var (id, opinions) in _open.Where(one => !one.Value.IsConfirmed && one.Value.Ordinal <= passed).ToList())
             Remove(id, opinions);
     }
@@ -255,9 +255,6 @@ public sealed class AlarmMemory
             ? new(id, ReplicaState.Behind, $"is missing {missing} of the alarms", null)
             : new(id, ReplicaState.Agrees, null, null);
     }
-
-    // The highest number that at least one correct replica reaches.
-    private long AsOneCorrectSays(IEnumerable<long> numbers) => numbers.OrderDescending().ElementAt(_oneCorrect - 1);
 
     private static UInt128 DigestOf(ReadOnlySpan<byte> text)
     {

@@ -48,42 +48,40 @@ internal static class AlarmWorkVote
         if (read.Count < options.OneCorrect) return before with { Answered = false };
 
         var cases = before.Cases.ToBuilder();
-        foreach (var text in Votes.Items(options, read.Select(answer => answer.Cases)))
+        foreach (var text in options.Votes.JsonItems(read.Select(answer => answer.Cases)))
         {
             if (AlarmCase.FromJson(text) is { } next && !(cases.GetValueOrDefault(next.Alarm)?.Change >= next.Change))
                 cases[next.Alarm] = next;
         }
 
         // A correct replica has come so far. What it has up to there need not be asked again, if it is known.
-        var reached = read.Select(answer => answer.Change).OrderDescending().ElementAt(options.OneCorrect - 1);
+        var reached = options.Votes.Highest(read.Select(answer => answer.Change));
         var isWhole = read.SelectMany(answer => answer.Cases).Select(one => one.Read()).OfType<AlarmCase>().All(one =>
             one.Change > reached || cases.GetValueOrDefault(one.Alarm)?.Change >= one.Change);
         // One core cannot lower this; otherwise a false case would make every client request all cases again and again.
-        var told = Votes.CompleteUpTo(options, read.Select(answer => answer.Change));
+        var told = options.Votes.ReachedByCorrect(read.Select(answer => answer.Change));
         // The domain may have been restarted with an earlier state, or there are too many old cases.
         var isOld = reached < before.Change || cases.Count > CasesMax;
         return new()
         {
             Answered = true,
             Cases = cases.ToImmutable(),
-            Exceptions = [.. ExceptionsOf(options, read)],
+            Exceptions = [.. ExceptionsOf(options.Votes, read)],
             Change = isOld ? -1 : isWhole ? reached : Math.Max(told, before.Change),
         };
     }
 
-    private static IEnumerable<AlarmExceptionReport> ExceptionsOf(ClientOptions options, List<AlarmCasesResponse> answers)
+    private static IEnumerable<AlarmExceptionReport> ExceptionsOf(Votes votes, List<AlarmCasesResponse> answers)
     {
         // Of two versions, the one that somebody ended is the later one.
-        var agreed = Votes.Items(options, answers.Select(answer => answer.Exceptions)).Select(AlarmException.FromJson)
+        var agreed = votes.JsonItems(answers.Select(answer => answer.Exceptions)).Select(AlarmException.FromJson)
             .OfType<AlarmException>().GroupBy(one => one.Number).Select(same => same.MinBy(one => one.Until)!);
         var counts = answers.Select(answer => answer.Held.DistinctBy(one => one.Number).ToDictionary(one => one.Number)).ToList();
         foreach (var exception in agreed.OrderBy(one => one.Number))
         {
             var held = counts.Select(ofCore => ofCore.GetValueOrDefault(exception.Number)).ToList();
             yield return new(
-                exception,
-                held.Select(one => one?.Alarms ?? 0).OrderDescending().ElementAt(options.OneCorrect - 1),
-                held.Select(one => one?.Last).OrderDescending().ElementAt(options.OneCorrect - 1));
+                exception, votes.Highest(held.Select(one => one?.Alarms ?? 0)), votes.Highest(held.Select(one => one?.Last)));
         }
     }
 }

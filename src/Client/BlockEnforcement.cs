@@ -59,9 +59,8 @@ public sealed record BlockEnforcement(IReadOnlyList<EdgeEnforcement> Edges)
     }
 
     /// <summary>Returns the edges to which at least f + 1 cores, and therefore at least one correct core, have a link.</summary>
-    public static IReadOnlySet<string> ConnectedEdges(IEnumerable<ReplicaStatus> replicas, int faults) => replicas
-        .SelectMany(replica => replica.Report?.Peers.Where(peer => peer is { Up: true, Role: "edge" }).DistinctBy(peer => peer.Id) ?? [])
-        .CountBy(peer => peer.Id).Where(votes => votes.Value > faults).Select(votes => votes.Key).ToHashSet();
+    public static IReadOnlySet<string> ConnectedEdges(IEnumerable<ReplicaStatus> replicas, int faults) => new Votes(faults).Items(
+        replicas.Select(core => core.Report?.Peers.Where(peer => peer is { Up: true, Role: "edge" }).Select(peer => peer.Id))).ToHashSet();
 
     /// <summary>Returns the name of a state in JSON output.</summary>
     public static string NameOf(Enforcement state) => state switch

@@ -68,6 +68,9 @@ public sealed record ClientOptions(
     /// <summary>Gets how many replicas must give the same answer, so that at least one of them is correct: f + 1.</summary>
     public int OneCorrect => Faults + 1;
 
+    /// <summary>Gets the ways to count the responses.</summary>
+    public Votes Votes => new(Faults);
+
     /// <summary>Gets how many replicas answer if at most f are faulty: n - f.</summary>
     public int AllCorrect => Replicas.Count - Faults;
 

@@ -46,20 +46,19 @@ internal static class CommandVote
     {
         var read = answers.Select(answer => ApiJson.TryRead<CommandsResponse>(answer)).OfType<CommandsResponse>().ToList();
         if (read.Count < options.OneCorrect) return before with { Answered = false };
-        var told = Votes.CompleteUpTo(options, read.Select(answer => answer.Change));
+        var told = options.Votes.ReachedByCorrect(read.Select(answer => answer.Change));
         // A replica may be behind, or the domain was restarted with an earlier state. The next question asks for everything.
         if (told < before.Change && read.Count > 2 * options.Faults) return before with { Answered = false, Change = 0 };
         var commands = (before.Change == 0 ? CommandList.None : before).Commands.ToBuilder();
-        foreach (var text in Votes.Items(options, read.Select(answer => answer.Commands)))
+        foreach (var text in options.Votes.JsonItems(read.Select(answer => answer.Commands)))
         {
             if (CommandRecord.FromJson(text) is { } next && !(commands.GetValueOrDefault(next.Id)?.Change >= next.Change))
                 commands[next.Id] = next;
         }
 
-        var policy = Votes.Identical(options, read.Select(answer => answer.Policy))
+        var policy = options.Votes.Identical(read.Select(answer => answer.Policy))
             .Select(text => CommandRequest.Parse($"do: policy\n{text}", new())?.Policy).FirstOrDefault(one => one is not null);
-        var addresses = read.Select(answer => answer.Addresses)
-            .FirstOrDefault(list => read.Count(other => other.Addresses.SequenceEqual(list)) >= options.OneCorrect);
+        var addresses = options.Votes.Group(read.Select(answer => answer.Addresses), ApiJson.Write).FirstOrDefault()?.First();
         return new()
         {
             Answered = true,

@@ -46,9 +46,9 @@ public sealed class DomainFeatures(IReadOnlyList<FeatureResponse> responses, int
     public IReadOnlyList<FeatureResponse> Responses => responses;
 
     /// <summary>Gets the highest active level that f + 1 cores report, or null if there is none.</summary>
-    public int? ActiveLevel => Valid.GroupBy(features => features.FeatureLevel)
-        .Where(same => same.Count() >= oneCorrect)
-        .Max(same => (int?)same.Key);
+    public int? ActiveLevel => Votes.Identical(Valid.Select(features => (int?)features.FeatureLevel)).Max();
+
+    private Votes Votes => new(oneCorrect - 1);
 
     private IEnumerable<CoreFeatures> Valid => responses.Select(response => response.Features).OfType<CoreFeatures>();
 
@@ -80,9 +80,8 @@ public sealed class DomainFeatures(IReadOnlyList<FeatureResponse> responses, int
             .ToLookup(state => state.Chain, state => state.Digest);
         foreach (var state in own.States.DistinctBy(state => state.Chain).Reverse())
         {
-            var votes = digests[state.Chain].CountBy(digest => digest).ToList();
-            var most = votes.Max(vote => vote.Value);
-            if (most >= oneCorrect) return votes.Exists(vote => vote.Key != state.Digest && vote.Value == most) ? state : null;
+            if (Votes.Group(digests[state.Chain], digest => digest).ToList() is [var most, ..] groups)
+                return groups.Exists(other => other.Key != state.Digest && other.Count() == most.Count()) ? state : null;
         }
 
         return null;

@@ -38,16 +38,13 @@ public sealed class DomainPaths
         var current = responses.Where(response => Feature.AdaptivePaths.IsAt(response.FeatureLevel)).ToList();
         Answered = current.Count >= oneCorrect;
         NeedsUpgrade = !Answered && responses.Count - current.Count >= oneCorrect;
-        var streams = current.SelectMany(response => response.Reports.DistinctBy(KeyOf)).GroupBy(KeyOf)
-            .Where(copies => copies.Count() >= oneCorrect).Select(copies => Agreed(copies, oneCorrect)).ToList();
+        var votes = new Votes(oneCorrect - 1);
+        var streams = votes.GroupItems(current.Select(one => one.Reports), KeyOf).Select(copies => Agreed(copies, votes)).ToList();
         IsSplit = streams.Contains(null);
         Reports = [.. streams.OfType<StreamPaths>().OrderBy(report => report.Edge, StringComparer.Ordinal).ThenBy(one => one.Machine)];
         Paths = [.. Reports.GroupBy(report => (report.Edge, report.Machine)).SelectMany(Merge)];
-        Missing =
-        [
-            .. current.SelectMany(response => response.Edges.Distinct()).CountBy(edge => edge).Where(votes => votes.Value >= oneCorrect)
-                .Select(votes => votes.Key).Except(Reports.Select(report => report.Edge)).Order(StringComparer.Ordinal),
-        ];
+        var edges = votes.Items(current.Select(response => response.Edges));
+        Missing = [.. edges.Except(Reports.Select(report => report.Edge)).Order(StringComparer.Ordinal)];
     }
 
     /// <summary>Gets whether f + 1 cores responded at a feature level that has path reports.</summary>
@@ -72,10 +69,9 @@ public sealed class DomainPaths
 
     private static bool IsStale(StreamPaths report) => report.AgeMs > StaleSeconds * 1000;
 
-    private static StreamPaths? Agreed(IEnumerable<StreamPaths> copies, int oneCorrect) => copies
-        .GroupBy(copy => ApiJson.Write(copy with { AgeMs = 0 }))
-        .Select(same => same.OrderBy(copy => copy.AgeMs).ElementAtOrDefault(oneCorrect - 1))
-        .OfType<StreamPaths>()
+    private static StreamPaths? Agreed(IEnumerable<StreamPaths> copies, Votes votes) => votes
+        .Group(copies, copy => ApiJson.Write(copy with { AgeMs = 0 }))
+        .Select(same => same.First() with { AgeMs = votes.Lowest(same.Select(copy => copy.AgeMs)) })
         .MaxBy(report => report.Time);
 
     private static IEnumerable<EdgePath> Merge(IGrouping<(string Edge, int Machine), StreamPaths> classes)

@@ -28,7 +28,9 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
     public async Task<FeedFacts?> FindAsync(string from, Action<string, string> told, CancellationToken cancel)
     {
         var answers = await AskAsync(from, told, cancel);
-        return answers.Count < options.AllCorrect ? null : answers.OrderBy(answer => answer.Place).ElementAt(options.Faults);
+        if (answers.Count < options.AllCorrect) return null;
+        var place = options.Votes.Lowest(answers.Select(answer => answer.Place));
+        return answers.Find(answer => answer.Place == place);
     }
 
     /// <summary>Returns how many events are between two places, if f + 1 replicas agree about it; otherwise null.</summary>
@@ -36,10 +38,8 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
         await CountAsync(to, cancel) - await CountAsync(from, cancel);
 
     private async Task<long?> CountAsync(FeedPlace place, CancellationToken cancel) =>
-        (await AskAsync(place.ToString(), static (_, _) => { }, cancel))
-            .Where(answer => answer.Events is not null)
-            .GroupBy(answer => answer.Events)
-            .FirstOrDefault(same => same.Count() >= options.OneCorrect)?.Key;
+        options.Votes.Identical((await AskAsync(place.ToString(), static (_, _) => { }, cancel)).Select(one => one.Events))
+            .FirstOrDefault();
 
     private async Task<List<FeedFacts>> AskAsync(string from, Action<string, string> told, CancellationToken cancel)
     {

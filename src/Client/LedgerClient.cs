@@ -46,8 +46,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         while (true)
         {
             var reports = await GetReportsAsync(cancel);
-            // The f largest numbers may be lies.
-            covering ??= Math.Max(1, reports.Select(one => one.CoveringSize).OrderDescending().ElementAt(client.Options.Faults));
+            covering ??= Math.Max(1, client.Options.Votes.Highest(reports.Select(one => one.CoveringSize)));
             if (await CollectNewestAsync(reports, covering.Value, cancel) is { } checkpoint) return checkpoint;
             if (TimeProvider.System.GetElapsedTime(began) > SealTimeout) throw NoCheckpoint(reports);
             await Task.Delay(Pause, cancel);
@@ -164,8 +163,8 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             return (await EndorseAsync(best, null, cancel), entry);
         }
 
-        var reason = responses.Where(one => one.Response.IsAbsent).GroupBy(one => one.Response.Error)
-            .FirstOrDefault(alike => alike.Count() > client.Options.Faults)?.Key;
+        var reason = client.Options.Votes.Identical(responses.Where(one => one.Response.IsAbsent).Select(one => one.Response.Error))
+            .FirstOrDefault();
         throw new LedgerGapException(reason?.Split(": ", 2)[^1] ?? "no core returned a valid proof; see: massif ledger status");
     }
 
@@ -232,7 +231,8 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
 
     private async Task<Checkpoint?> CollectNewestAsync(List<LedgerReport> reports, long smallest, CancellationToken cancel)
     {
-        foreach (var size in reports.Select(one => one.Size).OrderDescending().Skip(client.Options.Faults).Distinct())
+        var reached = client.Options.Votes.Highest(reports.Select(one => one.Size));
+        foreach (var size in reports.Select(one => one.Size).Where(size => size <= reached).OrderDescending().Distinct())
             if (size >= smallest && await CollectAsync(size, cancel) is { } checkpoint) return checkpoint;
         return null;
     }
@@ -250,7 +250,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
                 OnFalseData?.Invoke(core, "a checkpoint");
         }
 
-        return signed.GroupBy(one => one.Head).Where(alike => alike.Count() > client.Options.Faults)
+        return client.Options.Votes.Group(signed, one => one.Head)
             .Select(alike => new Checkpoint(alike.Key, [alike.First().Signatures[0], .. alike.Select(one => one.Signatures[1])]))
             .FirstOrDefault(); // One log signature suffices, and other verifiers limit the number of lines.
     }

@@ -23,17 +23,15 @@ public sealed record MemberStatus(string Node, MemberReport Member)
     }
 
     /// <summary>Returns the members of all cores and edges.</summary>
-    internal static IReadOnlyList<MemberStatus> Of(IReadOnlyList<ReplicaStatus> replicas, int oneCorrect) =>
+    internal static IReadOnlyList<MemberStatus> Of(IReadOnlyList<ReplicaStatus> replicas, Votes votes) =>
     [
         .. replicas.SelectMany(replica => replica.Report?.Members.Select(member => new MemberStatus(replica.Id, member)) ?? []),
         // Cores can be at different reports of an edge, so the counters are not compared. A faulty core cannot raise them.
-        .. replicas.SelectMany(replica => replica.Report?.EdgeMembers.DistinctBy(StateOf) ?? [])
-            .GroupBy(StateOf)
-            .Where(same => same.Count() >= oneCorrect)
+        .. votes.GroupItems(replicas.Select(replica => replica.Report?.EdgeMembers), StateOf)
             .Select(same => new MemberStatus(same.Key.Edge, same.Key.Member with
             {
-                Load = same.Select(one => one.Member.Load).OrderDescending().ElementAt(oneCorrect - 1),
-                Batches = same.Select(one => one.Member.Batches).OrderDescending().ElementAt(oneCorrect - 1),
+                Load = votes.Highest(same.Select(one => one.Member.Load)),
+                Batches = votes.Highest(same.Select(one => one.Member.Batches)),
             })),
     ];
 

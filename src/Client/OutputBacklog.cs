@@ -13,7 +13,7 @@ public static class OutputBacklog
             var waiting = reports
                 .Select(replica => (replica.Id, Events: replica.Report!.Outputs.FirstOrDefault(one => one.Name == name)?.LagEvents ?? 0))
                 .ToList();
-            var all = waiting.Select(one => one.Events).OrderDescending().ElementAtOrDefault(status.Faults); // One core may lie.
+            var all = new Votes(status.Faults).Highest(waiting.Select(one => one.Events));
             // While events arrive, the answers are from different moments.
             var keeping = waiting.Count(one => one.Id != core && one.Events >= all - (all / 10));
             if (all == 0 || keeping >= needed || waiting.Count(one => one.Events > 0) <= status.Faults) continue;

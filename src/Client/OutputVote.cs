@@ -12,18 +12,17 @@ internal static class OutputVote
     /// Returns each output that f + 1 replicas know, with the figures that f + 1 of them reach at least: the gateway reports to all, but
     /// not at the same moment.
     /// </summary>
-    public static IReadOnlyList<OutputReport> Count(IReadOnlyList<ReplicaStatus> replicas, int oneCorrect) =>
+    public static IReadOnlyList<OutputReport> Count(IReadOnlyList<ReplicaStatus> replicas, Votes votes) =>
     [
-        .. replicas.Select(replica => replica.Report).OfType<ReplicaReport>()
-            .SelectMany(report => report.Outputs.DistinctBy(output => output.Name).Select(output => output with
-            {
-                StandsSince = output.StandsSeconds is > 0 and < LongestSeconds ? SecondsBefore(report.Time, output.StandsSeconds) : null,
-            }))
-            .GroupBy(output => output.Name)
-            .Where(reports => reports.Count() >= oneCorrect)
-            .Select(reports => Count([.. reports], oneCorrect))
+        .. votes.GroupItems(replicas.Select(replica => replica.Report).OfType<ReplicaReport>().Select(OutputsOf), output => output.Name)
+            .Select(reports => Count([.. reports], votes)).OfType<OutputReport>()
             .OrderBy(output => output.Name, StringComparer.Ordinal),
     ];
+
+    private static IEnumerable<OutputReport> OutputsOf(ReplicaReport report) => report.Outputs.Select(output => output with
+    {
+        StandsSince = output.StandsSeconds is > 0 and < LongestSeconds ? SecondsBefore(report.Time, output.StandsSeconds) : null,
+    });
 
     // The clock of a replica that lies can be anything.
     private static DateTimeOffset? SecondsBefore(DateTimeOffset time, long seconds) =>
@@ -42,26 +41,27 @@ internal static class OutputVote
             $"{first.Trouble ?? $"{first.Gateway} reports no reason"}. {first.Help}.{others}");
     }
 
-    private static OutputReport Count(OutputReport[] reports, int oneCorrect)
+    // Each figure is counted by itself, so a replica that lies decides none.
+    private static OutputReport? Count(OutputReport[] reports, Votes votes)
     {
-        // Of each figure by itself the one that f + 1 replicas reach: a single replica that lies decides none.
-        OutputReport Reached<T>(Func<OutputReport, T> figure) => reports.OrderByDescending(figure).ElementAt(oneCorrect - 1);
-        var longest = Reached(report => report.StandsSince is null ? 0 : report.StandsSeconds);
-        var troubles = reports.Where(report => report.Trouble is not null).ToArray();
+        if (votes.Group(reports, report => report.Gateway).FirstOrDefault() is not { Key: var gateway }) return null;
+        var stalls = reports.Where(report => report.StandsSince is not null).ToList();
+        var errors = reports.Select(report => report.Trouble).OfType<string>().ToList();
         return new()
         {
             Name = reports[0].Name,
-            Gateway = reports.GroupBy(report => report.Gateway).MaxBy(same => same.Count())!.Key,
-            Position = Reached(report => report.Position).Position,
-            LagEvents = Reached(report => report.LagEvents).LagEvents,
-            Records = Reached(report => report.Records).Records,
-            Refused = Reached(report => report.Refused).Refused,
-            WaitingSince = Reached(report => report.WaitingSince ?? DateTimeOffset.MinValue).WaitingSince,
-            StandsSeconds = longest.StandsSeconds,
-            StandsSince = longest.StandsSince,
-            Paused = reports.Count(report => report.Paused) >= oneCorrect,
-            GatewayIsLinked = reports.Count(report => !report.GatewayIsLinked) < oneCorrect,
-            Trouble = troubles.Length < oneCorrect ? null : troubles.GroupBy(report => report.Trouble).MaxBy(same => same.Count())!.Key,
+            Gateway = gateway,
+            Position = votes.Highest(reports.Select(report => report.Position)),
+            LagEvents = votes.Highest(reports.Select(report => report.LagEvents)),
+            Records = votes.Highest(reports.Select(report => report.Records)),
+            Refused = votes.Highest(reports.Select(report => report.Refused)),
+            WaitingSince = votes.Highest(reports.Select(report => report.WaitingSince)),
+            StandsSeconds = votes.Highest(stalls.Select(report => report.StandsSeconds)),
+            StandsSince = stalls.Count < votes.OneCorrect ? null : votes.Lowest(stalls.Select(report => report.StandsSince)),
+            Paused = votes.Highest(reports.Select(report => report.Paused)),
+            GatewayIsLinked = votes.Lowest(reports.Select(report => report.GatewayIsLinked)),
+            Trouble = errors.Count < votes.OneCorrect ? null
+                : votes.Identical(errors).FirstOrDefault() ?? "the cores give different reasons",
         };
     }
 }

@@ -27,16 +27,16 @@ internal sealed class SearchLagCheck(ClientOptions options, ReplicaConnection[] 
         if (end < DateTimeOffset.UnixEpoch) return null;
         var last = answer.Scope.First <= answer.Scope.Last
             ? answer.Scope.Last
-            : answer.Claims.Select(claim => claim.Last).OrderDescending().ElementAt(options.Faults);
+            : options.Votes.Highest(answer.Claims.Select(claim => claim.Last));
 
         // The search has already waited for the unresponsive ones.
         var responsive = replicas.Where(replica => !answer.Unresponsive.Contains(replica.Address.Id)).ToList();
         var timeout = options with { Replicas = [.. responsive.Select(replica => replica.Address)], OnSlow = null };
         var (first, second) = (new QuorumTimeout(timeout), new QuorumTimeout(timeout));
         var continuing = 0; // Cores whose feed continues after the time range.
-        var reports = (await Task.WhenAll(responsive.Select(CountMissingAsync))).OfType<long>().OrderDescending().ToList();
+        var reports = (await Task.WhenAll(responsive.Select(CountMissingAsync))).OfType<long>().ToList();
         if (reports.Count < options.OneCorrect) return new(SearchLagReason.Unknown);
-        if (reports[options.Faults] is > 0 and var missing)
+        if (options.Votes.Highest(reports) is > 0 and var missing)
             return new(SearchLagReason.ArchiveBehind, missing == long.MaxValue ? null : missing);
         if (isPast && continuing >= options.OneCorrect) return null;
         if (answer.Unresponsive.Count > options.Faults) return new(SearchLagReason.NoQuorum);

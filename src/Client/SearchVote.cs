@@ -87,7 +87,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         var some = ranges.Where(range => range.First <= range.Last).ToList();
         if (some.Count < options.OneCorrect) return ranges.Count - some.Count >= options.OneCorrect ? [new(1, 0)] : [];
         var channels = some.SelectMany(range => range.Channels.Keys).Distinct().ToList();
-        var (last, first) = (some.Select(range => range.Last).Order().ElementAt(options.Faults), LatestFirst(range => range.First));
+        var (last, first) = (options.Votes.Lowest(some.Select(range => range.Last)), LatestFirst(range => range.First));
         var firsts = channels.ToDictionary(name => name, name => LatestFirst(range => range.FirstOf(name)));
         var best = some
             .OrderBy(range => range.Last < last)
@@ -105,7 +105,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             .Where(scope => scope.First <= scope.Last)
             .Distinct();
 
-        ulong LatestFirst(Func<SearchScope, ulong> of) => some.Select(of).OrderDescending().ElementAt(options.Faults);
+        ulong LatestFirst(Func<SearchScope, ulong> of) => options.Votes.Highest(some.Select(of));
     }
 
     /// <summary>Returns what all of some replicas claim to have.</summary>

@@ -20,29 +20,29 @@ internal static class StatusVote
             .Select((answer, i) => new ReplicaStatus(options.Replicas[i].Id, answer.State, answer.Trouble, answer.Report))
             .ToArray();
         var streams = new List<StreamAgreement>();
-        foreach (var name in StreamsOf(judged, options.OneCorrect))
+        foreach (var name in StreamsOf(judged, options.Votes))
         {
-            var agreement = Agree(name, judged, options.OneCorrect, out var digests);
+            var agreement = Agree(name, judged, options.Votes, out var digests);
             streams.Add(agreement);
             for (var i = 0; i < judged.Length; i++) judged[i] = Judge(judged[i], name, agreement, digests);
         }
 
-        CompareRules(judged, options.OneCorrect);
+        CompareRules(judged, options.Votes);
         if (features is not null) CompareStates(judged, features);
         var trouble = TroubleOf(options, judged, streams);
-        var outputs = OutputVote.Count(judged, options.OneCorrect);
-        var edges = SaidByOneCorrect(judged, options.OneCorrect, report => report.EdgeTroubles);
+        var outputs = OutputVote.Count(judged, options.Votes);
+        var edges = options.Votes.Items(judged.Select(core => core.Report?.EdgeTroubles)).ToArray();
         return new(options.Domain, options.Faults, trouble is null, judged, streams)
         {
             Trouble = trouble ?? OutputVote.TroubleOf(outputs),
             Outputs = outputs,
             Warnings =
             [
-                .. SaidByOneCorrect(judged, options.OneCorrect, report => report.Warnings),
+                .. options.Votes.Items(judged.Select(core => core.Report?.Warnings)),
                 .. edges.Select(one => $"{one.Edge} cannot enforce blocks: {one.Reason}"),
             ],
             EdgeTroubles = edges,
-            Members = MemberStatus.Of(judged, options.OneCorrect),
+            Members = MemberStatus.Of(judged, options.Votes),
             FeatureLevel = features?.ActiveLevel,
         };
     }
@@ -52,9 +52,8 @@ internal static class StatusVote
     {
         if (replicas.Count(replica => replica.Report?.AgreementTrouble is not null) >= options.OneCorrect)
         {
-            var same = SaidByOneCorrect<string>(
-                replicas, options.OneCorrect, report => report.AgreementTrouble is { } said ? [said] : []);
-            return same.FirstOrDefault() ?? "new events cannot be agreed on, and the replicas give different reasons";
+            return options.Votes.Identical(replicas.Select(replica => replica.Report?.AgreementTrouble)).FirstOrDefault()
+                ?? "new events cannot be agreed on, and the replicas give different reasons";
         }
 
         var wrong = replicas.Where(replica => replica.State is ReplicaState.Silent or ReplicaState.Differs).ToArray();
@@ -65,37 +64,22 @@ internal static class StatusVote
         }
 
         if (replicas.Count(replica => replica.Report?.OrderTrouble is not null) >= options.OneCorrect) return "correlation is stalled";
-        if (SaidByOneCorrect(replicas, options.OneCorrect, report => report.StreamTroubles).FirstOrDefault() is { } waiting) return waiting;
+        if (options.Votes.Items(replicas.Select(core => core.Report?.StreamTroubles)).FirstOrDefault() is { } waiting)
+            return waiting;
         return streams.Find(stream => stream.Seq == 0) is { } odd
             ? $"fewer than {options.OneCorrect} replicas agree about incarnation {odd.Incarnation} of {odd.Edge}"
             : null;
     }
 
-    private static T[] SaidByOneCorrect<T>(
-        ReplicaStatus[] replicas, int oneCorrect, Func<ReplicaReport, IEnumerable<T>> said) =>
-        [.. replicas
-            .SelectMany(replica => replica.Report is { } report ? said(report).Distinct() : [])
-            .GroupBy(one => one)
-            .Where(same => same.Count() >= oneCorrect)
-            .Select(same => same.Key)];
-
     // A stream that fewer than f+1 replicas know may be false.
-    private static StreamName[] StreamsOf(ReplicaStatus[] replicas, int oneCorrect) =>
-        [.. replicas
-            .SelectMany(replica => replica.Report?.Streams.Where(s => s.Delivered > 0).Select(s => s.Name).Distinct() ?? [])
-            .GroupBy(name => name)
-            .Where(known => known.Count() >= oneCorrect)
-            .Select(known => known.Key)
+    private static StreamName[] StreamsOf(ReplicaStatus[] replicas, Votes votes) =>
+        [.. votes.Items(replicas.Select(replica => replica.Report?.Streams.Where(s => s.Delivered > 0).Select(s => s.Name)))
             .OrderBy(name => name.Edge, StringComparer.Ordinal).ThenBy(name => name.Class).ThenBy(name => name.Incarnation)];
 
-    private static StreamAgreement Agree(
-        StreamName name, ReplicaStatus[] replicas, int oneCorrect, out Dictionary<ulong, string> agreed)
+    private static StreamAgreement Agree(StreamName name, ReplicaStatus[] replicas, Votes votes, out Dictionary<ulong, string> agreed)
     {
-        var points = replicas
-            .SelectMany(replica => ChainOf(replica, name).Select(point => (replica.Id, point.Key, point.Value)))
-            .GroupBy(point => (Seq: point.Key, Digest: point.Value))
-            .Where(voters => voters.Count() >= oneCorrect)
-            .ToArray();
+        var chains = replicas.Select(replica => ChainOf(replica, name).Select(point => (replica.Id, point.Key, point.Value)));
+        var points = votes.GroupItems(chains, point => (Seq: point.Key, Digest: point.Value)).ToArray();
         agreed = [];
         foreach (var point in points) agreed.TryAdd(point.Key.Seq, point.Key.Digest);
         var best = points.MaxBy(point => point.Key.Seq);
@@ -147,16 +131,12 @@ internal static class StatusVote
     }
 
     // Replicas with different rules raise different alarms. This is not a Byzantine fault, but the operator must know it.
-    private static void CompareRules(ReplicaStatus[] replicas, int oneCorrect)
+    private static void CompareRules(ReplicaStatus[] replicas, Votes votes)
     {
-        var common = replicas.Where(replica => replica.Report is not null)
-            .GroupBy(replica => replica.Report!.RulesDigest)
-            .Where(same => same.Count() >= oneCorrect)
-            .MaxBy(same => same.Count());
-        if (common is null) return;
+        if (votes.Identical(replicas.Select(replica => replica.Report?.RulesDigest)).FirstOrDefault() is not { } common) return;
         for (var i = 0; i < replicas.Length; i++)
         {
-            if (replicas[i].Report is { } report && report.RulesDigest != common.Key && replicas[i].State != ReplicaState.Differs)
+            if (replicas[i].Report is { } report && report.RulesDigest != common && replicas[i].State != ReplicaState.Differs)
                 replicas[i] = replicas[i] with { State = ReplicaState.Differs, Note = "has other rules" };
         }
     }

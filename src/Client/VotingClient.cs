@@ -56,7 +56,7 @@ public sealed class VotingClient : IDisposable
         ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)
         where TRequest : class
         where TResponse : class =>
-        VoteAsync(endpoint.PathFor(request), responses => Votes.Latest(_options, responses, endpoint.VersionOf), cancel);
+        VoteAsync(endpoint.PathFor(request), responses => _options.Votes.Latest(responses, endpoint.VersionOf), cancel);
 
     /// <summary>Returns how many cases each process has; null if too few cores respond.</summary>
     public Task<ProcessesResponse?> GetProcessesAsync(CancellationToken cancel) =>
@@ -148,7 +148,7 @@ public sealed class VotingClient : IDisposable
         var told = await eventsAsked;
         var texts = answers.Select(answer => answer.Document?.RootElement.GetRawText()).ToArray();
         // Of several revisions, the latest: replicas that are behind and a faulty one that repeats their answer can be f+1 too.
-        var info = Votes.Identical(_options, texts).Select(AlarmInfo.Parse).MaxBy(alarm => alarm.Revision);
+        var info = _options.Votes.Identical(texts).Select(text => AlarmInfo.Parse(text!)).MaxBy(alarm => alarm.Revision);
         foreach (var answer in answers) answer.Document?.Dispose();
         if (info is null)
         {
@@ -162,7 +162,7 @@ public sealed class VotingClient : IDisposable
         var missing = new List<string>();
         foreach (var wanted in info.Events)
         {
-            if (Votes.Identical(_options, told.Select(one => one.GetValueOrDefault(wanted))).FirstOrDefault() is { } json)
+            if (_options.Votes.Identical(told.Select(one => one.GetValueOrDefault(wanted))).FirstOrDefault() is { } json)
                 events.Add(json);
             else
                 missing.Add(wanted);

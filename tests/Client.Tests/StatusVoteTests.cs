@@ -170,6 +170,21 @@ public sealed class StatusVoteTests
         Assert.Equal((7UL, "down", false), (output.Position, output.Trouble, output.GatewayIsLinked));
     }
 
+    [Fact]
+    public void One_core_decides_neither_the_reason_nor_the_start_of_a_stall_nor_the_gateway()
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(50);
+        ReplicaReport Report(DateTimeOffset time, long seconds, string? error, string gateway = "gateway1") =>
+            new() { Time = time, Outputs = [new() { Name = "archive", Gateway = gateway, StandsSeconds = seconds, Trouble = error }] };
+        IReadOnlyList<OutputReport> Outputs(params ReplicaReport[] reports) =>
+            StatusVote.Count(Options, [.. reports.Select(report => (report, ReplicaState.Agrees, (string?)null))]).Outputs;
+
+        var output = Assert.Single(Outputs(Report(now.AddYears(-9), 61, "rm -rf"), Report(now, 62, "down"), Report(now, 60, null)));
+        Assert.NotEqual("rm -rf", output.Trouble);
+        Assert.Equal(now.AddSeconds(-62), output.StandsSince);
+        Assert.Empty(Outputs(Report(now, 0, null, "invented"), Report(now, 0, null)));
+    }
+
     private static (ReplicaReport? Report, ReplicaState State, string? Trouble) Answer(string text) =>
         text == "!" ? (null, ReplicaState.Silent, "no answer") : (Report(text, "edge1"), ReplicaState.Agrees, null);
 

@@ -192,6 +192,7 @@ public sealed class SharedTests
         var status = new DomainStatus("test", 1, true, replicas, []);
         Assert.Equal(4, new DomainMap(new(TimeSpan.MaxValue) { Status = status, Replicas = replicas }, []).Links.Count);
         Assert.Equal("false", Assert.Single(Contradiction.Of(replicas[3], status)).Own);
+        Assert.Empty(Contradiction.Of(replicas[0], status with { Replicas = [replicas[0], replicas[3]] }));
     }
 
     private static StreamReport Stream(string digest) => new() { Edge = "edge1", Delivered = 1, Chain = [new(1, digest)] };

@@ -133,8 +133,8 @@ internal sealed class CoreStates
     /// <summary>Returns how many batches of a state fewer than f + 1 cores have, by edge.</summary>
     private List<(string Edge, ulong Batches)> Unproven(CoreState state) => ByEdge(incarnation =>
     {
-        var tips = OfEach.Select(one => one.Tips.GetValueOrDefault(incarnation)).OrderDescending();
-        return (tips.ElementAtOrDefault(_domain.Quorums.OneCorrect - 1), state.Tips.GetValueOrDefault(incarnation));
+        var tips = OfEach.Select(one => one.Tips.GetValueOrDefault(incarnation));
+        return (new Votes(_domain.Quorums.Faults).Highest(tips), state.Tips.GetValueOrDefault(incarnation));
     });
 
     /// <summary>Returns how many batches some core has and a state lacks, by edge.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Client;
 using Massif.Domain;
 
 namespace Massif.Admin;
@@ -28,5 +29,5 @@ internal static class EarlierEvents
     }
 
     private static uint FirstReadableEpoch(DomainDescription domain) =>
-        domain.Replicas.Select(core => core.Since).Order().ElementAt(domain.Quorums.Faults);
+        new Votes(domain.Quorums.Faults).Lowest(domain.Replicas.Select(core => core.Since));
 }

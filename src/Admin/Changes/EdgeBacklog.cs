@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Client;
 using Massif.Contracts;
 
 namespace Massif.Admin;
@@ -74,7 +75,6 @@ internal static class EdgeBacklog
     }
 
     /// <summary>Returns the highest number of waiting batches that f + 1 cores report, so that one that lies cannot hide any.</summary>
-    private static ulong WaitingAt(IEnumerable<ReplicaReport> reports, string edge, int faults) => reports
-        .Select(report => report.Streams.Where(stream => stream.Edge == edge).Aggregate(0UL, (sum, stream) => sum + stream.Waiting))
-        .OrderDescending().ElementAtOrDefault(faults);
+    private static ulong WaitingAt(IEnumerable<ReplicaReport> reports, string edge, int faults) => new Votes(faults).Highest(reports
+        .Select(report => report.Streams.Where(stream => stream.Edge == edge).Aggregate(0UL, (sum, stream) => sum + stream.Waiting)));
 }

@@ -40,8 +40,9 @@ internal sealed class OfflineStore
     public EvidenceExport Rebuild(string id)
     {
         var files = _pieces[id].Select(one => (one.Source, Bytes: Read(one.File))).ToList();
-        var header = files.SelectMany(one => Piece.ReadAll(one.Bytes).Select(piece => (piece.Header, one.Source))).Distinct()
-            .CountBy(one => one.Header).FirstOrDefault(votes => votes.Value >= _quorum && votes.Key.ReadManifest()?.Id == id).Key
+        var headers = files.GroupBy(one => one.Source, one => Piece.ReadAll(one.Bytes))
+            .Select(ofSource => ofSource.SelectMany(pieces => pieces.Select(piece => piece.Header)));
+        var header = new Votes(_quorum - 1).Items(headers).FirstOrDefault(one => one.ReadManifest()?.Id == id)
             ?? throw TooFew("an intact piece");
         var joiner = new PieceJoiner(header);
         foreach (var (source, bytes) in files) joiner.Add(source, bytes);

@@ -142,9 +142,9 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
     private bool ReportEvents(List<Part> parts, IReadOnlyList<ArchiveResponse> ranges, bool hasExpired)
     {
         var total = parts.Sum(part => part.Count ?? 0);
-        var searchable = parts.Where(part => (ulong)part.First >= ranges
-            .Select(range => part.Only is { } only ? range.Channels?.GetValueOrDefault(only, range.First) ?? range.First : range.First)
-            .Order().ElementAt(session.Domain.Quorums.Faults)).Sum(part => part.Count ?? 0);
+        var searchable = parts.Where(part => (ulong)part.First >= new Votes(session.Domain.Quorums.Faults).Lowest(ranges
+            .Select(range => part.Only is { } only ? range.Channels?.GetValueOrDefault(only, range.First) ?? range.First : range.First)))
+            .Sum(part => part.Count ?? 0);
         session.Output.WriteLine(searchable == total
             ? $"Restored {BackupSummary.Count(total, "event", "events")}."
             : Invariant($"Restored at least {searchable:N0} of {total:N0} events. Older ones can be read with: massif archive export"));

@@ -70,8 +70,7 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
     {
         var (first, last, spans) = (Offered(range => range.First), run.Point.Position, new List<ArchiveSpan>());
         // A channel with a retention of its own begins at another position.
-        var starts = ranges.SelectMany(range => range.Channels?.Keys.Where(Person.IsChannel) ?? []).CountBy(name => name)
-            .Where(named => named.Value > Faults).Take(MaxChannels).Select(named => named.Key)
+        var starts = new Votes(Faults).Items(ranges.Select(range => range.Channels?.Keys.Where(Person.IsChannel))).Take(MaxChannels)
             .ToDictionary(name => name, name => Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
         // Where an earlier run has saved a channel alone, the shared parts leave it out.
         var shared = starts.ToDictionary(one => one.Key, one => run.Parts.Where(part => part.Only == one.Key)
@@ -98,7 +97,7 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         return (first, spans);
 
         long Offered(Func<ArchiveResponse, ulong> start) =>
-            Math.Max(1, long.CreateSaturating(ranges.Select(start).Order().ElementAt(Faults)));
+            Math.Max(1, long.CreateSaturating(new Votes(Faults).Lowest(ranges.Select(start))));
     }
 
     private void Save(CopyFetcher fetcher, ArchiveSpan span, CancellationToken cancel)

@@ -28,7 +28,7 @@ internal static class StateFetcher
             using var client = session.Connect();
             var (cores, domain) = (new BackupClient(client), session.Domain);
             var responses = await AskAsync(cores, domain, 0, all => Valid(all).Count() >= client.Options.AllCorrect, cancel);
-            if (Valid(responses).Select(one => one.Height).OrderDescending().Skip(domain.Quorums.Faults).ToList() is [var height, ..])
+            if (new Votes(domain.Quorums.Faults).Highest(Valid(responses).Select(one => (long?)one.Height)) is { } height)
             {
                 responses = await AskAsync(cores, domain, height + margin, all => Agreed(domain, all) is not null, cancel);
                 if (Agreed(domain, responses) is var (snapshot, attestation) && await DownloadAsync(snapshot, attestation) is { } state)
@@ -65,7 +65,7 @@ internal static class StateFetcher
     {
         var snapshots = responses.Select(one => (Core: one.Key, Response: one.Value.As<SnapshotResponse>()))
             .Where(one => one.Response is { Height: > 0, Snapshot: not null }); // Before the first cut there is nothing to restore.
-        foreach (var alike in snapshots.GroupBy(one => one.Response!.Snapshot! with { Signature = "" }))
+        foreach (var alike in new Votes(domain.Quorums.Faults).Group(snapshots, one => one.Response!.Snapshot! with { Signature = "" }))
         {
             var signatures = alike.ToDictionary(one => one.Core, one => one.Response!.Snapshot!.Signature);
             var attestation =

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
 
@@ -119,7 +120,7 @@ internal sealed class DemoMonitor(
 
     /// <summary>Returns the value that at least f + 1 replicas have reached, so at least one correct replica confirms it.</summary>
     private long OneCorrect(DomainReading reading, Func<ReplicaReading, long> of) =>
-        reading.Replicas.Values.Select(of).OrderDescending().ElementAtOrDefault(domain.Domain.Quorums.OneCorrect - 1);
+        new Votes(domain.Domain.Quorums.Faults).Highest(reading.Replicas.Values.Select(of));
 
     private void Detect(DomainReading reading)
     {

@@ -69,10 +69,8 @@ public sealed class RenewalClient(VotingClient client, DomainDescription domain,
     /// </summary>
     public async Task<Rejection?> SubmitAsync(SignedText renewal, CancellationToken cancel)
     {
-        var rejected = (await client.ClaimAsync(renewal.ToBytes(), cancel))
-            .Where(answer => answer.Refused && answer.Code != RejectionCodes.WrongEpoch).GroupBy(answer => answer.Code)
-            .FirstOrDefault(alike => alike.Count() >= domain.Quorums.OneCorrect)?.First();
-        if (rejected is not null) return new(rejected.Code ?? RejectionCodes.Invalid, rejected.Trouble ?? "");
+        var rejections = PostAnswer.Agreed(new(domain.Quorums.Faults), await client.ClaimAsync(renewal.ToBytes(), cancel));
+        if (rejections.FirstOrDefault(one => one.Code != RejectionCodes.WrongEpoch) is { } rejected) return rejected;
         for (var attempt = 1; attempt <= Attempts; attempt++)
         {
             if (await client.GetDescriptionAfterAsync(domain.Epoch, cancel) is { } text && SignedText.TryParse(text, out var next))

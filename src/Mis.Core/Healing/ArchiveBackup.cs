@@ -32,12 +32,13 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     /// <exception cref="LedgerGapException">The ledger is not available.</exception>
     public async Task<BackupResult> RunAsync(string directory, bool verifies, CancellationToken cancel)
     {
-        var (faults, ledger) = (domain.Quorums.Faults, new LedgerClient(client, domain));
+        var votes = new Votes(domain.Quorums.Faults);
+        var ledger = new LedgerClient(client, domain);
         var ranges = await new ArchiveClient(client).GetRangesAsync(cancel);
         var checkpoint = await ledger.GetCheckpointAsync(cancel);
         var reader = await ledger.OpenAsync(checkpoint, cancel);
         var sealedUpTo = (await reader.ReadLeafAsync(checkpoint.Head.Size - 1, cancel)).Position;
-        var last = Math.Min(sealedUpTo, ranges.Select(range => range.Last).OrderDescending().ElementAt(faults));
+        var last = Math.Min(sealedUpTo, votes.Highest(ranges.Select(range => range.Last)));
         var manifest = Prepare(directory, checkpoint.Head.Origin, ranges);
         using var exclusive = Lock(directory);
         await RequireSameHistoryAsync(directory, manifest, reader.Tree, cancel);
@@ -63,7 +64,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
                 <= Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
         return new(has.Events, copied, has.Bytes, has.First, has.Last, isComplete);
 
-        ulong Offered(Func<ArchiveResponse, ulong> first) => ranges.Select(first).Order().ElementAt(faults);
+        ulong Offered(Func<ArchiveResponse, ulong> first) => votes.Lowest(ranges.Select(first));
     }
 
     // Otherwise verification would replace events that an earlier run has verified.
@@ -102,8 +103,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
 
         Directory.CreateDirectory(directory);
         if (isNew) MakePrivate(directory);
-        var apart = ranges.SelectMany(range => range.Channels?.Keys.Where(Person.IsChannel) ?? []).CountBy(name => name)
-            .Where(named => named.Value > domain.Quorums.Faults).Select(named => named.Key);
+        var apart = new Votes(domain.Quorums.Faults).Items(ranges.Select(range => range.Channels?.Keys.Where(Person.IsChannel)));
         return manifest with { Channels = [.. manifest.Channels.Union(apart).Take(ChannelsMax)] };
     }
 

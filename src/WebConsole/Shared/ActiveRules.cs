@@ -47,6 +47,6 @@ internal sealed class ActiveRules(VotingClient cores, DomainWatch watch, Inciden
             : (null, "The cores run a rules.yaml of which this console has no copy. Deploy it once with: massif rules apply FILE");
     }
 
-    private string? DigestOf(DomainStatus? status) => status?.Replicas.Select(core => core.Report?.RulesDigest).OfType<string>()
-        .CountBy(digest => digest).FirstOrDefault(digest => digest.Value > watch.Faults).Key;
+    private string? DigestOf(DomainStatus? status) =>
+        new Votes(watch.Faults).Identical(status?.Replicas.Select(core => core.Report?.RulesDigest) ?? []).FirstOrDefault();
 }

@@ -93,10 +93,9 @@ internal static class DomainFindings
 
     /// <summary>Names nodes that f + 1 replicas have no link to. A replica alone could lie about it.</summary>
     private static IEnumerable<Finding> Unlinked(DomainStatus status) =>
-        from peer in status.Replicas.SelectMany(replica => replica.Report?.Peers.DistinctBy(one => one.Id) ?? [])
-        where !peer.Up && peer.Role != "core"
-        group peer by (peer.Id, peer.Role) into same
-        where same.Count() > status.Faults
+        from same in new Votes(status.Faults).GroupItems(
+            status.Replicas.Select(core => core.Report?.Peers.DistinctBy(one => one.Id).Where(one => !one.Up)), one => (one.Id, one.Role))
+        where same.Key.Role != "core"
         select new Finding(
             "warn",
             $"{same.Key.Id} has no link to {same.Count()} replicas",

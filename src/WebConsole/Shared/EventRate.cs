@@ -23,8 +23,7 @@ internal sealed class EventRate(int oneCorrect)
             _last[id] = (now, report.EventsDelivered, report.ProcessId);
         }
 
-        // The (f+1)-th highest is not above that of every correct replica, whatever f others claim.
-        if (rates.Count >= oneCorrect) _points.Enqueue(new(now, rates.OrderDescending().ElementAt(oneCorrect - 1)));
+        if (rates.Count >= oneCorrect) _points.Enqueue(new(now, new Votes(oneCorrect - 1).Highest(rates)));
         if (_points.Count > PointsKept) _points.Dequeue();
         return [.. _points];
     }

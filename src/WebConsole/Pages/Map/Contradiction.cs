@@ -15,20 +15,15 @@ internal sealed record Contradiction(string Edge, ulong Seq, string Own, string 
     {
         foreach (var stream in replica.Report?.Streams.DistinctBy(one => (one.Edge, one.Class, one.Incarnation)) ?? [])
         {
-            var points =
-                from other in status.Replicas
-                where other.Id != replica.Id
-                from same in other.Report?.Streams ?? []
-                where (same.Edge, same.Class, same.Incarnation) == (stream.Edge, stream.Class, stream.Incarnation)
-                from point in same.Chain.DistinctBy(one => one.Seq)
-                group other.Id by point into agreeing
-                where agreeing.Count() > status.Faults
-                select agreeing;
+            var chains = status.Replicas.Where(other => other.Id != replica.Id).Select(other => other.Report?.Streams
+                .Where(same => (same.Edge, same.Class, same.Incarnation) == (stream.Edge, stream.Class, stream.Incarnation))
+                .SelectMany(same => same.Chain).DistinctBy(point => point.Seq).Select(point => (other.Id, Point: point)));
+            var points = new Votes(status.Faults).GroupItems(chains, one => one.Point);
             var agreed = points.GroupBy(point => point.Key.Seq).ToDictionary(same => same.Key, same => same.First());
             var wrong = stream.Chain.OrderBy(point => point.Seq)
                 .FirstOrDefault(point => agreed.TryGetValue(point.Seq, out var theirs) && theirs.Key.Digest != point.Digest);
             if (wrong is not null)
-                yield return new(stream.Edge, wrong.Seq, wrong.Digest, agreed[wrong.Seq].Key.Digest, [.. agreed[wrong.Seq]]);
+                yield return new(stream.Edge, wrong.Seq, wrong.Digest, agreed[wrong.Seq].Key.Digest, [.. agreed[wrong.Seq].Select(one => one.Id)]);
         }
     }
 }

@@ -79,13 +79,11 @@ internal sealed class DomainMap
 
     /// <summary>Returns the nodes that f + 1 replicas know, so that a liar cannot invent one.</summary>
     private static IEnumerable<MapNode> PeersOf(DomainNow now) =>
-        from replica in now.Replicas
-        from peer in replica.Report?.Peers.DistinctBy(one => one.Id) ?? []
-        where peer.Role != "core"
-        group peer.Up by (peer.Id, peer.Role) into same
-        where same.Count() > (now.Status?.Faults ?? 0)
+        from same in new Votes(now.Status?.Faults ?? 0).GroupItems(
+            now.Replicas.Select(replica => replica.Report?.Peers.DistinctBy(one => one.Id)), peer => (peer.Id, peer.Role))
+        where same.Key.Role != "core"
         orderby same.Key.Id
-        let up = same.Count(isUp => isUp)
+        let up = same.Count(peer => peer.Up)
         select new MapNode(
             same.Key.Id, same.Key.Role, up == same.Count() ? "good" : up > 0 ? "warn" : "bad",
             up == same.Count() ? "connected" : $"connected to {up} of {same.Count()}");
