@@ -4,15 +4,6 @@ using Massif.Ledger;
 
 namespace Massif.Client;
 
-/// <summary>The response to a request for something other than JSON.</summary>
-/// <param name="Bytes">The content; null on failure.</param>
-/// <param name="Error">Why the request failed.</param>
-/// <param name="ErrorStatus">The status of an error response; null for any other failure.</param>
-internal sealed record BinaryResponse(byte[]? Bytes, string? Error, HttpStatusCode? ErrorStatus = null)
-{
-    public bool IsAbsent => ErrorStatus == HttpStatusCode.NotFound;
-}
-
 /// <summary>Reads tiles and bodies from one core.</summary>
 internal sealed class CoreLedgerSource(ReplicaConnection core) : ILedgerSource
 {

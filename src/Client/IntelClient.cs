@@ -85,20 +85,4 @@ public sealed class IntelClient(VotingClient cores)
 
         return ([.. lists], null);
     }
-
-    /// <summary>Runs a search. One that reads lists names their version, so that a lagging core and a faulty one cannot agree.</summary>
-    internal async Task<SearchAnswer> SearchAsync(SearchRequest request, SearchVote vote, CancellationToken cancel)
-    {
-        if (request.Where?.Contains("listed_in", StringComparison.Ordinal) != true
-            || !EventFilter.TryParseSearch(request.Where, out var filter, out _) || !filter.Lists.Any())
-            return await vote.AskAsync(request, cancel);
-        if (await ListAsync(cancel) is not { } current) return Failed(Unavailable);
-        if (IndicatorList.CheckKnown(filter.Lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Failed(unknown);
-        if (request.Scope?.Intel is { } first && first != current.Version) return Failed("the indicator lists have changed; search again");
-        var answer = await vote.AskAsync(request with { Intel = current.Version }, cancel);
-        answer = answer with { Scope = answer.Scope with { Intel = current.Version } };
-        return answer.Json is null && (await ListAsync(cancel))?.Version > current.Version ? Failed(Unavailable) : answer;
-
-        static SearchAnswer Failed(string error) => new(null, new(0, 0), [], error);
-    }
 }

@@ -10,6 +10,15 @@ using Massif.Domain;
 
 namespace Massif.Client;
 
+/// <summary>The response to a request for something other than JSON.</summary>
+/// <param name="Bytes">The content; null on failure.</param>
+/// <param name="Error">Why the request failed.</param>
+/// <param name="ErrorStatus">The status of an error response; null for any other failure.</param>
+internal sealed record BinaryResponse(byte[]? Bytes, string? Error, HttpStatusCode? ErrorStatus = null)
+{
+    public bool IsAbsent => ErrorStatus == HttpStatusCode.NotFound;
+}
+
 /// <summary>The answer of one replica: a document, or the reason why there is none.</summary>
 /// <param name="Document">The answer; null if there is none.</param>
 /// <param name="Absent">Whether the replica answered that it does not have the requested data.</param>

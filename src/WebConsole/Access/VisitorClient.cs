@@ -44,7 +44,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
         where TRequest : class
         where TResponse : class => visitor.Channels is [] ? null : await Cores.QueryAsync(endpoint, request, cancel);
 
-    /// <inheritdoc cref="VotingClient.GetPathsAsync"/>
+    /// <inheritdoc cref="StatusClient.GetPathsAsync"/>
     public Task<DomainPaths> GetPathsAsync(CancellationToken cancel) => Task.Run(() => Cores.GetPathsAsync(cancel), cancel);
 
     /// <summary>Returns the counts of cases; null if they are unconfirmed, or the visitor is limited to channels.</summary>
@@ -58,7 +58,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
         return Task.Run(() => Cores.SearchAsync(narrowed, cancel), cancel);
     }
 
-    /// <inheritdoc cref="VotingClient.KeptSinceAsync"/>
+    /// <inheritdoc cref="SearchClient.KeptSinceAsync"/>
     public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchAnswer answer, CancellationToken cancel)
     {
         var kept = await Task.Run(() => Cores.KeptSinceAsync(answer, cancel), cancel);

@@ -1,0 +1,111 @@
+using System.Text.Json;
+using Massif.Cep;
+using Massif.Cep.Intel;
+
+namespace Massif.Client;
+
+/// <summary>Searches the archives of the cores.</summary>
+public static class SearchClient
+{
+    /// <summary>Searches in the events that the replicas keep.</summary>
+    public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        return await client.InSearchSlotAsync(
+            () => AskAsync(new(client), request, new(client.Options, client.Connections), cancel), cancel);
+    }
+
+    /// <summary>
+    /// Returns since when a search had events to look at, if older ones were deleted or too few replicas answered for them. So a reader
+    /// knows that an answer about an earlier time is not complete. Of a search with pages, pass the first.
+    /// </summary>
+    public static async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(
+        this VotingClient client, SearchAnswer answer, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(answer);
+        var kept = await client.FindLimitsAsync(answer, cancel);
+        if (!kept.Exists(one => one.Have + one.Silent == 0)) return kept;
+        var gaps = (await client.GetStatusAsync(cancel)).Replicas.Select(core => core.Report?.Archive?.Gaps ?? []).ToList();
+        return kept.ConvertAll(one =>
+            one with { IsLost = one.Have + one.Silent == 0 && EndsInGap(answer.Scope.FirstOf(one.Channel ?? "")) });
+
+        bool EndsInGap(ulong first) => gaps.Count(own => own.Any(gap => gap.Last + 1 >= first)) >= client.Options.OneCorrect;
+    }
+
+    private static async Task<List<KeptSince>> FindLimitsAsync(this VotingClient client, SearchAnswer answer, CancellationToken cancel)
+    {
+        var (scope, kept) = (answer.Scope, new List<KeptSince>());
+        if (answer.Json is null) return kept;
+        if (scope.First > scope.Last)
+        {
+            // New replicas have nothing yet. If no replica has ever had anything, the domain is new.
+            var have = answer.Claims.Count(claim => claim.First <= claim.Last);
+            var startLater = answer.Claims.Count(claim => claim.First > 1);
+            if (have > 0 || startLater >= (answer.Silent > 0 ? 1 : client.Options.OneCorrect))
+                kept.Add(new(null, null, have, answer.Silent, client.Options.OneCorrect) { IsEvicted = IsEvicted("") });
+            return kept;
+        }
+
+        if (scope.First > 1)
+        {
+            var names = string.Join(", ", scope.Channels.Keys.Select(name => $"\"{name}\""));
+            var time = await client.OldestAsync(scope, names.Length == 0 ? null : $"not massif.channel in ({names})", cancel);
+            var others = Since(null, time, range => range.First) with { What = names.Length == 0 ? "Events" : "Events in other channels" };
+            if (time is null && others.IsIncomplete)
+            {
+                // Without a time, searches for the last minutes would be incomplete too. An event of any channel gives one.
+                var later = scope.Channels.RemoveRange(scope.Channels.Keys.Where(name => scope.FirstOf(name) < scope.First));
+                others = others with { Time = await client.OldestAsync(scope with { Channels = later }, null, cancel) };
+            }
+
+            if (time is not null || names.Length == 0 || others.Have + others.Silent > 0) kept.Add(others);
+        }
+
+        foreach (var (name, first) in scope.Channels)
+            if (first > 1 && await client.OldestAsync(scope, $"massif.channel == \"{name}\"", cancel) is { } own)
+                kept.Add(Since(name, own, range => range.FirstOf(name)) with { What = $"Events in channel {name}" });
+        return kept;
+
+        KeptSince Since(string? channel, DateTimeOffset? time, Func<SearchScope, ulong> firstOf)
+        {
+            var have = answer.Claims.Count(claim => firstOf(claim) < firstOf(scope) && firstOf(claim) <= claim.Last);
+            return new(channel, time, have, answer.Silent, client.Options.OneCorrect) { IsEvicted = IsEvicted(channel ?? "") };
+        }
+
+        // Once expiry has passed the last evicted position, the earlier events would be gone anyway.
+        bool IsEvicted(string channel) => client.Options.OneCorrect <= answer.Claims.Count(claim =>
+            claim.Evicted?.GetValueOrDefault(channel) is > 0 and var last && last + 1 >= claim.FirstOf(channel));
+    }
+
+    /// <inheritdoc cref="SearchLagCheck.RunAsync"/>
+    public static Task<SearchLag?> GetLagAsync(
+        this VotingClient client, SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel) =>
+        new SearchLagCheck(client.Options, client.Connections).RunAsync(answer, until, cancel);
+
+    private static async Task<DateTimeOffset?> OldestAsync(
+        this VotingClient client, SearchScope scope, string? where, CancellationToken cancel)
+    {
+        var answer = await client.SearchAsync(new() { Limit = 1, Scope = scope, Where = where }, cancel);
+        return answer.Json?.GetProperty("events").EnumerateArray().FirstOrDefault() is { ValueKind: JsonValueKind.Object } oldest
+            ? oldest.GetProperty("event.created").GetDateTimeOffset()
+            : null;
+    }
+
+    /// <summary>Runs a search. One that reads lists names their version, so that a lagging core and a faulty one cannot agree.</summary>
+    private static async Task<SearchAnswer> AskAsync(IntelClient intel, SearchRequest request, SearchVote vote, CancellationToken cancel)
+    {
+        if (request.Where?.Contains("listed_in", StringComparison.Ordinal) != true
+            || !EventFilter.TryParseSearch(request.Where, out var filter, out _) || !filter.Lists.Any())
+            return await vote.AskAsync(request, cancel);
+        if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);
+        if (IndicatorList.CheckKnown(filter.Lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Failed(unknown);
+        if (request.Scope?.Intel is { } first && first != current.Version) return Failed("the indicator lists have changed; search again");
+        var answer = await vote.AskAsync(request with { Intel = current.Version }, cancel);
+        answer = answer with { Scope = answer.Scope with { Intel = current.Version } };
+        return answer.Json is null && (await intel.ListAsync(cancel))?.Version > current.Version
+            ? Failed(IntelClient.Unavailable)
+            : answer;
+
+        static SearchAnswer Failed(string error) => new(null, new(0, 0), [], error);
+    }
+}
