@@ -7,7 +7,7 @@ public sealed class FieldLimitTests
 {
     private const int Rounds = 3_000;
 
-    // What a client takes as one line (src/Client/SseReader.cs).
+    // What a client takes as one line (src/Client/Feeds/SseReader.cs).
     private const int JsonBytesMax = 4 * 1024 * 1024;
 
     [Fact]
