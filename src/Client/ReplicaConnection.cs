@@ -36,10 +36,9 @@ internal sealed record Answer(JsonDocument? Document, bool Absent, string? Troub
 public sealed record PostAnswer(string Replica, bool Refused, string? Trouble)
 {
     /// <summary>Returns a rejection for each code that f + 1 cores give. If they also agree on a text, it has that text.</summary>
-    internal static IEnumerable<Rejection> Agreed(Votes votes, IEnumerable<PostAnswer> answers) =>
-        votes.Group(answers.Where(answer => answer.Refused), answer => answer.Code).Select(same => new Rejection(
-            same.Key ?? RejectionCodes.Invalid,
-            votes.Identical(same.Select(answer => answer.Trouble)).FirstOrDefault() ?? same.First().Trouble ?? ""));
+    internal static IEnumerable<PostAnswer> Agreed(Votes votes, IEnumerable<PostAnswer> answers) =>
+        votes.Group(answers.Where(answer => answer.Refused), answer => answer.Code)
+            .Select(same => (votes.Group(same, answer => answer.Trouble).FirstOrDefault() ?? same).First());
 
     /// <summary>Gets the error code; null if there is no error, or the replica runs release 0.1.0.</summary>
     public string? Code { get; init; }

@@ -42,7 +42,7 @@ public sealed class AuditReporter(AuditQueue queue, VotingClient client, DomainD
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             var answers = await client.DecideAsync(signed.ToBytes(), cancel);
-            var agreed = PostAnswer.Agreed(new(domain.Quorums.Faults), answers.Where(answer => answer.Code is not null)).FirstOrDefault();
+            var agreed = PostAnswer.Agreed(new(domain.Quorums.Faults), answers).FirstOrDefault();
             var now = (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
             switch (agreed?.Code)
             {

@@ -70,7 +70,8 @@ public sealed class RenewalClient(VotingClient client, DomainDescription domain,
     public async Task<Rejection?> SubmitAsync(SignedText renewal, CancellationToken cancel)
     {
         var rejections = PostAnswer.Agreed(new(domain.Quorums.Faults), await client.ClaimAsync(renewal.ToBytes(), cancel));
-        if (rejections.FirstOrDefault(one => one.Code != RejectionCodes.WrongEpoch) is { } rejected) return rejected;
+        if (rejections.FirstOrDefault(one => one.Code != RejectionCodes.WrongEpoch) is { } rejected)
+            return new(rejected.Code ?? RejectionCodes.Invalid, rejected.Trouble ?? "");
         for (var attempt = 1; attempt <= Attempts; attempt++)
         {
             if (await client.GetDescriptionAfterAsync(domain.Epoch, cancel) is { } text && SignedText.TryParse(text, out var next))

@@ -78,7 +78,7 @@ public sealed class VotesTests
     {
         PostAnswer Reject(string text, string code = "stale") => new("core", true, text) { Code = code };
         var agreed = PostAnswer.Agreed(new(1), [Reject("rm -rf"), Reject("too old"), Reject("too old"), Reject("x", "busy")]);
-        Assert.Equal(new("stale", "too old"), Assert.Single(agreed));
+        Assert.Equal(Reject("too old"), Assert.Single(agreed));
     }
 
     private static List<int[]> Responses(int faults)
