@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Massif.Client;
 using Massif.Domain;
 
 namespace Massif.Benchmarks;

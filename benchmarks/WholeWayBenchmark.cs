@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
+using Massif.Client;
 using Massif.Domain;
 
 namespace Massif.Benchmarks;

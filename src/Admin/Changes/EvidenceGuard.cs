@@ -1,3 +1,4 @@
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using static System.FormattableString;

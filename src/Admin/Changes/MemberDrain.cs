@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 

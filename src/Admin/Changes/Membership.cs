@@ -1,3 +1,4 @@
+using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;

@@ -28,7 +28,7 @@ internal static class StateFetcher
             using var client = session.Connect();
             var (cores, domain) = (new BackupClient(client), session.Domain);
             var responses = await AskAsync(cores, domain, 0, all => Valid(all).Count() >= client.Options.AllCorrect, cancel);
-            if (new Votes(domain.Quorums.Faults).Highest(Valid(responses).Select(one => (long?)one.Height)) is { } height)
+            if (new Votes(domain.Quorums.Faults).Highest(Valid(responses).Select(one => (ulong?)one.Height)) is { } height)
             {
                 responses = await AskAsync(cores, domain, height + margin, all => Agreed(domain, all) is not null, cancel);
                 if (Agreed(domain, responses) is var (snapshot, attestation) && await DownloadAsync(snapshot, attestation) is { } state)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Replicated.Commands;

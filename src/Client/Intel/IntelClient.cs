@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using Massif.Cep;
 using Massif.Cep.Intel;
 using Massif.Contracts;
 

@@ -1,4 +1,3 @@
-using System.Net;
 using Massif.Contracts;
 using Massif.Ledger;
 

@@ -18,7 +18,8 @@ internal static class ProcessVote
             .FirstOrDefault(same => same.Count() > 2 * options.Faults);
         return sameRules is null
             ? null
-            : new([.. Enumerable.Range(0, sameRules.Key.Count).Select(at => MedianOf([.. sameRules.Select(list => list[at])], options.Votes))]);
+            : new([.. Enumerable.Range(0, sameRules.Key.Count)
+                .Select(at => MedianOf([.. sameRules.Select(list => list[at])], options.Votes))]);
     }
 
     private static ProcessCounts MedianOf(List<ProcessCounts> reports, Votes votes)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Integration.Tests.Cli;
 using Massif.WebConsole.SignIn;

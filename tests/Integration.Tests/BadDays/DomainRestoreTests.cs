@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Backup;
+using Massif.Client;
 using Massif.Domain;
 using Massif.Integration.Tests.Cli;
 using Massif.Integration.Tests.Wardens;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Threading.Channels;
+using Massif.Client;
 using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Threading.Channels;
 using Massif.Cep;
+using Massif.Client;
 using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;

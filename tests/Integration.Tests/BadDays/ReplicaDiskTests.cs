@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Massif.Client;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Integration.Tests.Cli;
 using Xunit.Abstractions;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Backup;
+using Massif.Client;
 using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Massif.Client;
 using Massif.Integration.Tests.BadDays;
 using Massif.Integration.Tests.Cli;
 using Massif.Vault;

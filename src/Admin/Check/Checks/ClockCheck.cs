@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Client;
 
 namespace Massif.Admin;
 

@@ -1,3 +1,4 @@
+using Massif.Client;
 using Massif.Contracts;
 
 namespace Massif.Admin;

@@ -22,8 +22,9 @@ internal sealed record Contradiction(string Edge, ulong Seq, string Own, string 
             var agreed = points.GroupBy(point => point.Key.Seq).ToDictionary(same => same.Key, same => same.First());
             var wrong = stream.Chain.OrderBy(point => point.Seq)
                 .FirstOrDefault(point => agreed.TryGetValue(point.Seq, out var theirs) && theirs.Key.Digest != point.Digest);
-            if (wrong is not null)
-                yield return new(stream.Edge, wrong.Seq, wrong.Digest, agreed[wrong.Seq].Key.Digest, [.. agreed[wrong.Seq].Select(one => one.Id)]);
+            if (wrong is null) continue;
+            var others = agreed[wrong.Seq];
+            yield return new(stream.Edge, wrong.Seq, wrong.Digest, others.Key.Digest, [.. others.Select(one => one.Id)]);
         }
     }
 }
