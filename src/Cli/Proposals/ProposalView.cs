@@ -5,7 +5,6 @@ using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Ledger;
 using Massif.RuleFiles;
 using static System.FormattableString;
 
@@ -89,10 +88,6 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 if (DiversityDecision.Parse(text, _errors) is not { } pool) return null;
                 CheckBase($"{pool.Replaces}", $"{images.Revision}");
                 return pool.Describe().Select(ChangeWording.Of);
-            case DecisionKind.Retention:
-                return RetentionDecision.Parse(text, _errors) is { } retention
-                    ? retention.Release?.Select(id => $"permanently delete record {id}") ?? ChangeWording.Lines(retention.Describe())
-                    : null;
             case DecisionKind.Contexts:
                 return ContextSwitch.Parse(text, _errors) is { } request ? [ChangeWording.Of(request.Describe())] : null;
             case DecisionKind.Signing:
@@ -110,9 +105,8 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
                 return TopicChanges.All(edits).Select(ChangeWording.Of);
             case IntelEdit.DecisionKind:
                 return IntelEdit.Parse(text, _errors) is { } edit ? IntelProposal.Describe(edit, _errors) : null;
-            case Leaf.LedgerDecision:
-                return Erasure.Parse(text, _errors) is { } erasure ? [$"permanently erase these ledger entries: {erasure.List}"] : null;
             default:
+                if (DecisionWording.Find(proposal.Kind) is { } wording) return wording.Preview(text, _errors);
                 session.Say($"There are no decisions of the kind {proposal.Kind}.");
                 return null;
         }

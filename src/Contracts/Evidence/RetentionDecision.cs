@@ -16,6 +16,20 @@ public sealed record RetentionDecision(IReadOnlyList<string>? Release = null, Ev
 
     private const int IdsShown = 8;
 
+    /// <summary>Gets how the kind is shown.</summary>
+    public static DecisionWording Wording { get; } = new(
+        DecisionKind.Retention,
+        (text, errors) => Parse(text, errors) is { } request
+            ? request.Release?.Select(id => $"permanently delete record {id}") ?? ChangeWording.Lines(request.Describe())
+            : null,
+        c => c.Code switch
+        {
+            "evidence.released" => $"records released ({c["count"]}): {c["ids"]}",
+            "evidence.key_replaced" => "lost evidence key replaced; its records can no longer be exported",
+            "evidence.quota" => $"evidence quota of {c["name"]}: {c["records"]} records, {c["bytes"]} bytes",
+            _ => null,
+        });
+
     /// <summary>Reads a decision. Returns null after adding an error.</summary>
     public static RetentionDecision? Parse(string text, ConfigErrors errors)
     {

@@ -14,7 +14,7 @@ public static class ChangeWording
     {
         ArgumentNullException.ThrowIfNull(change);
         return OfHistory(change) ?? OfTopics(change) ?? OfCauses(change) ?? OfRestrictions(change)
-            ?? ReleasedWording.Of(change);
+            ?? DecisionWording.Of(change) ?? ReleasedWording.Of(change);
     }
 
     private static string? OfHistory(Change c) => c.Code switch
@@ -25,7 +25,6 @@ public static class ChangeWording
         "intel.removed" => $"indicator list {c["name"]} removed",
         "intel.added" or "intel.updated" => $"indicator list {c["name"]} {c.Code["intel.".Length..]} (entries: {c["indicators"]}"
             + (c["more"] is null ? "" : " so far") + (c["expires"] is { } expires ? $", expires: {expires})" : ")"),
-        "ledger.erased" => $"ledger entries erased: {c["entries"]}",
         "scans.updated" when (c["hosts"], c["lists"], c["removed"]) is ("0", "0", "0") => "part of a scan import uploaded",
         "scans.updated" => $"scan inventory updated (hosts: {c["hosts"]}, rating lists: {c["lists"]}, removed: {c["removed"]})",
         "organization.set" => $"{c["id"]} belongs to {c["organization"] ?? "no organization"}",
@@ -38,9 +37,6 @@ public static class ChangeWording
         "channels.reordered" => "channels reordered",
         "evidence.kept" => $"{c["label"]} kept for {c["period"]} as record {c["id"]}",
         "evidence.read" => $"record {c["id"]} read" + (c["reason"] is { Length: > 0 } reason ? $": {reason}" : ""),
-        "evidence.released" => $"records released ({c["count"]}): {c["ids"]}",
-        "evidence.key_replaced" => "lost evidence key replaced; its records can no longer be exported",
-        "evidence.quota" => $"evidence quota of {c["name"]}: {c["records"]} records, {c["bytes"]} bytes",
         "operator.channels_set" => $"operator {c["operator"]} may read {c["channels"] ?? "all channels"}",
         "output.resumed" => $"output {c["output"]} resumed",
         "output.retried" => $"output {c["output"]} retries rejected records",

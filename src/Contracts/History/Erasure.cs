@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -12,6 +13,12 @@ public sealed record Erasure(IReadOnlyList<long> Indexes)
 
     /// <summary>Gets the indexes, separated by commas.</summary>
     public string List => string.Join(", ", Indexes.Select(index => index.ToString(CultureInfo.InvariantCulture)));
+
+    /// <summary>Gets how the kind is shown.</summary>
+    public static DecisionWording Wording { get; } = new(
+        DecisionKind.Ledger,
+        (text, errors) => Parse(text, errors) is { } erasure ? [$"permanently erase these ledger entries: {erasure.List}"] : null,
+        c => c.Code == "ledger.erased" ? $"ledger entries erased: {c["entries"]}" : null);
 
     /// <summary>Reads the text of the decision. Returns null if it has errors.</summary>
     public static Erasure? Parse(string text, ConfigErrors errors)

@@ -34,7 +34,7 @@ public sealed class SampleDecisionTests
         Assert.Equal(0, (await RunAsync("notice", "VPN is down")).Code);
         Assert.Equal(1, (await RunAsync("notice", new string('x', 300))).Code);
         Assert.Equal("VPN is down\n", (await RunAsync("notice")).Output);
-        Assert.Contains("notice.set text=VPN is down", (await RunAsync("history")).Output, StringComparison.Ordinal);
+        Assert.Contains("notice set to: VPN is down", (await RunAsync("history")).Output, StringComparison.Ordinal);
 
         using var console = new TestProcess(
             domain.At("console.log"), ["console", "--listen", "127.0.0.1:0", "--domain", domain.Home], program: program);

@@ -6,6 +6,10 @@ public static class NoticeApi
     /// <summary>The wire name of the decision that replaces it.</summary>
     public const string Kind = "notice";
 
+    /// <summary>Gets how proposals and the history show it.</summary>
+    public static DecisionWording Wording { get; } =
+        new(Kind, (text, _) => [$"set the notice to: {text}"], c => c.Code == "notice.set" ? $"notice set to: {c["text"]}" : null);
+
     /// <summary>Gets <c>GET /v1/notice</c>.</summary>
     public static ApiEndpoint<Empty, NoticeResponse> Get { get; } =
         new("getNotice", "/v1/notice", "Get the notice") { VersionOf = response => response.Version };
