@@ -102,9 +102,13 @@ internal sealed class SqlProcess : IDisposable
     /// <summary>Describes this application with the worker's argument, and without the variables that may have secrets.</summary>
     private static ProcessStartInfo StartInfo()
     {
+        var host = Environment.ProcessPath!;
         var dotnet = Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory());
         var isSelfContained = File.Exists(Path.Combine(AppContext.BaseDirectory, "System.Private.CoreLib.dll"));
-        ProcessStartInfo start = isSelfContained || !File.Exists(dotnet) ? new(Environment.ProcessPath!) : new(dotnet, [Application()]);
+        if (!isSelfContained && File.Exists(dotnet)) host = dotnet; // A launcher may need DOTNET_ROOT to find the runtime.
+
+        // dotnet can also run a self-contained build.
+        ProcessStartInfo start = Path.GetFileName(host) == "dotnet" ? new(host, [Application()]) : new(host);
         start.ArgumentList.Add(SqlWorker.Argument);
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.WorkingDirectory = "/";

@@ -19,6 +19,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     private const string InvalidQuery = "HTTP 400: ";
     private const string TooOld = InvalidQuery + "sorting and splitting require feature level 2. Run: " + Features.UpgradeCommand;
     private const string TimedOut = "HTTP 422: ";
+    private const string Failed = "HTTP 500: ";
     private const string MemberFailed = "HTTP 503: member ";
 
     private static readonly string[] Refusals = [InvalidQuery, TimedOut];
@@ -210,9 +211,9 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         var error = results < options.OneCorrect
             ? $"too few cores completed the search (completed: {results}, required: {options.OneCorrect})"
             : $"no {options.OneCorrect} cores returned the same result{advice}";
-        var members = judged.Where(core => LacksMember(core.Note))
-            .Select(core => $"; {core.Id}: member {core.Note![MemberFailed.Length..]}");
-        return new(null, scope, judged, error + string.Concat(members))
+        var causes = judged.Where(core => LacksMember(core.Note) || core.Note?.StartsWith(Failed, StringComparison.Ordinal) is true)
+            .Select(core => $"; {core.Id}: {core.Note![Failed.Length..]}"); // All statuses have three digits.
+        return new(null, scope, judged, error + string.Concat(causes))
         {
             // Then f + 1 correct replicas differ, so the reason is the question.
             IsFinal = results > 2 * options.Faults,
