@@ -50,7 +50,7 @@ internal sealed class ReplicaConnection : IDisposable
     // A correct replica sends at most 8 MiB and one more event.
     private const long AnswerBytesMax = 16 * 1024 * 1024;
     private const long RefusalBytesMax = 4 * 1024;
-    private const int RestartAttempts = 25, RestartPauseMs = 200;
+    private const int RestartPauseMs = 200;
     private readonly ClientOptions _options;
     private readonly HttpClient _http;
     private readonly ReplicaConnection? _owner; // Of the HTTP client, if this is a view.
@@ -227,11 +227,13 @@ internal sealed class ReplicaConnection : IDisposable
     // All cores restart their API when an epoch ends.
     private async Task<Answer> AskAcrossEpochsAsync(string path, QuorumTimeout patience, CancellationToken cancel)
     {
+        // Half of the time limit, so that the result is the core's error and not a timeout.
+        var attempts = _options.LongestTimeout.TotalMilliseconds / 2 / RestartPauseMs;
         for (var attempt = 1; ; attempt++)
         {
             var answer = await AskAsync(path, cancel);
             var isUnavailable = answer is { Document: null, Absent: false, ErrorStatus: null or HttpStatusCode.ServiceUnavailable };
-            if (!isUnavailable || !_options.ExpectsRenewals || patience.HasMajority || attempt == RestartAttempts) return answer;
+            if (!isUnavailable || !_options.ExpectsRenewals || patience.HasMajority || attempt >= attempts) return answer;
             await Task.Delay(RestartPauseMs, cancel);
         }
     }

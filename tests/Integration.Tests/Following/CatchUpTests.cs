@@ -152,7 +152,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
     private async Task RenewAllAsync(KeyRing keys, NumberedOutput output)
     {
         var follower = new DomainFollower(It.Description, It.Options.Certificate);
-        using var client = follower.Connect();
+        using var client = new VotingClient(follower.Options with { LongestTimeout = Wait.Hang }); // A restart has no time limit.
         foreach (var (index, core) in It.Cores.Index())
         {
             await It.StopHereAsync("gateway1");
