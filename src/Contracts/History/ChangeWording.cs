@@ -19,7 +19,7 @@ public static class ChangeWording
 
     private static string? OfHistory(Change c) => c.Code switch
     {
-        "domain.restarted" => "the domain was restarted because its cores could not reach consensus",
+        "domain.restarted" => "the domain was restarted by a recovery or from a backup",
         "channel.added" or "channel.changed" => ReleasedWording.Of(c)
             + (c["deadline_ms"] is { } ms ? $", deadline_ms: {ms}" : "") + (c["ledger"] is { } ledger ? $", ledger: {ledger}" : ""),
         "intel.removed" => $"indicator list {c["name"]} removed",
