@@ -60,9 +60,12 @@ public sealed class ContainerTests(Packages packages) : IDisposable
             await packages.FileAsync("massif-*.tar.gz"));
         Assert.Contains("\"message\":\"hello\"", output, StringComparison.Ordinal);
 
+        // With podman as the engine, "compose run --rm" exits with 0 whatever the container did, so its output is checked.
         static string Awaited(string step) =>
             step.Contains(" cat ", StringComparison.Ordinal) ? $"again '{step} | grep hello'"
-            : step.EndsWith(" status", StringComparison.Ordinal) || step.StartsWith("logger ", StringComparison.Ordinal) ? $"again '{step}'"
+            : step.EndsWith(" status", StringComparison.Ordinal) ? $"again '{step} | grep \"^Domain .*: agreed\"'"
+            : step.Contains(" output add ", StringComparison.Ordinal) ? $"{step} | grep agreed"
+            : step.StartsWith("logger ", StringComparison.Ordinal) ? $"again '{step}'"
             : step;
     }
 
