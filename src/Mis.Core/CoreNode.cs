@@ -116,7 +116,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     void ISynchronousHost<HostInput>.EndTurn()
     {
         _host.EndTurn(_runtime.Clock.Read());
-        if (_host.Replica.Order.Next is { } next) _runtime.GoOnWith(next);
+        if (_host.Replica.Order.Epoch.Next is { } next) _runtime.GoOnWith(next);
         foreach (var action in _context.AfterTurn) action(_host.State);
         var state = _host.Replica.Voters.Own;
         if (state == _said) return;
@@ -149,7 +149,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             domain.FeatureLevel,
             domain.Epoch,
             [.. domain.Members.Select(_runtime.Links.FeaturesOf).OfType<PeerFeatures>()],
-            _host.Replica.Order.RecentDigests(_runtime.Clock.Read().Now));
+            _host.Replica.Order.Digests.Recent(_runtime.Clock.Read().Now));
     }
 
     /// <summary>Returns why an event that arrives now would not be agreed on, kept here and correlated; null if it would.</summary>
@@ -165,7 +165,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     /// <summary>Tells the order that others are in the next epoch; it knows whether this replica still needs something here.</summary>
     private sealed class ShownNext(ShownDescription shown) : IHostRequest
     {
-        public void Answer(object host) => ((CoreHost)host).Replica.Order.OnShown(shown);
+        public void Answer(object host) => ((CoreHost)host).Replica.Order.Epoch.OnShown(shown);
     }
 
     private IEnumerable<Metric> Metrics() =>

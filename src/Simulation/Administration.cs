@@ -107,7 +107,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         var order = prng.Pick(cores).Host!.Replica.Order;
         if (order.LacksStart) return;
         var state = new ArrayBufferWriter<byte>();
-        order.WriteStateForRestart(state);
+        order.Epoch.WriteStateForRestart(state);
         _givenUp = (world.Kit.SignRestart(present, Digest.Of(state.WrittenSpan)), state.WrittenMemory);
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs a restart with the state of {order.Core.BatchesHandedOn} batches");
     }

@@ -96,7 +96,7 @@ internal class CoreProcess : SimulatedNode
     {
         Host!.EndTurn(now);
         Observe();
-        if (Host.Replica.Order.Next is { } next) GoOnWith(next);
+        if (Host.Replica.Order.Epoch.Next is { } next) GoOnWith(next);
     }
 
     /// <summary>An operator gives a signed decision to the API of this core.</summary>
@@ -105,9 +105,9 @@ internal class CoreProcess : SimulatedNode
 
     /// <summary>A Byzantine core gives a restart to the API of this one, with the state that the restart names.</summary>
     public void TakeFromPeer(SignedText restart, ReadOnlyMemory<byte> state) => Ask(host =>
-        host.Restart(new(Sender: null, restart, state, host.Replica.Order.StateForRestart()?.State)));
+        host.Restart(new(Sender: null, restart, state, host.Replica.Order.Epoch.StateForRestart()?.State)));
 
-    protected override void OnShown(ShownDescription shown) => Ask(host => host.Replica.Order.OnShown(shown));
+    protected override void OnShown(ShownDescription shown) => Ask(host => host.Replica.Order.Epoch.OnShown(shown));
 
     /// <summary>Runs a request in a turn of the host.</summary>
     public void Ask(Action<CoreHost> what)

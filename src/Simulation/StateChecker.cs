@@ -14,7 +14,7 @@ internal sealed class StateChecker
         var (order, epoch) = (core.Host!.Replica.Order, core.Domain.Epoch);
         if (order.Core.Applied is not { Height: var height } || _checked.GetValueOrDefault(core) == (core.Incarnation, epoch, height))
             return;
-        if (order.HashState(out _) is not { } state) return;
+        if (order.Digests.HashState(out _) is not { } state) return;
         _checked[core] = (core.Incarnation, epoch, height);
         if (!_states.TryAdd((epoch, height), (core.Name, state.Digest)) && _states[(epoch, height)] is var first
             && first.Digest != state.Digest)

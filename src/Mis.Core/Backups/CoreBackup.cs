@@ -38,7 +38,7 @@ internal sealed class CoreBackup(
 
     public async Task BeginAsync(ReadOnlyMemory<byte> state, CancellationToken cancel)
     {
-        if (!await model.AskAnyTimeAsync(host => host.Replica.Order.BeginWith(state), cancel))
+        if (!await model.AskAnyTimeAsync(host => host.Replica.Order.Epoch.BeginWith(state), cancel))
             throw new InvalidDataException("the description of this core names another state, or this version cannot read it");
     }
 

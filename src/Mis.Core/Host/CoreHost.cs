@@ -206,7 +206,7 @@ public sealed class CoreHost
             return "this core has a state, which a restore would roll back";
         }
 
-        return _replica.Order.Restart(request.Decision, request.State, request.Seen);
+        return _replica.Order.Epoch.Restart(request.Decision, request.State, request.Seen);
     }
 
     /// <summary>Signs this core's permit for new keys of a core; null unless that core has an unused grant (W8).</summary>
@@ -217,7 +217,7 @@ public sealed class CoreHost
     /// <summary>Returns with which state an operator could restart the domain here.</summary>
     public RestartPoint RestartPoint()
     {
-        var (point, lost) = (_replica.Order.StateForRestart(), _replica.Start.EchoForbidden);
+        var (point, lost) = (_replica.Order.Epoch.StateForRestart(), _replica.Start.EchoForbidden);
         var epoch = point?.Height > 0 ? default(uint?) : _domain.Epoch; // Cores with a state must send the same bytes in every release.
         return new(point?.State.ToString(), point?.Height ?? 0, point?.Batches ?? 0, point?.Waits ?? false, lost, epoch);
     }

@@ -108,7 +108,7 @@ public sealed class CoreReadModel(
         host =>
         {
             var state = new ArrayBufferWriter<byte>();
-            if (!host.Replica.Order.LacksStart) host.Replica.Order.WriteStateForRestart(state);
+            if (!host.Replica.Order.LacksStart) host.Replica.Order.Epoch.WriteStateForRestart(state);
             return state.WrittenMemory;
         },
         cancel);

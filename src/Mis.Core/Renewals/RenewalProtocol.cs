@@ -44,7 +44,7 @@ internal sealed class RenewalProtocol : IProtocol
     public void Start(in ClockReading now)
     {
         (NextDeadline, _nextComparison, _wall) = (now.Now, now.Now.PlusMilliseconds(_timeoutMs), now.WallNanoseconds);
-        _order.CutApplied = time => _samples.OnCut(time, _wall, () => _order.HashState(out _));
+        _order.CutApplied = time => _samples.OnCut(time, _wall, () => _order.Digests.HashState(out _));
     }
 
     public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
@@ -79,7 +79,7 @@ internal sealed class RenewalProtocol : IProtocol
 
     private void SendDigests(Instant now)
     {
-        _samples.Latest = _order.RecentDigests(now) is [.., var latest] ? latest : null;
+        _samples.Latest = _order.Digests.Recent(now) is [.., var latest] ? latest : null;
         _nextComparison = now.PlusMilliseconds(_timeoutMs);
         var body = Convert.FromHexString(string.Concat(_samples.All.Select(one => one.Chain + one.Digest)));
         var frame = Frames.Make((byte)FrameType.StateDigests, body);

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
@@ -85,16 +86,20 @@ public sealed partial class OrderProtocol : IOrderEffects
     void IOrderEffects.EndCut(Cut cut, AgreedOrder state)
     {
         Core.IsUnderLoad = _cutBytes >= LoadBytes;
-        Decide(cut, state);
+        if (cut.Request is { } request)
+        {
+            var isSigned = SignedText.TryParse(request.Bytes.AsSpan(), out var decision);
+            Invariant.Holds(isSigned); // Checked before anybody voted for it.
+            _kernel.Applications.Decide(decision!, cut.Time);
+            if (state.HasEnded) Epoch.OnLastDecision(decision!);
+        }
+
         _kernel.Applications.EndCut();
-        if (state.HasEnded) EndEpoch(state);
-        else if (_demand?.OnCut(cut.Time) == true) MakeCheckpoint(RestKey, CheckpointNumber.AtRest(state.Batches), state);
-        if (!state.HasEnded) CutApplied?.Invoke(cut.Time);
-        if (!state.HasEnded) Capture.OnCut(state);
-        var number = state.Batches / _interval;
-        if (number == _lastCheckpoint) return;
-        _lastCheckpoint = number;
-        MakeCheckpoint(OrderKey, CheckpointNumber.Regular(number * _interval), state);
+        if (state.HasEnded) Epoch.WriteEnd(state);
+        _checkpoints.OnCut(cut.Time, state);
+        if (state.HasEnded) return;
+        CutApplied?.Invoke(cut.Time);
+        Capture.OnCut(state);
     }
 
     private static byte[] HeightFrame(FrameType type, ulong height)

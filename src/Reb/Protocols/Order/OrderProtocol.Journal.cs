@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -174,7 +175,15 @@ public sealed partial class OrderProtocol : IOrderStateSink
         var reader = new WireReader(body);
         var progress = ReadProgress(ref reader);
         Core.RestoreState(RecordFormat.Checked(reader, state), progress);
-        _lastCheckpoint = state.Batches / _interval;
+        _checkpoints.ContinueAfter(state);
+    }
+
+    private SignedText? ReadLastDecision()
+    {
+        if (!_decisions.TryGetValue(Core.Agreed.Height, out var last) || _kernel.Journal.Read(last.Address) is not { } body) return null;
+        var reader = new WireReader(body);
+        var request = OrderFrames.ReadProof(ref reader)?.Value.Request;
+        return request is not null && SignedText.TryParse(request.Bytes.AsSpan(), out var decision) ? decision : null;
     }
 
     private void Remember(ulong height, RecordAddress address, long record)

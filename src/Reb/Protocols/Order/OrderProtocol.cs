@@ -20,7 +20,11 @@ public sealed partial class OrderProtocol : IProtocol
     private readonly IKernel _kernel;
     private readonly StartProtocol _start;
     private readonly BroadcastProtocol _broadcast;
+    private readonly PastEpochs _past;
+    private readonly OperatorRequests _requests;
     private readonly OrderSignatures _signatures;
+    private readonly OrderCheckpoints _checkpoints;
+    private readonly CheckpointTransfer _transfer;
     private const int StandstillMs = 5_000;
     private const int LoadBytes = 256 * 1024; // Unpacked bytes in one cut that count as heavy load (T1).
 
@@ -45,40 +49,30 @@ public sealed partial class OrderProtocol : IProtocol
         ArgumentNullException.ThrowIfNull(broadcast);
         ArgumentNullException.ThrowIfNull(transfer);
         ArgumentNullException.ThrowIfNull(past);
-        (_kernel, _start, _broadcast, _checkpoints) = (kernel, start, broadcast, transfer.Checkpoints);
+        (_kernel, _start, _broadcast, _past) = (kernel, start, broadcast, past);
         broadcast.HoldsUntilOrdered = true;
         broadcast.Core.AwaitOrder();
         var domain = kernel.Parts.Domain;
-        (_past, _requests, _ends) = (past, new(domain), new (Digest, byte[])?[domain.Replicas.Count]);
-        past.PresentStart = () => _checkpoints.Newest(PastEpoch.StartKey) is { } start ? _checkpoints.Read(start) : null;
+        past.PresentStart = () => transfer.Checkpoints.Newest(PastEpoch.StartKey) is { } first ? transfer.Checkpoints.Read(first) : null;
+        _requests = new(domain);
         _signatures = new(kernel.Parts, _requests);
         var options = new OrderOptions { Epoch = domain.Epoch, Nodes = domain.Nodes.Count, HasStatements = HasStatements };
-        if (domain.FeatureLevel == FeatureLevels.Level1) options = Level1OrderOptions.Of(options);
-        Core = new(kernel.Self, domain.Quorums, options, _signatures);
-        Capture = new((state, destination) =>
-        {
-            state.NextEpoch(domain.Quorums).Write(destination);
-            kernel.Applications.CheckpointOrdered(destination);
-        });
+        Core = new(kernel.Self, domain.Quorums, HasStatements ? options : Level1OrderOptions.Of(options), _signatures);
+        _checkpoints = new(kernel, Core, transfer.Checkpoints);
+        _transfer = new(kernel, this, _checkpoints);
+        Epoch = new(kernel, Core, broadcast, _checkpoints);
+        Digests = new(this, _checkpoints);
+        Capture = new((state, destination) => _checkpoints.Write(state.NextEpoch(domain.Quorums), destination));
         if (HasStatements) _onNotice = kernel.VerdictsOn("order_notice");
-        _transfer = new(kernel.Self, domain.Quorums) { IsTrue = IsTrue };
-        if (domain.FeatureLevel >= FeatureLevels.Level2) _demand = new(domain.Replicas.Count);
-        broadcast.MayRun = domain.Epoch == 1; // Later ones begin with a state.
-        _interval = (ulong)domain.Protocol.CheckpointInterval * IntervalsPerCheckpoint;
-        var partsPerSecond = domain.Protocol.FetchMebibytesPerSecond * 1024L * 1024 / CheckpointOffer.PartBytes;
-        _serving = new RateCredit[domain.Replicas.Count];
-        Array.Fill(_serving, new(Math.Max(2, partsPerSecond)));
         (_onReport, _onProposal, _onVote) =
             (kernel.VerdictsOn("order_report"), kernel.VerdictsOn("order_proposal"), kernel.VerdictsOn("order_vote"));
         (_onChange, _onPosition, _onDecided) =
             (kernel.VerdictsOn("order_change"), kernel.VerdictsOn("order_position"), kernel.VerdictsOn("order_decided"));
         _onEnd = kernel.VerdictsOn("order_end");
-        _onCheckpoint = kernel.VerdictsOn("order_checkpoint");
         _height = kernel.Parts.Counters.Of("massif_order_cuts_total");
         _ordered = kernel.Parts.Counters.Of("massif_batches_ordered_total");
         _views = kernel.Parts.Counters.Of("massif_order_view_changes_total");
         _delay = kernel.Parts.Counters.HistogramOf("massif_order_delay_seconds");
-        _jumps = kernel.Parts.Counters.Of("massif_order_state_transfers_total");
     }
 
     /// <inheritdoc />
@@ -96,6 +90,18 @@ public sealed partial class OrderProtocol : IProtocol
     /// <summary>Gets the core, to be looked at between turns.</summary>
     public TotalOrder Core { get; }
 
+    /// <summary>Gets the start and the end of the epoch.</summary>
+    public EpochBoundary Epoch { get; }
+
+    /// <summary>Gets the digests by which cores compare their states.</summary>
+    public StateDigests Digests { get; }
+
+    /// <inheritdoc cref="EpochBoundary.LacksStart" />
+    public bool LacksStart => Epoch.LacksStart;
+
+    /// <summary>Gets or sets what is called with the time of each applied cut, except the last of the epoch.</summary>
+    public Action<long>? CutApplied { get; set; }
+
     /// <summary>Gets what takes the state for a backup.</summary>
     public StateCapture Capture { get; }
 
@@ -105,15 +111,31 @@ public sealed partial class OrderProtocol : IProtocol
 
     /// <inheritdoc />
     public Instant? NextDeadline => Instant.Earlier(
-        EndDeadline,
+        Epoch.EndDeadline,
         _start.IsSettled || Core.Agreed.HasEnded ? Instant.Earlier(Core.NextDeadline, _transfer.NextDeadline) : null);
 
-    private bool HasStatements => _kernel.Parts.Domain.FeatureLevel >= FeatureLevels.Level2;
+    private bool HasStatements => _kernel.Parts.Domain.Has(Feature.Statements);
+
+    /// <summary>Accepts a signed decision for one of the next cuts. Returns why it is rejected, or null.</summary>
+    public Rejection? Submit(ReadOnlySpan<byte> decision)
+    {
+        if (_requests.Read(decision, out var refusal) is not { } request) return Rejection.Invalid(refusal);
+        if (SignedText.TryParse(decision, out var text) && OperatorRequests.RestartOf(text) is not null)
+            return Rejection.Invalid("a restart requires an initial state; use massif domain recover");
+        var domain = _kernel.Parts.Domain;
+        return (Claim.Is(text!, domain) ? Core.OnClaim(Claim.QueueOf(text!, domain), request) : Core.OnRequest(request)) switch
+        {
+            Verdict.Old => new(RejectionCodes.WrongEpoch, "the epoch has just ended; fetch the current description and sign again"),
+            Verdict.Refused => new(RejectionCodes.Busy, "too many decisions wait to be ordered; try again later"),
+            _ => null,
+        };
+    }
 
     /// <inheritdoc />
     public void Start(in ClockReading now)
     {
-        BeginEpoch();
+        Epoch.Start(_past);
+        if (Core.Agreed.HasEnded && ReadLastDecision() is { } last) Epoch.RestoreEnd(last);
         _heightAtStart = Core.Agreed.Height;
         NoteDelivered();
         NoteOrdered();
@@ -147,7 +169,7 @@ public sealed partial class OrderProtocol : IProtocol
                 return true;
             case FrameType.OrderEnd when reader.Digest() is var request && reader.Bytes(StatementSigner.SignatureLength) is var signature
                 && reader.OkAndEmpty:
-                _onEnd.Count(OnEnd(from, request, signature));
+                _onEnd.Count(Epoch.OnEnd(from, request, signature));
                 return true;
             case FrameType.OrderDecided when OrderFrames.ReadProof(ref reader) is { } decision && reader.OkAndEmpty:
                 _onDecided.Count(Refuse(decision.Value.At)
@@ -156,7 +178,7 @@ public sealed partial class OrderProtocol : IProtocol
             case FrameType.OrderNotice when HasStatements && OrderFrames.ReadNotice(ref reader) is { } notice && reader.OkAndEmpty:
                 _onNotice!.Count(Core.OnNotice(from, notice));
                 return true;
-            default: return OnCheckpointFrame(from, frame, now);
+            default: return _transfer.OnFrame(from, frame, now);
         }
     }
 
@@ -165,11 +187,11 @@ public sealed partial class OrderProtocol : IProtocol
     {
         if (!isUp || _kernel.Parts.Domain.ReplicaOf(node) is not { } peer) return;
         Core.OnPeerConnected(peer, this);
-        _sayEnd = null; // Now.
+        Epoch.OnPeerConnected();
     }
 
     /// <inheritdoc />
-    public void OnDeadline(in ClockReading now) => _transfer.OnDeadline(now.Now, this); // The core is asked at the end of the turn.
+    public void OnDeadline(in ClockReading now) => _transfer.OnDeadline(now.Now); // The core is asked at the end of the turn.
 
     /// <inheritdoc />
     public void OnDurable(long record, in ClockReading now) => NoteDelivered();
@@ -178,8 +200,8 @@ public sealed partial class OrderProtocol : IProtocol
     public void EndTurn(in ClockReading now)
     {
         _wall = now.WallNanoseconds;
-        WatchEnd(now.Now); // Also without a settled start: those who know it may be gone, or more than f have failed.
-        if (_restarts) return;
+        Epoch.WatchEnd(now.Now); // Also without a settled start: those who know it may be gone, or more than f have failed.
+        if (Epoch.Restarts) return;
         if (!_start.IsSettled && !Core.Agreed.HasEnded) // Behind the last cut nobody votes.
         {
             if (!LacksStart) Core.HandOnDecided(this);
@@ -188,16 +210,16 @@ public sealed partial class OrderProtocol : IProtocol
 
         if (LacksStart)
         {
-            _transfer.Begin(now.Now, this);
+            _transfer.Begin(now.Now);
             return;
         }
 
         Core.MayVote = !_start.EchoForbidden; // T12: it may have voted before, and does not know how. Votes are made in this call only.
         NoteEvidence();
         Core.EndTurn(now.Now, new(now.WallNanoseconds, now.Quality == ClockQuality.Sync), this);
-        if (Core.IsStranded) _transfer.Begin(now.Now, this);
+        if (Core.IsStranded) _transfer.Begin(now.Now);
         if (_notedHeight != Core.Agreed.Height) NoteOrdered();
-        WatchEnd(now.Now);
+        Epoch.WatchEnd(now.Now);
         Watch(now.Now);
     }
 

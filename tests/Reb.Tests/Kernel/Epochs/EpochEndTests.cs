@@ -20,7 +20,7 @@ public sealed class EpochEndTests : IDisposable
         var decision = SignedText.Sign(_world.Domain, DecisionKind.Domain, "admin", admin.Signature, DateTimeOffset.UnixEpoch, next);
         foreach (var replica in _world.Replicas) Assert.Null(replica!.Host.Order!.Submit(decision.ToBytes()));
         _world.Pass(1_000);
-        Assert.Equal(next, _world.Replicas[0]!.Host.Order!.Next?.Text);
+        Assert.Equal(next, _world.Replicas[0]!.Host.Order!.Epoch.Next?.Text);
 
         for (var i = 0; i < 20; i++)
         {
@@ -32,7 +32,7 @@ public sealed class EpochEndTests : IDisposable
         for (var i = 0; i < disks.Length; i++) _world.Kill(i);
         for (var i = 0; i < disks.Length; i++) _world.Start(i, disks[i], JournalLimit, padding: JournalLimit / 8);
         _world.Pass(3_000);
-        Assert.Equal(next, _world.Replicas[0]!.Host.Order!.Next?.Text);
+        Assert.Equal(next, _world.Replicas[0]!.Host.Order!.Epoch.Next?.Text);
     }
 
     public void Dispose() => _world.Dispose();

@@ -1,48 +1,59 @@
 using System.Buffers;
+using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
-using Massif.Reb.Protocols.Epochs;
-using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Wire;
 using Massif.Telemetry;
+using static Massif.Reb.Protocols.Order.OrderCheckpoints;
 
 namespace Massif.Reb.Protocols.Order;
 
-/// <content>Checkpoints of the order: made, named, handed out in parts, and gone to (T11).</content>
-public sealed partial class OrderProtocol : IOrderTransferEffects
+/// <summary>Sends checkpoints of the order to peers, and fetches one when this replica cannot continue without it (T11).</summary>
+internal sealed class CheckpointTransfer : IOrderTransferEffects
 {
-    /// <summary>The name of the order among the incarnations in the store of checkpoints: no source has this number.</summary>
-    private static readonly StreamIncarnation OrderKey = new(new(ushort.MaxValue, StreamClass.Bulk), 0);
-
-    /// <summary>The same for the one checkpoint that is made on request.</summary>
-    private static readonly StreamIncarnation RestKey = new(OrderKey.Stream, 1);
-
-    private const int RestMs = 1_000;
-    private const int IntervalsPerCheckpoint = 16; // Each is the whole state of all applications, and not that of one incarnation.
-
-    private readonly CheckpointStore _checkpoints;
+    private readonly IKernel _kernel;
+    private readonly DomainDescription _domain;
+    private readonly OrderProtocol _order;
+    private readonly OrderCheckpoints _checkpoints;
     private readonly OrderTransfer _transfer;
-    private readonly CheckpointDemand? _demand; // Null at feature level 1.
-    private readonly ulong _interval; // In ordered batches; a multiple of the interval of the store.
     private readonly RateCredit[] _serving; // Parts that each peer may have.
     private readonly VerdictCounters _onCheckpoint;
     private readonly Counters.Counter _jumps;
     private ArrayBufferWriter<byte> _incoming = new();
     private ReplicaSet _gone; // Who has forgotten the cut that is next here.
     private ulong _goneHeight;
-    private ulong _lastCheckpoint;
-    private (ulong Height, Instant Since) _rest; // Where the order stood when a peer asked, and since when that counts as rest.
 
-    void IOrderTransferEffects.SendCheckpointQuery(ReplicaSet to) =>
-        Send(to, TransferFrames.BuildQuery(Named(Core.BatchesHandedOn), FrameType.OrderCheckpointQuery));
+    public CheckpointTransfer(IKernel kernel, OrderProtocol order, OrderCheckpoints checkpoints)
+    {
+        (_kernel, _domain, _order, _checkpoints) = (kernel, kernel.Parts.Domain, order, checkpoints);
+        _transfer = new(kernel.Self, _domain.Quorums) { IsTrue = IsTrue };
+        var partsPerSecond = _domain.Protocol.FetchMebibytesPerSecond * 1024L * 1024 / CheckpointOffer.PartBytes;
+        _serving = [.. _domain.Replicas.Select(_ => new RateCredit(Math.Max(2, partsPerSecond)))];
+        _onCheckpoint = kernel.VerdictsOn("order_checkpoint");
+        _jumps = kernel.Parts.Counters.Of("massif_order_state_transfers_total");
+    }
+
+    public Instant? NextDeadline => _transfer.NextDeadline;
+
+    private TotalOrder Core => _order.Core;
+
+    public void Begin(Instant now) => _transfer.Begin(now, this);
+
+    public void OnDeadline(Instant now) => _transfer.OnDeadline(now, this);
+
+    void IOrderTransferEffects.SendCheckpointQuery(ReplicaSet to)
+    {
+        var frame = TransferFrames.BuildQuery(Named(Core.BatchesHandedOn), FrameType.OrderCheckpointQuery);
+        foreach (var peer in to) _kernel.Send(peer, frame);
+    }
 
     void IOrderTransferEffects.SendCheckpointFetch(ReplicaId to, in CheckpointOffer checkpoint, int offset) =>
         _kernel.Send(to, TransferFrames.BuildFetch(Named(checkpoint.Seq), checkpoint.State, offset, FrameType.OrderCheckpointFetch));
 
-    private InstanceId Named(ulong seq) => new(_kernel.Parts.Domain.Epoch, OrderKey.Stream, OrderKey.Number, seq);
+    private InstanceId Named(ulong seq) => new(_domain.Epoch, OrderKey.Stream, OrderKey.Number, seq);
 
-    private bool OnCheckpointFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
+    public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)
     {
         var body = Frames.BodyOf(frame.Span);
         switch ((FrameType)Frames.TypeOf(frame.Span))
@@ -53,7 +64,7 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
                 _onCheckpoint.Count(OnGone(from, height, now));
                 return true;
             case FrameType.OrderCheckpointQuery when TransferFrames.TryReadQuery(body, out var above):
-                _onCheckpoint.Count(NameCheckpoints(from, above.Seq, now));
+                _onCheckpoint.Count(SendOffers(from, above.Seq, now));
                 return true;
             case FrameType.OrderCheckpointOffer when TransferFrames.TryReadOffer(body, out _, out var offer):
                 _onCheckpoint.Count(_transfer.OnOffer(from, offer));
@@ -75,53 +86,41 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
         if (height != next) return Verdict.Old;
         if (_goneHeight != next) (_goneHeight, _gone) = (next, default);
         _gone = _gone.With(from);
-        if (_gone.Count >= _kernel.Parts.Domain.Quorums.OneCorrect) _transfer.Begin(now.Now, this);
+        if (_gone.Count >= _domain.Quorums.OneCorrect) _transfer.Begin(now.Now, this);
         return Verdict.Accepted;
     }
 
     /// <summary>
-    /// Names the checkpoints that help a replica that has handed on so many batches: the regular ones, and one where the order rests.
+    /// Returns whether a checkpoint is that of a correct replica. For the first state of an epoch, f + 1 of the cores are enough that were
+    /// there in the epoch before, with its f: when a single core becomes four, it alone has the state. After a restart the operator has
+    /// signed the hash.
     /// </summary>
-    /// <remarks>
-    /// The next regular one may be far away in an idle domain. Where the order rests, all replicas come to the same state.
-    /// </remarks>
-    private Verdict NameCheckpoints(ReplicaId from, ulong batches, in ClockReading now)
+    private bool IsTrue(CheckpointOffer offer, ReplicaSet who)
+    {
+        if (_order.LacksStart && !CheckpointNumber.IsBetweenEpochs(offer.Seq)) return false; // Later ones need the start.
+        if (who.Count >= _domain.Quorums.OneCorrect || (_order.LacksStart && offer.State == _domain.RestartState)) return true;
+        var stayed = 0;
+        foreach (var replica in who)
+            if (_domain.Replicas[replica.Index].Since < _domain.Epoch) stayed++;
+        return _order.LacksStart && stayed > _domain.PreviousFaults;
+    }
+
+    private Verdict SendOffers(ReplicaId from, ulong batches, in ClockReading now)
     {
         if (!MayServe(from, now)) return Verdict.Refused;
-        if (Core.Applied is { } state && state.Batches >= batches && Core.WaitingCuts == 0)
-        {
-            if (_rest.Height != state.Height) _rest = (state.Height, now.Now.PlusMilliseconds(RestMs));
-            else if (now.Now >= _rest.Since && _checkpoints.Newest(RestKey)?.Offer.Chain != state.Chain)
-                MakeCheckpoint(RestKey, CheckpointNumber.AtRest(state.Batches), state);
-        }
-
-        var above = CheckpointNumber.Regular(batches) + 1;
-        var regular = _checkpoints.OffersFrom(OrderKey, above).Where(offer => offer.Seq >= above).ToList();
-        _demand?.OnQuery(from, batches, Core.Agreed.Height, regular.Count > 0);
-        foreach (var offer in regular.Concat(_checkpoints.OffersFrom(RestKey, 0)).Concat(_checkpoints.OffersFrom(PastEpoch.StartKey, 0)))
-            _kernel.Send(from, TransferFrames.BuildOffer(_kernel.Parts.Domain.Epoch, OrderKey, offer, FrameType.OrderCheckpointOffer));
+        foreach (var offer in _checkpoints.OffersFor(from, batches, now.Now))
+            _kernel.Send(from, TransferFrames.BuildOffer(_domain.Epoch, OrderKey, offer, FrameType.OrderCheckpointOffer));
         return Verdict.Accepted;
     }
 
     private Verdict SendPart(ReplicaId from, in InstanceId wanted, in Digest state, int offset, in ClockReading now)
     {
         if (!MayServe(from, now)) return Verdict.Refused;
-        if (!_checkpoints.TryFind(OrderKey, wanted.Seq, out var kept) && !_checkpoints.TryFind(RestKey, wanted.Seq, out kept)
-            && !_checkpoints.TryFind(PastEpoch.StartKey, wanted.Seq, out kept))
-            return Verdict.Old;
-        if (kept.Offer.State != state) return Verdict.Old;
-        if (kept.Incarnation == RestKey) _demand?.OnFetch(from);
-        if (offset < 0 || _checkpoints.ReadPart(kept, offset) is not { } part) return Verdict.Refused; // Not durable yet, for example.
+        if (_checkpoints.OnFetch(from, wanted.Seq, state) is not { } kept) return Verdict.Old;
+        if (offset < 0 || _checkpoints.Store.ReadPart(kept, offset) is not { } part) return Verdict.Refused; // Perhaps not durable yet.
         _kernel.Send(from, TransferFrames.BuildPart(wanted, offset, part, FrameType.OrderCheckpointPart));
         return Verdict.Accepted;
     }
-
-    private void MakeCheckpoint(StreamIncarnation key, ulong seq, AgreedOrder state) =>
-        _checkpoints.Make(key, seq, state.Chain, destination =>
-        {
-            state.Write(destination);
-            _kernel.Applications.CheckpointOrdered(destination);
-        });
 
     private bool MayServe(ReplicaId peer, in ClockReading now)
     {
@@ -145,8 +144,8 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
         _transfer.Completed(received, now.Now, this);
         if (received != ReceivedState.Taken) return verdict;
         // Asks for the cuts after the checkpoint. In an idle domain nobody would speak of them.
-        foreach (var peer in _kernel.Parts.Domain.Replicas)
-            if (_kernel.Parts.Links.IsUp(peer.Index)) Core.OnPeerConnected(_kernel.Parts.Domain.ReplicaOf(peer.Index)!.Value, this);
+        foreach (var peer in _domain.Replicas)
+            if (_kernel.Parts.Links.IsUp(peer.Index)) Core.OnPeerConnected(_domain.ReplicaOf(peer.Index)!.Value, _order);
         return verdict;
     }
 
@@ -154,14 +153,14 @@ public sealed partial class OrderProtocol : IOrderTransferEffects
     private ReceivedState GoTo(in CheckpointOffer offer, ReadOnlyMemory<byte> state)
     {
         if (Digest.Of(state.Span) != offer.State) return ReceivedState.Forged;
-        if (LacksStart) return Begin(state) ? ReceivedState.Taken : ReceivedState.NotUnderstood;
+        if (_order.LacksStart) return _order.Epoch.Begin(state) ? ReceivedState.Taken : ReceivedState.NotUnderstood;
         var rest = state.Span;
-        var agreed = AgreedOrder.Read(_kernel.Parts.Domain.Quorums, ref rest);
+        var agreed = AgreedOrder.Read(_domain.Quorums, ref rest);
         var isAhead = agreed.Batches > Core.BatchesHandedOn || agreed.Height >= Core.Position.Height;
         if (!isAhead) return ReceivedState.Taken; // It got on without.
         if (!_kernel.Applications.TryRestoreOrdered(rest)) return ReceivedState.NotUnderstood;
         Core.Jump(agreed);
-        _lastCheckpoint = agreed.Batches / _interval;
+        _checkpoints.ContinueAfter(agreed);
         _kernel.Journal.RequestSnapshot();
         _jumps.Add();
         return ReceivedState.Taken;
