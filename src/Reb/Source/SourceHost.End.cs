@@ -1,6 +1,5 @@
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
-using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
 namespace Massif.Reb.Source;
@@ -8,9 +7,7 @@ namespace Massif.Reb.Source;
 /// <content>The end of an incarnation, and what goes on in the next one (R0).</content>
 public sealed partial class SourceHost
 {
-    private readonly List<NamedBatch> _asked = [];
-    private DeliveredCheck? _check; // While the incarnation ends.
-    private ulong _question;
+    private DeliveredQuery? _query; // While the incarnation ends.
     private bool _isTwin; // Another machine adds batches to the same incarnation.
 
     /// <summary>Gets whether this incarnation ends. Its new batches wait for the next one.</summary>
@@ -39,15 +36,14 @@ public sealed partial class SourceHost
             return;
         }
 
-        _check ??= new(_domain.Quorums, _spool.Oldest, _core.Newest, DeliveredBodies.Most / 2, now.Now);
-        var before = _check.First;
-        var mustAsk = _check.MustAsk(_reachable.Count(isReachable => isReachable) >= _domain.Quorums.Available, now.Now);
-        if (_asked.Count == 0 || before != _check.First) Name(_check.First, _check.Last);
-        if (mustAsk) SendToReplicas(EnvelopeContent.DeliveredQuestion, DeliveredBodies.BuildQuestion(Incarnation, _question, _asked));
-        if (!_check.IsDone) return;
+        var check = _query?.Check ?? new(_domain.Quorums, _spool.Oldest, _core.Newest, DeliveredBodies.Most / 2, now.Now);
+        _query ??= new(check, _spool, _initials, _parts.NextNonce);
+        var isLinked = _reachable.Count(isReachable => isReachable) >= _domain.Quorums.Available;
+        if (_query.Next(Incarnation, isLinked, now.Now) is { } body) SendToReplicas(EnvelopeContent.DeliveredQuestion, body);
+        if (!check.IsDone) return;
         _parts.Counters.Of("massif_spool_lost_total").Add();
-        Repeated += _check.Missing.Count(seq => seq <= _newestAtOpen);
-        BeginNewIncarnation([.. _check.Missing, .. Range(_check.End + 1, _spool.Newest)], now);
+        Repeated += check.Missing.Count(seq => seq <= _newestAtOpen);
+        BeginNewIncarnation([.. check.Missing, .. Range(check.End + 1, _spool.Newest)], now);
     }
 
     private static IEnumerable<ulong> Range(ulong first, ulong last)
@@ -55,52 +51,19 @@ public sealed partial class SourceHost
         for (var seq = first; seq <= last; seq++) yield return seq;
     }
 
-    /// <summary>Makes the next question. A batch from before a change of the domain can be known with its old or its new header.</summary>
-    private void Name(ulong first, ulong last)
-    {
-        _question = _parts.NextNonce();
-        _asked.Clear();
-        foreach (var seq in Range(first, last))
-        {
-            var initial = _spool.Read(seq);
-            var (stored, present) = (DigestOf(initial), DigestOf(OfThisEpoch(initial)));
-            _asked.Add(new(seq, present));
-            if (stored != present) _asked.Add(new(seq, stored));
-        }
-    }
-
-    private static Digest DigestOf(ReadOnlyMemory<byte> initial)
-    {
-        var isWhole = InitialMessage.TryRead(initial.Span, out var message);
-        Invariant.Holds(isWhole);
-        return Digest.Of(message.HeaderBytes);
-    }
-
-    private void TakeAnswer(ReplicaId from, ReadOnlySpan<byte> body)
-    {
-        var answer = DeliveredBodies.ReadAnswer(body, out var number);
-        if (_check is null || number != _question || answer.Length != _asked.Count) return; // Of another stream, or late.
-        var delivered = new List<ulong>();
-        for (var i = 0; i < answer.Length; i++)
-            if (answer[i] == 1) delivered.Add(_asked[i].Seq);
-        _check.OnAnswer(from, delivered);
-    }
-
     private void BeginNewIncarnation(IEnumerable<ulong> again, in ClockReading now)
     {
         var batches = again.Select(seq => _spool.Read(seq)).ToList();
         _beforeSpool = LastBatch - (ulong)batches.Count; // The last batch keeps its number.
         _spool = OpenSpool(_spool.Incarnation, (ulong)batches.Count, now);
-        (_newestAtOpen, _emptyUpTo, _check, _lostFrom, _heldBytes) = (0, 0, null, null, 0);
+        (_newestAtOpen, _emptyUpTo, _query, _lostFrom, _heldBytes) = (0, 0, null, null, 0);
         (_waitsForPartner, _isOldCopy, _isTwin, _isLeaving, _endOfHold) = (false, false, false, false, null);
         _core = NewCore(_spool.Oldest, _spool.Newest);
-        _asked.Clear();
         _sender.ForgetBatches();
         Array.Clear(_reachable);
         foreach (var batch in batches)
         {
-            var isWhole = InitialMessage.TryRead(batch.Span, out var message);
-            Invariant.Holds(isWhole);
+            var message = InitialBuilder.Read(batch.Span);
             Publish(message.Payload, message.Header.UnpackedLength, now);
         }
 

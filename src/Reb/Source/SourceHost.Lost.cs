@@ -1,6 +1,4 @@
 using Massif.Reb.Kernel;
-using Massif.Reb.Protocol;
-using Massif.Reb.Wire;
 
 namespace Massif.Reb.Source;
 
@@ -33,15 +31,6 @@ public sealed partial class SourceHost
         (_core, _emptyUpTo) = (NewCore(from, _core.Newest), last);
         Array.Clear(_reachable);
         OnLinkChange(now);
-    }
-
-    /// <summary>Returns the INITIAL of an empty batch. It has the same bytes each time, also after a restart (R0).</summary>
-    private ReadOnlyMemory<byte> Empty(ulong seq)
-    {
-        var payload = _parts.EmptyPayload.Span;
-        var instance = new InstanceId(_domain.Epoch, Incarnation.Stream, Incarnation.Number, seq);
-        var header = new BatchHeader(instance, _parts.Channel, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty);
-        return InitialMessage.Build(header, _domain.Replicas.Count, payload, MacFor);
     }
 
     private int BytesOf(ulong seq) => seq <= _emptyUpTo ? _parts.EmptyPayload.Length : _spool.BytesOf(seq);

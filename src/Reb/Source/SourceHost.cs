@@ -27,6 +27,7 @@ public sealed partial class SourceHost
     // Of the present epoch.
     private SourceParts _parts;
     private DomainDescription _domain;
+    private InitialBuilder _initials;
     private PathSender _sender;
     private EnvelopeReceiver _receiver;
     private bool[] _reachable;
@@ -43,12 +44,9 @@ public sealed partial class SourceHost
     private readonly Counters.Counter _released;
     private readonly Counters.Counter _malformed;
     private readonly VerdictCounters _verdicts;
-    private readonly ReleaseWatch _watch = new();
-    private readonly HoldWatch _hold = new();
-    private volatile bool _isHoldingBack;
+    private readonly SourceHealth _health = new();
     private Instant? _backlogDue; // Null while nothing waits.
     private Instant _now; // Of the current input.
-    private volatile string? _trouble;
     private readonly SyncTickets _syncs;
     private readonly ulong _incarnationBeside;
     private readonly bool _isCopy; // Of the spool of another machine, which alone adds batches to it.
@@ -95,8 +93,7 @@ public sealed partial class SourceHost
     {
         ArgumentNullException.ThrowIfNull(parts);
         var durable = _core.Newest;
-        _check = null; // The replicas of the next epoch say again that they have more.
-        _asked.Clear();
+        _query = null; // The replicas of the next epoch say again that they have more.
         Join(parts, now);
         _core = NewCore(_spool.Oldest, durable);
         OnLinkChange(now);
@@ -145,14 +142,14 @@ public sealed partial class SourceHost
     /// Gets why no batch was released for five seconds, although some wait and replicas can be reached, or why a new one would wait; null
     /// if all is well. Safe on any thread.
     /// </summary>
-    public string? Trouble => _trouble;
+    public string? Trouble => _health.Error;
 
     /// <summary>Gets whether batches have recently been waiting because the archives lag (R15). Safe on any thread.</summary>
-    public bool IsHoldingBack => _isHoldingBack;
+    public bool IsHoldingBack => _health.IsHoldingBack;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => Instant.Earlier(
-        Instant.Earlier(Instant.Earlier(_check?.Due, _backlogDue), Instant.Earlier(_core.NextDeadline, _agreement.NextDeadline)),
+        Instant.Earlier(Instant.Earlier(_query?.Check.Due, _backlogDue), Instant.Earlier(_core.NextDeadline, _agreement.NextDeadline)),
         _sender.NextDeadline);
 
     /// <summary>Gets the syncs of the disk, which all spools on it share.</summary>
@@ -186,18 +183,8 @@ public sealed partial class SourceHost
     {
         Invariant.Holds(payload.Length <= unpackedLength && unpackedLength <= _domain.Protocol.BatchBytesMax);
         var seq = NextSeq;
-        var instance = new InstanceId(_domain.Epoch, Incarnation.Stream, Incarnation.Number, seq);
-        var header = new BatchHeader(
-            instance,
-            _parts.Channel,
-            payload.Length,
-            unpackedLength,
-            Digest.Of(payload),
-            now.WallNanoseconds,
-            now.Now.Nanoseconds,
-            _parts.BootId);
         Hold(payload.Length, now);
-        _spool.Append(seq, InitialMessage.Build(header, _domain.Replicas.Count, payload, MacFor), now.WallNanoseconds);
+        _spool.Append(seq, _initials.Build(Incarnation, seq, payload, unpackedLength, now), now.WallNanoseconds);
         _batches.Add();
         return seq;
     }
@@ -211,14 +198,7 @@ public sealed partial class SourceHost
         _spool.EndTurn();
         if (_endOfHold == long.MaxValue) _endOfHold = _syncs.Last;
         TellBacklog(now.Now);
-        var (agreeing, isEnough) = _agreement.Look(now.Now);
-        _isHoldingBack = _hold.Look(_core.WaitsForCredit, now.Now);
-        var standsStill = _watch.Look(Released, _core.WaitsForCredit ? Released : _spool.Newest, _reachable.Contains(true), now.Now);
-        if (standsStill && isEnough && _isTwin) _core.End();
-        _trouble = standsStill ? Standstill()
-            : isEnough ? null
-            : $"new events cannot be agreed on: {agreeing} of {_domain.Replicas.Count} replicas report a quorum, "
-                + $"{_domain.Quorums.OneCorrect} required. Run massif status for details";
+        if (_health.Update(_core, _spool.Newest, _domain.Quorums, _agreement, _reachable.Contains(true), now.Now) && _isTwin) _core.End();
     }
 
     /// <summary>
@@ -232,13 +212,6 @@ public sealed partial class SourceHost
         else if (isDue || _backlogDue is null) _backlogDue = now.PlusMilliseconds(BacklogMs);
         if (!isDue || _backlogDue is null) return;
         SendToReplicas(EnvelopeContent.Backlog, BacklogBody.Build(Incarnation, _spool.Newest, _core.WaitsForCredit));
-    }
-
-    private string Standstill()
-    {
-        var stored = _domain.Replicas.Where((_, i) => DurableAt(new((byte)i)) > Released).Count();
-        return $"events stalled for over {ReleaseWatch.StandstillMs / 1000} s: {stored} of {_domain.Replicas.Count} replicas have stored "
-            + $"the oldest batch, {_domain.Quorums.CorrectMajority} required. Run massif status for details";
     }
 
     /// <summary>Processes a frame from a neighbour. A source accepts only messages of replicas in envelopes.</summary>
@@ -279,7 +252,7 @@ public sealed partial class SourceHost
 
         if (envelope.Content == EnvelopeContent.DeliveredAnswer)
         {
-            TakeAnswer(replica, envelope.Body);
+            _query?.OnResponse(replica, envelope.Body);
             return;
         }
 
@@ -359,11 +332,12 @@ public sealed partial class SourceHost
         _parts.Counters);
 
     [MemberNotNull(nameof(_parts), nameof(_domain), nameof(_sender), nameof(_receiver))]
-    [MemberNotNull(nameof(_reachable), nameof(_agreement), nameof(_credits))]
+    [MemberNotNull(nameof(_reachable), nameof(_agreement), nameof(_credits), nameof(_initials))]
     private void Join(SourceParts parts, in ClockReading now)
     {
         (_parts, _domain) = (parts, parts.Domain);
         var replicas = _domain.Replicas;
+        _initials = new(parts);
         _sender = new(parts, MessageToResend, _sender) { Reports = !_isCopy };
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters)
         {
@@ -394,13 +368,6 @@ public sealed partial class SourceHost
         };
         for (byte i = 0; i < _credits.Length; i++) core.OnCredit(new(i), _credits[i], default, _effects); // No replica is reachable yet.
         return core;
-    }
-
-    private void MacFor(ReplicaId replica, in Digest digest, Span<byte> mac)
-    {
-        Span<byte> bytes = stackalloc byte[Digest.Length];
-        digest.Write(bytes);
-        _parts.Keys.Mac(_domain.NodeOf(replica), MacPurpose.Initial, bytes, mac);
     }
 
     private void CarryOut()
@@ -435,15 +402,6 @@ public sealed partial class SourceHost
         return Message(seq);
     }
 
-    /// <summary>Returns the INITIAL of a batch. One from an earlier epoch gets a new header and new MACs; its payload stays.</summary>
-    private ReadOnlyMemory<byte> Message(ulong seq) => seq <= _emptyUpTo ? Empty(seq) : OfThisEpoch(_spool.Read(seq));
-
-    private ReadOnlyMemory<byte> OfThisEpoch(ReadOnlyMemory<byte> stored)
-    {
-        var isWhole = InitialMessage.TryRead(stored.Span, out var message);
-        Invariant.Holds(isWhole);
-        if (message.Header.Instance.Epoch == _domain.Epoch) return stored;
-        var header = message.Header with { Channel = _parts.Channel, Instance = message.Header.Instance with { Epoch = _domain.Epoch } };
-        return InitialMessage.Build(header, _domain.Replicas.Count, message.Payload, MacFor);
-    }
+    private ReadOnlyMemory<byte> Message(ulong seq) =>
+        seq <= _emptyUpTo ? _initials.Empty(Incarnation, seq) : _initials.OfThisEpoch(_spool.Read(seq));
 }
