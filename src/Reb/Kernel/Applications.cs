@@ -82,14 +82,12 @@ public sealed class Applications
         return true;
     }
 
-    /// <summary>An epoch begins, and an incarnation continues after a seq.</summary>
     internal void Begin(StreamIncarnation incarnation, ulong seq, in Digest chain)
     {
         _applied[incarnation] = seq;
         foreach (var application in _applications) application.Begin(incarnation, seq, chain);
     }
 
-    /// <summary>Delivers the decision of an operator.</summary>
     internal void Decide(SignedText decision, long time)
     {
         foreach (var application in _ordered) application.Decide(decision, time);
@@ -98,31 +96,26 @@ public sealed class Applications
     /// <summary>Gets when an ordered application wants a cut although nothing arrives, in agreed time; null for never.</summary>
     internal long? OrderedDeadline => _ordered.Min(application => application.Deadline);
 
-    /// <summary>Hands the next batch of the order to the ordered applications.</summary>
     internal void Order(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         foreach (var application in _ordered) application.Apply(header, payload);
     }
 
-    /// <summary>Tells the ordered applications that a cut begins.</summary>
     internal void BeginCut(long time)
     {
         foreach (var application in _ordered) application.BeginCut(time);
     }
 
-    /// <summary>Hands on a fault of a node that replicas have reported.</summary>
     internal void Accuse(NodeFault fault)
     {
         foreach (var application in _ordered) application.Accuse(fault);
     }
 
-    /// <summary>Applies a statement that f + 1 replicas have made.</summary>
     internal void Confirm(in CoreStatement statement, long time)
     {
         foreach (var application in _ordered) application.Confirm(statement, time);
     }
 
-    /// <summary>Tells them that it is over.</summary>
     internal void EndCut()
     {
         foreach (var application in _ordered) application.EndCut();
@@ -311,7 +304,6 @@ public sealed class Applications
         return title;
     }
 
-    /// <summary>Counts the bytes written through it.</summary>
     private sealed class MeasuringWriter(IBufferWriter<byte> destination) : IBufferWriter<byte>
     {
         public int Written { get; private set; }
