@@ -16,65 +16,8 @@ internal static class CommandLine
             "of the network cannot forge, drop, reorder, or hide events without being detected.\n\nExit status:\n0: Success.\n" +
             "1: The command failed or found a problem.\n2: Invalid arguments or configuration.\n3-5: See the commands that run nodes.\n" +
             "6: The change is a proposal that needs more signatures.");
-        root.Add(DemoCommand.Create(RunAsync));
-        root.Add(InitCommand.Create());
-        root.Add(UpCommand.Create(ConsoleRun.EmbeddedAsync));
-        root.Add(RenewCommand.Create());
-        root.Add(CheckConfigCommand.Create());
-        var edge = NodeCommands.CreateEdge();
-        edge.Add(PreviewCommand.Create());
-        edge.Add(PseudonymCommands.CreateNewKey());
-        edge.Add(PseudonymCommands.CreateReveal());
-        root.Add(edge);
-        root.Add(AgentCommand.Create());
-        root.Add(MemberCommand.Create());
-        root.Add(NodeCommands.CreateCore());
-        root.Add(NodeCommands.CreateRelay());
-        root.Add(NodeCommands.CreateGateway());
-        root.Add(WardenCommand.Create());
-        root.Add(GetCommand.Create());
-        root.Add(ConformanceCommand.Create());
-        root.Add(SimulateCommand.Create());
-        root.Add(BenchCommand.Create());
-        root.Add(StatusCommand.Create());
-        root.Add(PathCommand.Create());
-        root.Add(CheckCommand.Create());
-        root.Add(TailCommand.Create());
-        root.Add(SearchCommand.Create());
-        var alarm = AlarmCommand.Create();
-        foreach (var command in new AlarmWorkCommands(new AlarmIds()).Create().Concat(ExceptionCommands.Create())) alarm.Add(command);
-        root.Add(alarm);
-        root.Add(IncidentCommand.Create());
-        root.Add(AssetCommand.Create());
-        root.Add(DashboardCommand.Create());
-        root.Add(ReportCommand.Create());
-        root.Add(EdgeCommandGroup.Create());
-        root.Add(ConsoleCommand.Create());
-        root.Add(DomainCommand.Create());
-        root.Add(JoinCommand.Create());
-        root.Add(ProposalCommand.Create());
-        root.Add(HistoryCommand.Create());
-        root.Add(LedgerCommand.Create());
-        root.Add(VerifyCommand.Create());
-        root.Add(PeopleCommand.Create());
-        root.Add(RulesCommand.Create());
-        root.Add(OutputCommand.Create());
-        root.Add(ResponseCommand.Create());
-        root.Add(ExposureCommand.Create());
-        root.Add(ProcessCommand.Create());
-        root.Add(IntelCommand.Create());
-        root.Add(EvidenceCommand.Create());
-        root.Add(ScanCommand.Create());
-        root.Add(DiversityCommand.Create());
-        root.Add(TopicCommand.Create());
-        root.Add(PubCommand.Create());
-        root.Add(SubCommand.Create());
-        root.Add(ReleaseCommand.Create());
-        root.Add(BackupCommand.Create());
-        root.Add(RestoreCommand.Create());
-        root.Add(ArchiveCommand.Create());
-        root.Add(HelpCommand.Create());
-        root.Add(CompletionCommand.Create());
+        foreach (var (title, commands) in TopLevelCommands.Create())
+            foreach (var command in commands) root.Add(command.InGroup(title));
         root.WithExamples(
             "massif demo  # run a demonstration domain with injected faults",
             "massif help search  # show the options and examples of a command");

@@ -19,6 +19,7 @@ internal static class AlarmCommand
             "List and triage alarms. An alarm is shown only if f + 1 replicas report it identically. See docs/detect/alarms.md.");
         command.Add(CreateList());
         command.Add(CreateShow());
+        foreach (var other in new AlarmWorkCommands(new AlarmIds()).Create().Concat(ExceptionCommands.Create())) command.Add(other);
         return command.WithExamples(
             "massif alarm ls",
             "massif alarm show 1db601c05fddf3397da4a6b9d3dacdb2  # use the full ID, as printed by ls",

@@ -48,7 +48,7 @@ internal sealed class CommandPage(Command command)
 
     /// <summary>Gets the subcommands under their headings.</summary>
     public IEnumerable<(string Title, IReadOnlyList<CommandPage> Pages)> Groups =>
-        IsRoot ? CommandGroups.Arrange([.. Children]) : [("Commands", [.. Children])];
+        Children.GroupBy(child => child.Group, (title, pages) => (title, (IReadOnlyList<CommandPage>)[.. pages]));
 
     /// <summary>Gets the environment variables; only the root lists them.</summary>
     public IEnumerable<(string Label, string Text)> Variables => !IsRoot ? [] :
@@ -77,6 +77,8 @@ internal sealed class CommandPage(Command command)
             if (command.Subcommands.Count > 0) yield return $"{Path} COMMAND ...";
         }
     }
+
+    private string Group => Help.GroupOf(command);
 
     /// <summary>Returns the words that invoke a command.</summary>
     public static string PathOf(Command command) =>

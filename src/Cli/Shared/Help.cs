@@ -3,10 +3,21 @@ using System.Runtime.CompilerServices;
 
 namespace Massif.Cli;
 
-/// <summary>Attaches examples to commands.</summary>
+/// <summary>Attaches examples and headings to commands.</summary>
 internal static class Help
 {
     private static readonly ConditionalWeakTable<Command, string[]> Examples = [];
+    private static readonly ConditionalWeakTable<Command, string> Groups = [];
+
+    /// <summary>Sets the heading under which the parent's help lists a command.</summary>
+    public static Command InGroup(this Command command, string title)
+    {
+        Groups.AddOrUpdate(command, title);
+        return command;
+    }
+
+    /// <summary>Returns that heading.</summary>
+    public static string GroupOf(Command command) => Groups.TryGetValue(command, out var title) ? title : "Commands";
 
     /// <summary>Adds examples to a command: each is a command line, optionally followed by two spaces, a hash and a remark.</summary>
     public static Command WithExamples(this Command command, params string[] examples)

@@ -1,3 +1,5 @@
+using System.CommandLine;
+using System.Reflection;
 using Massif.Cli;
 using static Massif.Integration.Tests.Cli.CommandLineTests;
 
@@ -29,6 +31,21 @@ public sealed class HelpTests
         Assert.Equal(Pages[0].Children.Select(page => page.Name).Order(), groups.SelectMany(names => names).Order());
         Assert.Equal(["simulate", "bench", "conformance"], groups[^2]);
         Assert.Equal(["help", "completion"], groups[^1]);
+    }
+
+    [Fact]
+    public void Every_command_class_is_part_of_the_program()
+    {
+        var known = Pages.Select(page => (page.Name, page.Summary)).ToHashSet();
+        var factories = typeof(CommandLine).Assembly.GetTypes().Where(type => type != typeof(CommandLine))
+            .Select(type => type.GetMethod("Create", BindingFlags.Public | BindingFlags.Static, []))
+            .Where(method => method?.ReturnType == typeof(Command)).ToList();
+        Assert.True(factories.Count > 40);
+        Assert.All(factories, create =>
+        {
+            var page = new CommandPage((Command)create!.Invoke(null, null)!);
+            Assert.True(known.Contains((page.Name, page.Summary)), $"Add {create.DeclaringType!.Name} to TopLevelCommands or to its parent.");
+        });
     }
 
     [Fact]

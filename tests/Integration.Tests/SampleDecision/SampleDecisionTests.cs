@@ -16,7 +16,7 @@ public sealed class SampleDecisionTests
             "        new(\"notice\", Feature.DecisionRights, Analyst, Console: true, Approvals: [\"notice\"]),"),
         ("src/Replicated/ReplicatedState.cs", "new CommandsHandler(", "            new Notices.NoticeHandler(),"),
         ("src/Mis.Core/CoreModules.cs", "new AuditModule(", "            new NoticeModule(),"),
-        ("src/Cli/CommandLine.cs", "HistoryCommand.Create(", "        root.Add(NoticeCommand.Create());"),
+        ("src/Cli/TopLevelCommands.cs", "HistoryCommand.Create(", "            NoticeCommand.Create(),"),
         ("src/WebConsole/Shell/MainLayout.razor", "Name=\"Topology\"",
             "    <PageLink To=\"/notice\" Name=\"Notice\" Shape=\"M2 3h12v9H2z\" />"),
     ];
