@@ -52,7 +52,7 @@ internal static class CommandLine
         using var signals = obeysSignals ? new StopSignals() : null;
         try
         {
-            return await parsed.InvokeAsync(configuration, signals?.Token ?? CancellationToken.None);
+            return await Report.StepAsync(parsed, () => parsed.InvokeAsync(configuration, signals?.Token ?? CancellationToken.None));
         }
         catch (OperationCanceledException) when (signals?.Token.IsCancellationRequested == true)
         {

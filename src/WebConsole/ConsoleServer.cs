@@ -173,15 +173,10 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddScoped<VisitorCommands>();
         services.AddSingleton<ActiveRules>().AddSingleton<RecentSources>().AddSingleton<TestRuns>().AddScoped<EditorScript>();
         services.AddScoped<VisitorWatch>();
-        services.AddScoped(provider => ActivatorUtilities.CreateInstance<VisitorWorkspace>(
-            provider, (options.Key?.Domain ?? options.Domain)?.FeatureLevel ?? Domain.FeatureLevels.Newest));
         services.AddScoped<VisitorClient>();
-        services.AddScoped<VisitorIntel>();
-        services.AddScoped<VisitorEvidence>();
         services.AddSingleton<KnownPolicy>();
         services.AddScoped<VisitorPolicy>();
-        services.AddScoped(provider => new VisitorLedger(
-            provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<Visitor>(), options.Key?.Domain ?? options.Domain));
+        services.AddScoped<VisitorLedger>();
         services.AddSingleton(provider => new ConsoleAudit(
             options.Audit ?? new(TimeProvider.System), provider.GetRequiredService<VotingClient>(), options.Key, options.Team?.Directory,
             options.Time, options.Log));
@@ -190,7 +185,8 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddScoped<Dashboards.VisitorDashboards>();
         services.AddSingleton<LiveStreams>();
         services.AddSingleton<RecentHosts>();
-        services.AddSingleton(provider => new Decisions(provider.GetRequiredService<VotingClient>(), options.Key));
+        services.AddScoped(provider => new ConsoleContext(
+            provider.GetRequiredService<VotingClient>(), options.Key, provider.GetRequiredService<Visitor>(), options.Domain));
         if (options.Team is { } team)
         {
             if (options.Key is null) throw new ArgumentException("A team console requires a key.", nameof(options));

@@ -37,7 +37,8 @@ public sealed class ConsoleAuditTests
     {
         await using var team = await TestTeam.StartAsync();
         using var client = new VotingClient(team.Replicas.Options);
-        Assert.True(new VisitorLedger(client, new KeyOwner(team.Key with { Id = "operator", Key = team.OperatorKey }), null).MayReadAudit);
-        Assert.False(new VisitorLedger(client, new KeyOwner(team.Key), null).MayReadAudit);
+        bool MayReadAudit(KeyOwner owner) => new VisitorLedger(new(client, null, owner), owner).MayReadAudit;
+        Assert.True(MayReadAudit(new(team.Key with { Id = "operator", Key = team.OperatorKey })));
+        Assert.False(MayReadAudit(new(team.Key)));
     }
 }

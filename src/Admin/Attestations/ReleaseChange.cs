@@ -14,11 +14,11 @@ internal static class ReleaseChange
         : start.Serial < policy.MinSerial ? $"its serial {start.Serial} is below min_serial {policy.MinSerial}"
         : null;
 
-    /// <summary>Names each warded node that might not start under a stricter policy. Returns whether there is one.</summary>
-    public static async Task<bool> ReportStrandedAsync(DomainSession session, DomainDescription next, CancellationToken cancel)
+    /// <summary>Fails if a warded node might not start under a stricter policy; with <paramref name="force"/>, it only warns.</summary>
+    public static async Task CheckStrandedAsync(DomainSession session, DomainDescription next, bool force, CancellationToken cancel)
     {
         var (present, policy) = (session.Domain.Releases, next.Releases);
-        if (present is null || (policy?.MinSerial <= present.MinSerial && present.Keys.All(policy.Keys.Contains))) return false;
+        if (present is null || (policy?.MinSerial <= present.MinSerial && present.Keys.All(policy.Keys.Contains))) return;
         using var client = session.Connect();
         var latest = await AttestClient.ReadAsync(client, cancel);
         List<string> lines =
@@ -30,34 +30,20 @@ internal static class ReleaseChange
                where reason is not null
                select $"{node.Id} might not start again: {reason}",
         ];
+        if (lines.Count > 0 && !force)
+            throw Failure.NotDone(lines).With("Nothing was changed. Upgrade these nodes first, or use massif release allow with --force.");
         lines.ForEach(session.Say);
-        return lines.Count > 0;
     }
 
-    /// <summary>Ends a change that would strand nodes. Returns the exit code.</summary>
-    public static int Reject(DomainSession session)
+    /// <summary>Sets the section <c>releases</c>.</summary>
+    public static async Task<ChangeResult> RunAsync(
+        DomainSession session, ReleasePolicy policy, bool yes, bool force, CancellationToken cancel)
     {
-        session.Say("Nothing was changed. Upgrade these nodes first, or use massif release allow with --force.");
-        return ExitCodes.Failed;
-    }
-
-    /// <summary>Sets the section <c>releases</c>. Returns the exit code.</summary>
-    public static async Task<int> RunAsync(DomainSession session, ReleasePolicy policy, bool yes, bool force, CancellationToken cancel)
-    {
-        if (!session.Domain.Has(Feature.Attestations))
-        {
-            session.Say(Feature.Attestations.UpgradeMessage("Signed releases require"));
-            return ExitCodes.Usage;
-        }
-
-        if (policy.ToString() == session.Domain.Releases?.ToString())
-        {
-            await session.Output.WriteLineAsync($"Nothing would change. releases: {policy}");
-            return ExitCodes.Ok;
-        }
+        session.Require(Feature.Attestations, "Signed releases require", FailureKind.Invalid);
+        if (policy.ToString() == session.Domain.Releases?.ToString()) return new($"Nothing would change. releases: {policy}");
 
         var next = DomainEdit.Allow(session.Domain, policy);
-        if (await ReportStrandedAsync(session, next, cancel) && !force) return Reject(session);
+        await CheckStrandedAsync(session, next, force, cancel);
         return await new DomainChange(session, yes).RunAsync(next, [], "", cancel);
     }
 }

@@ -9,10 +9,10 @@ internal static class Backfills
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1), Pause = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Waits until no other core is back-filling or rebuilding pieces. Returns false after printing why it has given up.</summary>
-    public static async Task<bool> EndAsync(DomainSession session, string leaving, CancellationToken cancel)
+    /// <summary>Waits until no other core is back-filling or rebuilding pieces. Fails if that takes too long.</summary>
+    public static async Task EndAsync(DomainSession session, string leaving, CancellationToken cancel)
     {
-        if (!session.Domain.Has(Feature.ColumnarArchive)) return true;
+        if (!session.Domain.Has(Feature.ColumnarArchive)) return;
         using var client = session.Connect();
         var (began, hasExplained) = (TimeProvider.System.GetTimestamp(), false);
         while (true)
@@ -22,13 +22,20 @@ internal static class Backfills
             var copying = cores
                 .Where(core => core.Report is { } report && (report.Archive?.Backfilling is true || lacking.Contains(core.Id)));
             var busy = string.Join(", ", copying.Select(core => core.Id).Where(core => core != leaving));
-            if (busy.Length == 0) return !MayBeLastCopy(session, cores, leaving);
+            if (busy.Length == 0 && !MayBeLastCopy(cores, leaving)) return;
+            if (busy.Length == 0)
+            {
+                throw Failure.NotDone(
+                    $"Nothing was changed: the archives of the other cores have gaps, and only {leaving} may have those events. " +
+                    "Keep it running until massif status shows no gaps, or give them up with --force.");
+            }
+
             var waited = TimeProvider.System.GetElapsedTime(began);
             if (waited > Timeout)
             {
-                session.Say($"Nothing was changed: earlier events are still being copied to {busy}, and may depend on {leaving}. " +
+                throw Failure.NotDone(
+                    $"Nothing was changed: earlier events are still being copied to {busy}, and may depend on {leaving}. " +
                     "Try again when massif status and massif check no longer show this, or risk losing archived events with --force.");
-                return false;
             }
 
             if (!hasExplained && waited > Pause * 8) session.Say($"Waiting until earlier events have been copied to {busy}.");
@@ -37,13 +44,10 @@ internal static class Backfills
         }
     }
 
-    private static bool MayBeLastCopy(DomainSession session, IReadOnlyList<ReplicaStatus> cores, string leaving)
+    private static bool MayBeLastCopy(IReadOnlyList<ReplicaStatus> cores, string leaving)
     {
         var staying = cores.Where(core => core.Id != leaving).Select(core => core.Report?.Archive).OfType<ArchiveReport>().ToList();
         var mayHaveMore = cores.Any(core => core.Id == leaving && core.Report is null or { Archive.Gaps.Count: 0 });
-        if (!mayHaveMore || staying.Count == 0 || staying.Exists(archive => archive.Gaps.Count == 0)) return false;
-        session.Say($"Nothing was changed: the archives of the other cores have gaps, and only {leaving} may have those events. " +
-            "Keep it running until massif status shows no gaps, or give them up with --force.");
-        return true;
+        return mayHaveMore && staying.Count > 0 && staying.TrueForAll(archive => archive.Gaps.Count > 0);
     }
 }

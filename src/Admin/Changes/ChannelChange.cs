@@ -11,21 +11,13 @@ internal static class ChannelChange
         domain.Channels.Any(one => one.Name == name) && domain.Find(name) is null && domain.Operators.All(one => one.Id != name);
 
     /// <summary>Adds channels.</summary>
-    public static async Task<int> AddAsync(
+    public static async Task<ChangeResult> AddAsync(
         DomainSession session, IReadOnlyList<string> names, StreamClass streamClass, bool ledger, bool yes, CancellationToken cancel)
     {
-        if (ledger && !session.Domain.Has(Feature.Ledger))
-        {
-            session.Say(Feature.Ledger.UpgradeMessage("--ledger requires"));
-            return ExitCodes.Usage;
-        }
+        if (ledger) session.Require(Feature.Ledger, "--ledger requires", FailureKind.Invalid);
 
         if (names.FirstOrDefault(name => session.Domain.Channels.Any(one => one.Name == name)) is { } known)
-        {
-            session.Say($"The domain already has the channel {known}.");
-            return ExitCodes.Usage;
-        }
-
+            throw Failure.Invalid($"The domain already has the channel {known}.");
         // As the channel beside which its events travel.
         var beside = session.Domain.Channels.FirstOrDefault(one => one.Class == streamClass) ?? new("", streamClass, ChannelPaths.Copies);
         var added = names.Distinct().Select(name => beside with { Name = name, Ledger = ledger });
@@ -35,7 +27,7 @@ internal static class ChannelChange
     }
 
     /// <summary>Removes a channel. Its events keep its name.</summary>
-    public static Task<int> RemoveAsync(DomainSession session, string name, bool yes, CancellationToken cancel)
+    public static Task<ChangeResult> RemoveAsync(DomainSession session, string name, bool yes, CancellationToken cancel)
     {
         var next = DomainEdit.Next(session.Domain, [.. session.Domain.Channels.Where(one => one.Name != name)]);
         return new DomainChange(session, yes).RunAsync(

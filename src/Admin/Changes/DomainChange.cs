@@ -15,7 +15,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
 
     /// <summary>Gets what brings the signed description to the cores, if they cannot agree on it; null if they can.</summary>
-    public Func<SignedText, CancellationToken, Task<bool>>? Send { get; init; }
+    public Func<SignedText, CancellationToken, Task>? Send { get; init; }
 
     /// <summary>Gets what stores further files beside a change that becomes a proposal; null for nothing.</summary>
     public Action? OnProposed { get; init; }
@@ -31,45 +31,36 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         return [.. NextDomain.Mistakes(present, next).Concat(unreadable).Select(mistake => $"{mistake.Item1}: {mistake.Item2}")];
     }
 
-    /// <summary>Makes the change, or writes a proposal if it needs approval. Returns the exit code.</summary>
+    /// <summary>Makes the change, or writes a proposal if it needs approval.</summary>
     /// <param name="next">The next description.</param>
     /// <param name="made">New nodes and operators, whose keys are in it.</param>
     /// <param name="note">What the operator has to do afterwards; empty for nothing.</param>
     /// <param name="cancel">Ends the waiting; the change may still happen.</param>
-    public async Task<int> RunAsync(DomainDescription next, IReadOnlyCollection<INewMember> made, string note, CancellationToken cancel)
+    public async Task<ChangeResult> RunAsync(
+        DomainDescription next, IReadOnlyCollection<INewMember> made, string note, CancellationToken cancel)
     {
         // The names of new members become those of directories, so they are checked before anything is written.
-        if (Errors(session.Domain, next) is { Count: > 0 } mistakes)
-        {
-            foreach (var mistake in mistakes) session.Say(mistake);
-            return ExitCodes.Usage;
-        }
+        if (Errors(session.Domain, next) is { Count: > 0 } errors) throw Failure.Invalid(errors);
 
         // A restart is only for cores that cannot agree. So they did not agree on an earlier change either, and never will.
         var isRestart = next.RestartState is not null;
         if (!isRestart && Pending is { } pending) return await FinishAsync(pending, next, cancel);
-        if (isRestart && !await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed; // It warns before the question.
-        if (session.ReadKey() is not var (id, signature)) return ExitCodes.Usage;
-        using var owned = signature;
+        var (id, signature) = session.ReadKey();
         Explain(next);
         if (EarlierEvents.Warning(session.Domain, next) is { } warning) session.Say(warning);
         if (next.Approvals.For(DecisionKind.Domain) is { Admins: > 1 } rule
             && next.Operators.Count(one => one.Role == OperatorRole.Admin) == rule.Admins && next.Approvals != session.Domain.Approvals)
             session.Say("Warning: the rule needs every administrator. If one key is lost, the domain can never be changed or recovered.");
-        if (!yes && !session.Confirm()) return ExitCodes.Failed;
-        if (!isRestart && !await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
-        if (!await EvidenceGuard.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
+        session.Confirm(yes);
+        await KeyHandover.CheckAsync(session, next, cancel);
+        await EvidenceGuard.CheckAsync(session, next, cancel);
 
         var (now, text) = (TimeProvider.System.GetUtcNow(), DomainText.Of(next));
         var decision = session.NeedsApproval(DecisionKind.Domain, id)
             ? SignedText.Propose(session.Domain, DecisionKind.Domain, id, signature, now, text)
             : SignedText.Sign(session.Domain, DecisionKind.Domain, id, signature, now, text);
         if (decision.Expires is not null && ProposalSubmission.Error(session.Domain, decision) is { } error)
-        {
-            session.Say($"Nothing was changed: {error}.");
-            return ExitCodes.Failed;
-        }
-
+            throw Failure.NotDone($"Nothing was changed: {error}.");
         var rules = await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
         var members = new MemberFiles(session).All();
         session.Directory.Prepare(next, decision, made, rules);
@@ -83,56 +74,49 @@ internal sealed class DomainChange(DomainSession session, bool yes)
                 session.Say(FormattableString.Invariant($"Submit the proposal before {slot:u}, when the next renewal invalidates it."));
             }
 
-            return ProposalFile.Create(session, decision);
+            throw ProposalFile.Create(session, decision);
         }
 
-        if (!await (Send ?? SendAsync)(decision, cancel)) return ExitCodes.Failed;
-        session.Output.WriteLine(
-            string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun.{(note.Length > 0 ? " " + note : "")}"));
+        await (Send ?? SendAsync)(decision, cancel);
+        var lines = string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun. {note}").TrimEnd()
+            .Split('\n').ToList();
         var kept = new MemberFiles(session).All().Select(member => member.Id);
         foreach (var lost in members.ExceptBy(kept, member => member.Id).GroupBy(member => member.Node.Id, member => member.Id))
         {
             var again = session.Domain.Find(lost.Key) is { Role: not NodeRole.Retired }
                 ? $" To use their machines again: massif domain add member {lost.Key} ID --address HOST"
                 : "";
-            session.Output.WriteLine(
+            lines.Add(
                 $"Stop the members of the old {lost.Key}: {string.Join(", ", lost)}. Their directories were moved to " +
                 $"{Path.Combine(session.Home, "replaced")}.{again}");
         }
 
-        return ExitCodes.Ok;
+        return new(lines);
     }
 
     /// <summary>An earlier command ended before the cores had agreed. They may still have its change, so it comes first.</summary>
-    public async Task<int> FinishAsync(SignedText pending, DomainDescription? wanted, CancellationToken cancel)
+    public async Task<ChangeResult> FinishAsync(SignedText pending, DomainDescription? wanted, CancellationToken cancel)
     {
         session.Say("Resubmitting an earlier change that was not finished:");
         var earlier = DomainDescription.Parse(pending.Text).Domain!;
         var isSame = wanted is not null
             && DomainDifference.Between(session.Domain, earlier).SequenceEqual(DomainDifference.Between(session.Domain, wanted));
         Explain(earlier);
-        if (!await SendAsync(pending, cancel)) return ExitCodes.Failed;
-        if (isSame)
-        {
-            session.Say("This is the change that you requested. It is complete.");
-            return ExitCodes.Ok;
-        }
-
-        session.Say("It is now complete. Run your new command again.");
-        return ExitCodes.Failed;
+        await SendAsync(pending, cancel);
+        if (!isSame) throw Failure.NotDone("It is now complete. Run your new command again.");
+        session.Say("This is the change that you requested. It is complete.");
+        return new();
     }
 
     private void Explain(DomainDescription next)
     {
-        var output = session.Output;
-        output.WriteLine(string.Create(
-            CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
+        session.Show(string.Create(CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
         foreach (var line in DomainDifference.Between(session.Domain, next).DefaultIfEmpty("the same members, new MAC keys"))
-            output.WriteLine($"  {line}");
+            session.Show($"  {line}");
     }
 
     /// <summary>Sends the decision until the epoch begins: a leader may leave it out, and a core may be restarting.</summary>
-    public async Task<bool> SendAsync(SignedText decision, CancellationToken cancel)
+    public async Task SendAsync(SignedText decision, CancellationToken cancel)
     {
         var epoch = session.Domain.Epoch;
         var bytes = decision.ToBytes();
@@ -148,18 +132,17 @@ internal sealed class DomainChange(DomainSession session, bool yes)
                 isTaken |= answers.Any(answer => answer.Trouble is null);
                 if (refusals.Count > session.Domain.Quorums.Faults && !isTaken && !await session.CatchUpAsync(cancel))
                 {
-                    foreach (var answer in refusals) session.Say($"{answer.Replica}: {answer.Trouble}");
-                    session.Say("The cores did not accept the change. Nothing was changed.");
                     session.Directory.PutAside();
-                    return false;
+                    throw Failure.NotDone(refusals.Select(answer => $"{answer.Replica}: {answer.Trouble}"))
+                        .With("The cores did not accept the change. Nothing was changed.");
                 }
             }
 
-            if (session.Domain.Epoch > epoch || await session.CatchUpAsync(cancel)) return IsOurs(decision);
+            if (session.Domain.Epoch > epoch || await session.CatchUpAsync(cancel)) break;
             if (DateTime.UtcNow - began > Longest)
             {
-                session.Say("The cores have not agreed on it within a minute. See: massif status. Run the same command again to continue.");
-                return false;
+                throw Failure.NotDone(
+                    "The cores have not agreed on it within a minute. See: massif status. Run the same command again to continue.");
             }
 
             if (!isTold && DateTime.UtcNow - began > Again)
@@ -170,13 +153,9 @@ internal sealed class DomainChange(DomainSession session, bool yes)
 
             await Task.Delay(Pause, cancel);
         }
-    }
 
-    private bool IsOurs(SignedText decision)
-    {
-        if (session.HasTaken(decision)) return true;
+        if (session.HasTaken(decision)) return;
         var who = session.Domain.HasWardens ? "A renewal or another operator" : "Another operator";
-        session.Say($"{who} changed the domain at the same time. Your change was not applied; try again.");
-        return false;
+        throw Failure.NotDone($"{who} changed the domain at the same time. Your change was not applied; try again.");
     }
 }

@@ -16,8 +16,8 @@ internal static class EdgeBacklog
     // An edge tells the cores once a second what waits. Before that, for example after a change of epoch, they know of nothing.
     private static readonly TimeSpan Certain = TimeSpan.FromSeconds(3);
 
-    /// <summary>Waits until the cores have everything. False, with the reason on standard error, if that cannot be.</summary>
-    public static async Task<bool> EndAsync(DomainSession session, string edge, CancellationToken cancel)
+    /// <summary>Waits until the cores have everything. Fails if that cannot be.</summary>
+    public static async Task EndAsync(DomainSession session, string edge, CancellationToken cancel)
     {
         using var client = session.Connect();
         var (least, since) = (ulong.MaxValue, DateTime.UtcNow);
@@ -36,10 +36,9 @@ internal static class EdgeBacklog
                     continue;
                 }
 
-                session.Say(
+                throw Failure.NotDone(
                     $"{edge} has no link to the cores, so they do not know what is left in its spool. Start it, and run the command " +
                     "again. If the machine is gone, add --force.");
-                return false;
             }
 
             unlinkedSince = null;
@@ -47,7 +46,7 @@ internal static class EdgeBacklog
             if (waiting == 0)
             {
                 nothingSince ??= DateTime.UtcNow;
-                if (DateTime.UtcNow - nothingSince >= Certain) return true;
+                if (DateTime.UtcNow - nothingSince >= Certain) return;
                 await Task.Delay(Again, cancel);
                 continue;
             }
@@ -64,10 +63,9 @@ internal static class EdgeBacklog
             if (waiting < least) (least, since) = (waiting, DateTime.UtcNow);
             if (DateTime.UtcNow - since > Longest)
             {
-                session.Say(string.Create(
+                throw Failure.NotDone(string.Create(
                     CultureInfo.InvariantCulture,
                     $"Nothing was changed: {waiting:N0} batches are left, and none are arriving. See: massif status"));
-                return false;
             }
 
             await Task.Delay(Again, cancel);

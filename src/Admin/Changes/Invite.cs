@@ -48,23 +48,21 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
 
     private string Role => options.Role is { } role ? YamlMap.Word(role) : DomainTrust.OperatorRole;
 
-    /// <summary>Prints a token, waits for the machine, and changes the domain. Returns the exit code.</summary>
-    public async Task<int> RunAsync(CancellationToken cancel)
+    /// <summary>Prints a token, waits for the machine, and changes the domain.</summary>
+    public async Task<ChangeResult> RunAsync(CancellationToken cancel)
     {
         var change = new DomainChange(session, yes: true);
         if (change.Pending is { } pending) return await change.FinishAsync(pending, null, cancel);
-        if (session.ReadKey() is not var (own, key)) return ExitCodes.Usage;
-        key.Dispose();
+        var own = session.ReadKey().Id;
         if (session.Domain.Operators.First(one => one.Id == own).Role != OperatorRole.Admin)
-            return Fail("Only an administrator can invite.", ExitCodes.Usage);
+            throw Failure.Invalid("Only an administrator can invite.");
         using (var trial = NodeKeys.Create()) // Find errors before anybody gets a token.
         {
-            if (Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, out var error) is null) return Fail(error, ExitCodes.Usage);
+            if (Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, out var error) is null) throw Failure.Invalid(error);
         }
 
-        if (options is { Replace: true, Force: false, Role: NodeRole.Core }
-            && !await WaitingOutputs.AreKeptWithoutAsync(session, Id, cancel))
-            return ExitCodes.Failed;
+        if (options is { Replace: true, Force: false, Role: NodeRole.Core })
+            await WaitingOutputs.RequireKeptWithoutAsync(session, Id, cancel);
         using var authority = session.Directory.OpenAuthority(session.Domain.Name);
         Invitation invitation;
         try
@@ -73,18 +71,18 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         }
         catch (SocketException failure)
         {
-            return Fail($"Cannot listen on {options.Listen}: {failure.Message}. Choose an address of this machine with --listen.");
+            throw Failure.NotDone(
+                $"Cannot listen on {options.Listen}: {failure.Message}. Choose an address of this machine with --listen.");
         }
 
         await using (invitation)
         {
             session.Say(Invariant($"Run this on {Id}'s machine. The token is secret, and valid once until {invitation.Token.Expires:u}:"));
-            await session.Output.WriteLineAsync($"massif join {invitation.Token} {Id}");
-            await session.Output.FlushAsync(cancel);
+            session.Show($"massif join {invitation.Token} {Id}");
             session.Say($"Waiting on {invitation.Token.Address} ...");
             return await invitation.WaitAsync(cancel) is { } keys
                 ? await AdmitAsync(invitation, authority, keys, cancel)
-                : Fail("The token expired unused. Nothing was changed.");
+                : throw Failure.NotDone("The token expired unused. Nothing was changed.");
         }
     }
 
@@ -105,7 +103,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
     private static PublicKey? Import(Algorithm algorithm, byte[] bytes) =>
         PublicKey.TryImport(algorithm, bytes, KeyBlobFormat.PkixPublicKey, out var key) ? key : null;
 
-    private async Task<int> AdmitAsync(Invitation invitation, CertificateAuthority authority, JoinKeys keys, CancellationToken cancel)
+    private async Task<ChangeResult> AdmitAsync(
+        Invitation invitation, CertificateAuthority authority, JoinKeys keys, CancellationToken cancel)
     {
         await session.CatchUpAsync(cancel);
         var agreement = Import(KeyAgreementAlgorithm.X25519, keys.Agreement);
@@ -115,7 +114,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             || Plan(keys.Tls, new(agreement!, signature), out error) is not var (next, settings))
         {
             await invitation.RejectAsync(error);
-            return Fail(error);
+            throw Failure.NotDone(error);
         }
 
         // The files come first, so that a broken connection never leaves the domain with a member that cannot start.
@@ -124,7 +123,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             ? await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel)
             : null;
         if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", DomainText.Of(next), settings, rules)))
-            return Fail($"{Id} did not confirm that it stored its files. Nothing was changed. Invite it again.");
+            throw Failure.NotDone($"{Id} did not confirm that it stored its files. Nothing was changed. Invite it again.");
         var fingerprint = options.Role is null
             ? KeyFingerprint.Of(next.Operators.First(one => one.Id == Id))
             : KeyFingerprint.Of(next.Find(Id)!);
@@ -133,10 +132,17 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         var note = options is { Replace: true, Role: not null } ? $"Stop the old {Id} permanently." : "";
         if (session.Domain.Find(Id)?.Warden is not null || (options.Role == NodeRole.Core && next.Recovery is not null))
             note = $"{note} The new {Id} has no warden. Add one with: massif domain add warden {Id}".TrimStart();
-        var code = await new DomainChange(session, yes: true).RunAsync(next, [member], note, cancel);
-        await invitation.FinishAsync(
-            code switch { ExitCodes.Ok => JoinOutcome.InForce, ExitCodes.Proposed => JoinOutcome.Proposed, _ => JoinOutcome.Unconfirmed });
-        return code;
+        try
+        {
+            var result = await new DomainChange(session, yes: true).RunAsync(next, [member], note, cancel);
+            await invitation.FinishAsync(JoinOutcome.InForce);
+            return result;
+        }
+        catch (OperationException failure)
+        {
+            await invitation.FinishAsync(failure.Kind == FailureKind.NeedsApproval ? JoinOutcome.Proposed : JoinOutcome.Unconfirmed);
+            throw;
+        }
     }
 
     /// <summary>Returns the next description with these keys, and a node's settings; null if there is an error.</summary>
@@ -186,11 +192,5 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
         node = node with { Host = old?.Host, Site = old?.Site, Warden = null }; // An invitation carries no keys of a warden.
         return (DomainEdit.Next(domain, DomainEdit.Add(domain, options.Placement.Place(node))), settings);
-    }
-
-    private int Fail(string reason, int code = ExitCodes.Failed)
-    {
-        session.Say(reason);
-        return code;
     }
 }

@@ -10,10 +10,10 @@ internal static class KeyHandover
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30), Pause = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Waits until a change is safe for the key. Returns false after saying why it is not.</summary>
-    public static async Task<bool> AllowsAsync(DomainSession session, DomainDescription next, CancellationToken cancel)
+    /// <summary>Waits until a change is safe for the key. Fails if it is not.</summary>
+    public static async Task CheckAsync(DomainSession session, DomainDescription next, CancellationToken cancel)
     {
-        if (next.RestartState is not null || !HandoverRules.Affects(session.Domain, next)) return true;
+        if (next.RestartState is not null || !HandoverRules.Affects(session.Domain, next)) return;
         using var client = session.Connect();
         var start = TimeProvider.System.GetTimestamp();
         Rejection? rejection = null;
@@ -31,8 +31,7 @@ internal static class KeyHandover
         }
         while (TimeProvider.System.GetElapsedTime(start) < (rejection is null ? 10 * Pause : Longest));
 
-        if (rejection is not null) session.Say($"Nothing was changed: {rejection.Message}. See: massif check");
-        return rejection is null;
+        if (rejection is not null) throw Failure.NotDone($"Nothing was changed: {rejection.Message}. See: massif check");
     }
 
     /// <summary>Warns if a recovery leaves too few shares. It cannot be rejected, because the domain would stay down.</summary>

@@ -35,33 +35,24 @@ internal sealed class MemberDrain(
         ? string.Create(CultureInfo.InvariantCulture, $"{bytes} bytes")
         : string.Create(CultureInfo.InvariantCulture, $"{bytes / 1048576.0:0.0} MiB");
 
-    /// <summary>Drains the member, or puts it back into service. Returns the exit code.</summary>
-    public async Task<int> RunAsync(bool undo, bool wait, CancellationToken cancel)
+    /// <summary>Drains the member, or puts it back into service.</summary>
+    public async Task<ChangeResult> RunAsync(bool undo, bool wait, CancellationToken cancel)
     {
-        if (!Mark(isDraining: !undo)) return ExitCodes.Usage;
+        Mark(isDraining: !undo);
         if (undo || !wait || member.Node.Role != NodeRole.Core)
-        {
-            session.Output.WriteLine($"{member.Id} is {(undo ? "back in service" : "draining")}. {_files.CopyAdvice(member.Node)}");
-            return ExitCodes.Ok;
-        }
-
-        if (await WaitAsync(cancel) is { } obstacle)
-        {
-            session.Say($"{member.Id} is marked as draining, but is not empty yet: {obstacle}. Run the command again to keep waiting.");
-            return ExitCodes.Failed;
-        }
-
-        session.Output.WriteLine($"{member.Id} is drained: it stores nothing and gets no work.");
-        return ExitCodes.Ok;
+            return new($"{member.Id} is {(undo ? "back in service" : "draining")}. {_files.CopyAdvice(member.Node)}");
+        return await WaitAsync(cancel) is { } reason
+            ? throw Failure.NotDone(
+                $"{member.Id} is marked as draining, but is not empty yet: {reason}. Run the command again to keep waiting.")
+            : new($"{member.Id} is drained: it stores nothing and gets no work.");
     }
 
-    /// <summary>Sets <c>draining</c> in the member list. Returns false after printing errors.</summary>
-    public bool Mark(bool isDraining)
+    /// <summary>Sets <c>draining</c> in the member list.</summary>
+    public void Mark(bool isDraining)
     {
-        if (_files.Read(member.Node) is not { } list) return false;
+        var list = _files.Read(member.Node);
         var members = list.Members.Select(one => one.Id == member.Id ? one with { IsDraining = isDraining } : one);
         _files.Write(member.Node, list with { Members = [.. members] });
-        return true;
     }
 
     /// <summary>Returns whether any core responds, whether the member's core does, and what it reports about the member.</summary>

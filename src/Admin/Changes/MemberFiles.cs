@@ -42,13 +42,11 @@ internal sealed class MemberFiles(DomainSession session)
     /// <summary>Returns the sentence that tells the user how a changed list reaches its node.</summary>
     public string CopyAdvice(DomainNode node) => $"If {node.Id} runs elsewhere, copy {ListOf(node)} beside its node.yaml.";
 
-    /// <summary>Reads a node's list. Returns null after printing errors.</summary>
-    public MemberList? Read(DomainNode node)
+    /// <summary>Reads a node's list, and fails if it is invalid.</summary>
+    public MemberList Read(DomainNode node)
     {
         var errors = new ConfigErrors();
-        var list = MemberList.Load(ListOf(node), errors);
-        foreach (var error in errors.Items) session.Say(error.Explain());
-        return list;
+        return MemberList.Load(ListOf(node), errors) ?? throw Failure.Invalid(errors.Items.Select(error => error.Explain()));
     }
 
     /// <summary>Replaces a node's list atomically, because the node can read it at any time.</summary>

@@ -5,8 +5,8 @@ namespace Massif.Admin;
 /// <summary>Removes a member from its node, which then rejects its key. Its archive blocks are moved first.</summary>
 internal static class MemberRemoval
 {
-    /// <summary>Removes a member. Returns the exit code.</summary>
-    public static async Task<int> RemoveAsync(DomainSession session, MemberDrain drain, bool force, CancellationToken cancel)
+    /// <summary>Removes a member.</summary>
+    public static async Task<ChangeResult> RemoveAsync(DomainSession session, MemberDrain drain, bool force, CancellationToken cancel)
     {
         var (files, member) = (new MemberFiles(session), drain.Member);
         var (node, id) = (member.Node, member.Id);
@@ -14,17 +14,15 @@ internal static class MemberRemoval
         var obstacle = canStore ? await EmptyAsync(session, drain, force, cancel) : null;
         if (obstacle is not null && !force)
         {
-            session.Say(
+            throw Failure.NotDone(
                 $"{id} was not removed, because it may hold archive blocks of {node.Id}: {obstacle}. Fix that and run the command again. " +
                 "If its disk is lost, add --force.");
-            return ExitCodes.Failed;
         }
 
-        if (files.Read(node) is not { } list) return ExitCodes.Usage;
+        var list = files.Read(node);
         files.Write(node, list with { Members = [.. list.Members.Where(other => other.Id != id)] });
         var keepsData = HasData(files, id); // Even after a drain: files that the catalog does not list are not copied.
         Delete(files.HomeOf(id), keepsData ? files.DataOf(id) : null);
-        session.Output.WriteLine($"{node.Id} no longer uses {id}. {files.CopyAdvice(node)} Now stop {id} permanently.");
         if (obstacle is not null)
         {
             session.Say(
@@ -33,7 +31,7 @@ internal static class MemberRemoval
         }
 
         if (keepsData) session.Say($"Its data directory is kept: {files.DataOf(id)}");
-        return ExitCodes.Ok;
+        return new($"{node.Id} no longer uses {id}. {files.CopyAdvice(node)} Now stop {id} permanently.");
     }
 
     /// <summary>Drains the member if necessary. Returns what prevents its removal; null if nothing does.</summary>
@@ -57,7 +55,8 @@ internal static class MemberRemoval
         if (force) return $"it holds {MemberDrain.Size(bytes)}";
 
         // Even an empty member can receive a block at any time while it is active.
-        return drain.Mark(isDraining: true) ? await drain.WaitAsync(cancel) : $"{MemberList.FileName} is invalid";
+        drain.Mark(isDraining: true);
+        return await drain.WaitAsync(cancel);
     }
 
     private static bool HasData(MemberFiles files, string id) => new DirectoryInfo(files.DataOf(id)) is { Exists: true } data

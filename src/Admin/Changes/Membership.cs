@@ -10,11 +10,11 @@ namespace Massif.Admin;
 internal static class Membership
 {
     /// <summary>Adds nodes of one role.</summary>
-    public static async Task<int> AddAsync(
+    public static async Task<ChangeResult> AddAsync(
         DomainSession session, NodeRole role, string[] ids, string[] addresses,
         IReadOnlyDictionary<PortKind, int> requested, string? organization, Placement placement, bool yes, CancellationToken cancel)
     {
-        if (placement.Check(ids) is { } misplaced) return Refuse(session, misplaced);
+        if (placement.Check(ids) is { } misplaced) throw Failure.Invalid(misplaced);
         var made = new List<NewNode>();
         try
         {
@@ -24,22 +24,22 @@ internal static class Membership
             foreach (var id in ids)
             {
                 if (session.Domain.Find(id) is { Role: not NodeRole.Retired })
-                    return Refuse(session, $"{id} already belongs to the domain.");
+                    throw Failure.Invalid($"{id} already belongs to the domain.");
                 if (AddressOf(id, ids, addresses) is not { } host)
-                    return Refuse(session, $"{id} has no address: add --address {id}=HOST");
-                if (AddressError(session.Domain, id, host) is { } unreachable) return Refuse(session, unreachable);
-                if (BrokerPlan.Error(session.Domain, ports) is { } tooOld) return Refuse(session, tooOld);
+                    throw Failure.Invalid($"{id} has no address: add --address {id}=HOST");
+                if (AddressError(session.Domain, id, host) is { } unreachable) throw Failure.Invalid(unreachable);
+                if (BrokerPlan.Error(session.Domain, ports) is { } tooOld) throw Failure.Invalid(tooOld);
                 var edges = BrokerPlan.EdgesFor(session, role, id, others, ports);
                 var node = NewNode.Make(session.Domain, others, role, id, host, kind => ports.Take(kind, host, id), edges);
                 made.Add(node);
-                if (ports.Error is { } conflict) return Refuse(session, conflict);
+                if (ports.Error is { } conflict) throw Failure.Invalid(conflict);
                 var placed = placement.Place(node.Node);
                 nodes = DomainEdit.Add(nodes, placed with { Since = session.Domain.Epoch + 1, Organization = organization });
             }
 
             var cores = nodes.Count(node => node.Role == NodeRole.Core);
             if (cores is 2 or 3)
-                return Refuse(session, $"{cores} cores cannot reach consensus if one fails. Add enough at once to reach 4.");
+                throw Failure.Invalid($"{cores} cores cannot reach consensus if one fails. Add enough at once to reach 4.");
             var start = string.Join(", ", made.Select(node => Start(session, node.Node)));
             if (session.Domain.Replicas.Count == 1 && cores > 1)
                 session.Say("From then on, events wait in the edges until two of the new cores run.");
@@ -53,43 +53,43 @@ internal static class Membership
     }
 
     /// <summary>Removes a node; without <paramref name="force"/>, an edge only when the cores have everything in its spool.</summary>
-    public static async Task<int> RemoveAsync(
+    public static async Task<ChangeResult> RemoveAsync(
         DomainSession session, string id, bool yes, bool force, CancellationToken cancel)
     {
-        if (Find(session, id, new MemberFiles(session).All()) is not { } node) return ExitCodes.Usage;
+        var node = Find(session, id, new MemberFiles(session).All());
         if (node.Role == NodeRole.Core && session.Domain.Replicas.Count is <= 4)
         {
-            return Refuse(
-                session, $"{session.Domain.Replicas.Count - 1} cores cannot tolerate a fault. Use \"massif domain replace {id}\".");
+            throw Failure.Invalid(
+                $"{session.Domain.Replicas.Count - 1} cores cannot tolerate a fault. Use \"massif domain replace {id}\".");
         }
 
         if (node.Role == NodeRole.Core && session.Domain.Replicas.Count <= 4 + (2 * session.Domain.Quorums.Recovering))
-            return Refuse(session, $"The other cores cannot tolerate a fault during a renewal. Lower k first, or replace {id}.");
-        if (node.Role == NodeRole.Core && !force && !await WaitingOutputs.AreKeptWithoutAsync(session, id, cancel)) return ExitCodes.Failed;
+            throw Failure.Invalid($"The other cores cannot tolerate a fault during a renewal. Lower k first, or replace {id}.");
+        if (node.Role == NodeRole.Core && !force) await WaitingOutputs.RequireKeptWithoutAsync(session, id, cancel);
         if (node.Role == NodeRole.Gateway)
         {
             using var client = session.Connect();
             var outputs = (await client.GetStatusAsync(cancel)).Outputs.Where(output => output.Gateway == id).Select(output => output.Name);
             if (string.Join(", ", outputs) is { Length: > 0 } names)
-                return Refuse(session, $"{id} still writes {names}. First remove these outputs with \"massif output rm NAME\".");
+                throw Failure.Invalid($"{id} still writes {names}. First remove these outputs with \"massif output rm NAME\".");
         }
 
-        if (node.Role == NodeRole.Edge && session.Domain.Edges.Count == 1) return Refuse(session, $"{id} is the only edge.");
+        if (node.Role == NodeRole.Edge && session.Domain.Edges.Count == 1) throw Failure.Invalid($"{id} is the only edge.");
         if (node.Role == NodeRole.Edge)
             session.Say($"First point the senders of {id} elsewhere. What it receives while the epoch ends stays in its spool.");
-        if (node.Role == NodeRole.Edge && !force && !await EdgeBacklog.EndAsync(session, id, cancel)) return ExitCodes.Failed;
+        if (node.Role == NodeRole.Edge && !force) await EdgeBacklog.EndAsync(session, id, cancel);
         var next = DomainEdit.Next(session.Domain, DomainEdit.Remove(session.Domain, id));
         return await new DomainChange(session, yes).RunAsync(next, [], $"Now stop {id} permanently.", cancel);
     }
 
     /// <summary>Replaces a node by a new one at the same addresses.</summary>
-    public static async Task<int> ReplaceAsync(
+    public static async Task<ChangeResult> ReplaceAsync(
         DomainSession session, string id, bool yes, bool force, CancellationToken cancel)
     {
-        if (Find(session, id) is not { } old) return ExitCodes.Usage;
-        if (old.Role == NodeRole.Core && !force && !await WaitingOutputs.AreKeptWithoutAsync(session, id, cancel)) return ExitCodes.Failed;
+        var old = Find(session, id);
+        if (old.Role == NodeRole.Core && !force) await WaitingOutputs.RequireKeptWithoutAsync(session, id, cancel);
         if (session.Directory.NodeText(id) is not { } text)
-            return Refuse(session, $"nodes/{id}/node.yaml is missing: replace works in the directory that massif init created.");
+            throw Failure.Invalid($"nodes/{id}/node.yaml is missing: replace works in the directory that massif init created.");
         var isPair = PartnerChange.Exists(session, id);
         if (isPair)
         {
@@ -125,19 +125,12 @@ internal static class Membership
         addresses.FirstOrDefault(address => address.StartsWith(id + "=", StringComparison.Ordinal))?[(id.Length + 1)..]
         ?? addresses.FirstOrDefault(address => !ids.Any(other => address.StartsWith(other + "=", StringComparison.Ordinal)));
 
-    private static DomainNode? Find(DomainSession session, string id, IEnumerable<ListedMember>? members = null)
+    private static DomainNode Find(DomainSession session, string id, IEnumerable<ListedMember>? members = null)
     {
         if (session.Domain.Find(id) is { Role: not NodeRole.Retired } node) return node;
         var others = string.Join(", ", (members ?? []).Select(member => $"{member.Id} of {member.Node.Id}"));
-        session.Say(
+        throw Failure.Invalid(
             $"The domain has no node \"{id}\": {string.Join(", ", session.Domain.Members.Select(member => member.Id))}." +
             (others.Length > 0 ? $" Members: {others}." : ""));
-        return null;
-    }
-
-    private static int Refuse(DomainSession session, string reason)
-    {
-        session.Say(reason);
-        return ExitCodes.Usage;
     }
 }

@@ -10,16 +10,14 @@ internal static class OperatorMembership
     public static bool Has(DomainDescription domain, string id) => domain.Operators.Any(one => one.Id == id);
 
     /// <summary>Adds operators with one role.</summary>
-    public static async Task<int> AddAsync(
+    public static async Task<ChangeResult> AddAsync(
         DomainSession session, OperatorRole role, string[] ids, string[] channels, IReadOnlyDictionary<PortKind, int> requested,
         string? organization, bool yes, CancellationToken cancel)
     {
         if (channels.Except(session.Domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
-            return Refuse(session, $"The domain has no channel {unknown}.");
-        if (channels.Length > 0 && !session.Domain.Has(Feature.ChannelRights))
-            return Refuse(session, Feature.ChannelRights.UpgradeMessage("--channel requires"));
-        if (role == OperatorRole.Holder && !session.Domain.Has(Feature.Ledger))
-            return Refuse(session, Feature.Ledger.UpgradeMessage("--role holder requires"));
+            throw Failure.Invalid($"The domain has no channel {unknown}.");
+        if (channels.Length > 0) session.Require(Feature.ChannelRights, "--channel requires", FailureKind.Invalid);
+        if (role == OperatorRole.Holder) session.Require(Feature.Ledger, "--role holder requires", FailureKind.Invalid);
         var ports = new PortPlan(UsedPort.In(session.Home, session.Domain), requested);
         var made = new List<NewOperator>();
         try
@@ -27,15 +25,15 @@ internal static class OperatorMembership
             foreach (var id in ids.Distinct())
             {
                 if (session.Domain.Find(id) is { Role: not NodeRole.Retired } || Has(session.Domain, id))
-                    return Refuse(session, $"{id} already belongs to the domain.");
+                    throw Failure.Invalid($"{id} already belongs to the domain.");
                 if (session.Directory.HadOperator(id, role))
                 {
-                    return Refuse(
-                        session, $"Choose another id: the certificate of an earlier {id}, who was removed, would be valid again.");
+                    throw Failure.Invalid(
+                        $"Choose another id: the certificate of an earlier {id}, who was removed, would be valid again.");
                 }
 
                 var port = role == OperatorRole.Console ? ports.Take(PortKind.Console, "127.0.0.1", id) : 0;
-                if (ports.Error is { } conflict) return Refuse(session, conflict);
+                if (ports.Error is { } conflict) throw Failure.Invalid(conflict);
                 made.Add(NewOperator.Make(session.Domain, id, role) with
                 {
                     ConsolePort = port,
@@ -59,20 +57,13 @@ internal static class OperatorMembership
     }
 
     /// <summary>Removes an operator: from the next epoch on it can neither sign nor read.</summary>
-    public static Task<int> RemoveAsync(DomainSession session, string id, bool yes, CancellationToken cancel)
+    public static Task<ChangeResult> RemoveAsync(DomainSession session, string id, bool yes, CancellationToken cancel)
     {
         var gone = session.Domain.Operators.First(one => one.Id == id);
-        using var own = session.FindKey();
-        if (own is not null && gone.Key.Equals(own.PublicKey))
-            return Task.FromResult(Refuse(session, $"You are {id}. Another operator with the role admin can remove you."));
+        if (session.FindOperator()?.Key.Equals(gone.Key) == true)
+            throw Failure.Invalid($"You are {id}. Another operator with the role admin can remove you.");
         var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators.Where(one => one != gone)]);
         var note = gone.Role == OperatorRole.Console ? $"Now stop {id} permanently." : $"The cores reject {id} from now on.";
         return new DomainChange(session, yes).RunAsync(next, [], note, cancel);
-    }
-
-    private static int Refuse(DomainSession session, string reason)
-    {
-        session.Say(reason);
-        return ExitCodes.Usage;
     }
 }

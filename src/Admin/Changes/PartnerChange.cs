@@ -12,31 +12,31 @@ namespace Massif.Admin;
 /// <remarks>Both have the identity of the edge, so the domain stays in its epoch.</remarks>
 internal static class PartnerChange
 {
-    /// <summary>Makes the directory of the second machine. Returns the exit code.</summary>
+    /// <summary>Makes the directory of the second machine.</summary>
     /// <param name="session">The domain.</param>
     /// <param name="ids">The id of the edge.</param>
     /// <param name="addresses">Where the two machines are for each other: <c>1=HOST</c> and <c>2=HOST</c>, or with a port.</param>
     /// <param name="requested">The ports that the user has chosen.</param>
-    public static int Add(
+    public static ChangeResult Add(
         DomainSession session, string[] ids, string[] addresses, IReadOnlyDictionary<PortKind, int>? requested = null)
     {
         if (ids is not [var id])
-            return Refuse(session, "Specify one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
-        if (session.Domain.Find(id) is not { Role: NodeRole.Edge }) return Refuse(session, $"{id} is not an edge of this domain.");
-        if (session.Domain.Find(id)!.Warden is not null) return Refuse(session, $"{id} has a warden, which supervises only one machine.");
+            throw Failure.Invalid("Specify one edge: massif domain add partner edge1 --address 1=10.0.0.11 --address 2=10.0.0.12");
+        if (session.Domain.Find(id) is not { Role: NodeRole.Edge }) throw Failure.Invalid($"{id} is not an edge of this domain.");
+        if (session.Domain.Find(id)!.Warden is not null) throw Failure.Invalid($"{id} has a warden, which supervises only one machine.");
         var (first, second) = (Path.Combine(session.Home, "nodes", id), Path.Combine(session.Home, "partners", id));
         if (!File.Exists(Path.Combine(first, "node.yaml")))
-            return Refuse(session, $"{first} is missing: this command works in the directory that massif init created.");
+            throw Failure.Invalid($"{first} is missing: this command works in the directory that massif init created.");
         if (Directory.Exists(second))
-            return Refuse(session, $"{second} already exists. If its machine was lost, copy it to the new one.");
+            throw Failure.Invalid($"{second} already exists. If its machine was lost, copy it to the new one.");
         // The ports of an earlier pair of this edge are free again.
         var used = UsedPort.In(session.Home, session.Domain).Where(port => port.Kind != PortKind.Pair || port.Owner != id);
         var ports = new PortPlan(used, requested);
         if (Find(addresses, "1", ports) is not { } one || Find(addresses, "2", ports) is not { } two || one == two)
-            return Refuse(session, "Specify both machines: --address 1=HOST --address 2=HOST");
+            throw Failure.Invalid("Specify both machines: --address 1=HOST --address 2=HOST");
         ports.Reserve(PortKind.Pair, one, id);
         ports.Reserve(PortKind.Pair, two, id);
-        if (ports.Error is { } conflict) return Refuse(session, conflict);
+        if (ports.Error is { } conflict) throw Failure.Invalid(conflict);
 
         var (certificate, key, pin) = MemberOptions.MakeKeys(session.Domain.Name, id, DateTimeOffset.UtcNow);
         var (otherCertificate, otherKey, otherPin) = MemberOptions.MakeKeys(session.Domain.Name, id, DateTimeOffset.UtcNow);
@@ -46,14 +46,13 @@ internal static class PartnerChange
         var others = MoveListeners(second, one, two);
         Write(second, new(2, two, new(id, one, pin), IsAwaited: true), id, otherCertificate, otherKey);
         Write(first, new(1, one, new(id, two, otherPin), IsAwaited: true), id, certificate, key);
-        var output = session.Output;
-        if (others.Length > 0)
-            output.WriteLine($"{second}/node.yaml listens on {others}, which {two.Host} may not have: change that first.");
-        output.WriteLine($"{second}: copy it to {two.Host}, and run there: massif edge -c node.yaml");
-        output.WriteLine(
+        var lines = new List<string>();
+        if (others.Length > 0) lines.Add($"{second}/node.yaml listens on {others}, which {two.Host} may not have: change that first.");
+        lines.Add($"{second}: copy it to {two.Host}, and run there: massif edge -c node.yaml");
+        lines.Add(
             $"{first}: copy {PairOptions.FileName}, {PairOptions.CertificateName} and {PairOptions.KeyName} beside the node.yaml "
             + $"on {one.Host}, and start {id} again.");
-        return ExitCodes.Ok;
+        return new(lines);
     }
 
     /// <summary>Returns whether an edge has a second machine.</summary>
@@ -110,11 +109,5 @@ internal static class PartnerChange
         using (var file = OwnerOnly.CreateFile(keyFile)) file.Write(Encoding.ASCII.GetBytes(key));
         File.WriteAllText(Path.Combine(home, PairOptions.CertificateName), certificate);
         File.WriteAllText(Path.Combine(home, PairOptions.FileName), options.ToYaml(edge));
-    }
-
-    private static int Refuse(DomainSession session, string reason)
-    {
-        session.Say(reason);
-        return ExitCodes.Usage;
     }
 }

@@ -37,78 +37,69 @@ internal static class ProposalSubmission
             && SignedText.TryParse(text, out var next) && next.Digest == proposal.Digest;
     }
 
-    /// <summary>Submits a proposal. Returns the exit code.</summary>
-    public static async Task<int> RunAsync(DomainSession session, SignedText proposal, bool force, CancellationToken cancel)
+    /// <summary>Submits a proposal.</summary>
+    public static async Task<ChangeResult> RunAsync(DomainSession session, SignedText proposal, bool force, CancellationToken cancel)
     {
-        if (await WasAppliedAsync(session, proposal, cancel))
-        {
-            session.Output.WriteLine("The proposal was applied earlier. Nothing was changed.");
-            return ExitCodes.Ok;
-        }
+        if (await WasAppliedAsync(session, proposal, cancel)) return new("The proposal was applied earlier. Nothing was changed.");
 
-        if (Error(session.Domain, proposal) is { } error) return Fail(session, $"The proposal cannot be submitted: {error}.");
+        if (Error(session.Domain, proposal) is { } error) throw Failure.NotDone($"The proposal cannot be submitted: {error}.");
         if (proposal.Refusal(session.Domain) is { } missing)
-        {
-            session.Say($"Nothing was changed: {missing}. See: massif proposal sign");
-            return ExitCodes.Proposed;
-        }
+            throw new OperationException(FailureKind.NeedsApproval, $"Nothing was changed: {missing}. See: massif proposal sign");
 
         if (proposal.Kind == DecisionKind.Domain) return await ChangeDomainAsync(session, proposal, force, cancel);
-        using var client = session.Connect();
-        var errors = await DecisionMaker.SubmitAsync(client, session.Domain, proposal, cancel);
-        foreach (var line in errors) session.Say(line);
-        if (errors.Count > 0) return ExitCodes.Failed;
-        session.Output.WriteLine($"The cores applied the proposal, signed by {string.Join(", ", proposal.Signers)}.");
-        return ExitCodes.Ok;
+        return await DecisionMaker.SubmitAsync(session.Cores, session.Domain, proposal, cancel) is [_, ..] errors
+            ? throw Failure.NotDone(errors)
+            : new($"The cores applied the proposal, signed by {string.Join(", ", proposal.Signers)}.");
     }
 
-    private static async Task<int> ChangeDomainAsync(DomainSession session, SignedText proposal, bool force, CancellationToken cancel)
+    private static async Task<ChangeResult> ChangeDomainAsync(
+        DomainSession session, SignedText proposal, bool force, CancellationToken cancel)
     {
         var before = session.Domain;
         var (next, errors) = NextDomain.Read(before, proposal);
-        if (next is null) return Fail(session, $"The proposal cannot be submitted: {string.Join("; ", errors)}");
-        if (!await KeyHandover.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
-        if (next.RestartState is null && !force && !await LosesNothingAsync(session, next, cancel))
-            return Fail(session, "To submit the proposal anyway, add --force.");
-        if (!await EvidenceGuard.AllowsAsync(session, next, cancel)) return ExitCodes.Failed;
+        if (next is null) throw Failure.NotDone($"The proposal cannot be submitted: {string.Join("; ", errors)}");
+        await KeyHandover.CheckAsync(session, next, cancel);
+        if (next.RestartState is null && !force) await RequireNoLossAsync(session, next, cancel);
+        await EvidenceGuard.CheckAsync(session, next, cancel);
         var isOwn = session.Directory.Resume(proposal);
         if (next.RestartState is null)
         {
-            if (!await new DomainChange(session, yes: true).SendAsync(proposal, cancel)) return ExitCodes.Failed;
+            await new DomainChange(session, yes: true).SendAsync(proposal, cancel);
         }
         else
         {
             if (!isOwn || session.Directory.PendingRestart() is not var (state, seen))
-                return Fail(session, $"Only {proposal.Operator} can submit this recovery, in the directory where it was proposed.");
+                throw Failure.NotDone($"Only {proposal.Operator} can submit this recovery, in the directory where it was proposed.");
             using var client = new RestartClient(session.Client);
             var delivery = new RestartDelivery(session, client, next, state, seen);
-            if (!await delivery.SendAsync(proposal, cancel)) return ExitCodes.Failed;
+            await delivery.SendAsync(proposal, cancel);
             if (Recovery.Note([], delivery).Trim() is { Length: > 0 } note) session.Say(note);
         }
 
-        session.Output.WriteLine(Invariant($"Epoch {next.Epoch} has begun, signed by {string.Join(", ", proposal.Signers)}:"));
-        foreach (var line in DomainDifference.Between(before, next)) session.Output.WriteLine($"  {line}");
         var made = next.Members.Where(node => node.Since == next.Epoch).Select(node => Path.Combine(session.Home, "nodes", node.Id));
-        foreach (var home in made.Where(Directory.Exists)) session.Output.WriteLine($"Start the new node from {home}.");
-        return ExitCodes.Ok;
+        return new(
+        [
+            Invariant($"Epoch {next.Epoch} has begun, signed by {string.Join(", ", proposal.Signers)}:"),
+            .. DomainDifference.Between(before, next).Select(line => $"  {line}"),
+            .. made.Where(Directory.Exists).Select(home => $"Start the new node from {home}."),
+        ]);
     }
 
     /// <summary>Repeats the checks of <c>domain remove</c> and <c>domain replace</c>, because days may have passed.</summary>
-    private static async Task<bool> LosesNothingAsync(DomainSession session, DomainDescription next, CancellationToken cancel)
+    private static async Task RequireNoLossAsync(DomainSession session, DomainDescription next, CancellationToken cancel)
     {
-        foreach (var node in session.Domain.Members.Where(node => !NextDomain.IsSame(node, next[node.Index])).ToList())
+        try
         {
-            if (node.Role == NodeRole.Core && !await WaitingOutputs.AreKeptWithoutAsync(session, node.Id, cancel)) return false;
-            var isRemovedEdge = node.Role == NodeRole.Edge && next[node.Index].Role == NodeRole.Retired;
-            if (isRemovedEdge && !await EdgeBacklog.EndAsync(session, node.Id, cancel)) return false;
+            foreach (var node in session.Domain.Members.Where(node => !NextDomain.IsSame(node, next[node.Index])).ToList())
+            {
+                if (node.Role == NodeRole.Core) await WaitingOutputs.RequireKeptWithoutAsync(session, node.Id, cancel);
+                if (node.Role == NodeRole.Edge && next[node.Index].Role == NodeRole.Retired)
+                    await EdgeBacklog.EndAsync(session, node.Id, cancel);
+            }
         }
-
-        return true;
-    }
-
-    private static int Fail(DomainSession session, string reason)
-    {
-        session.Say(reason);
-        return ExitCodes.Failed;
+        catch (OperationException loss)
+        {
+            throw loss.With("To submit the proposal anyway, add --force.");
+        }
     }
 }

@@ -24,35 +24,31 @@ internal static class Recovery
     private const int Tries = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>Restarts the domain. Returns the exit code.</summary>
-    public static async Task<int> RunAsync(DomainSession session, RecoveryOptions options, CancellationToken cancel)
+    /// <summary>Restarts the domain.</summary>
+    public static async Task<ChangeResult> RunAsync(DomainSession session, RecoveryOptions options, CancellationToken cancel)
     {
         var named = options.Lost.Concat(options.Without).Append(options.State).OfType<string>();
         if (named.FirstOrDefault(id => session.Domain.Find(id) is not { Role: NodeRole.Core }) is { } stranger)
-            return Refuse(session, $"The domain has no core {stranger}.", ExitCodes.Usage);
+            throw Failure.Invalid($"The domain has no core {stranger}.");
         using var client = new RestartClient(session.Client);
-        if (await RestartDelivery.ResumeAsync(session, client, options.Lost, cancel) is { } resumed)
+        if (await RestartDelivery.ResumeAsync(session, client, options.Lost, cancel))
         {
-            if (resumed) session.Say(string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun."));
-            return resumed ? ExitCodes.Ok : ExitCodes.Failed;
+            session.Say(string.Create(CultureInfo.InvariantCulture, $"Epoch {session.Domain.Epoch} has begun."));
+            return new();
         }
 
         var answers = await AskAsync(client, options.Without, cancel);
-        if (Mistake(session, answers, options) is var (reason, code)) return Refuse(session, reason, code);
+        RequireRestartable(session, answers, options);
         var states = await CoreStates.ReadAsync(session.Domain, client, answers, cancel);
         foreach (var line in states.Lines()) session.Say(line);
         var chosen = options.State is { } wanted ? states.Of(wanted) : states.Agreed();
-        if (chosen is null)
-        {
-            foreach (var line in options.State is null ? states.Choices() : [$"{options.State} has no state."]) session.Say(line);
-            return ExitCodes.Failed;
-        }
+        if (chosen is null) throw Failure.NotDone(options.State is null ? states.Choices() : [$"{options.State} has no state."]);
 
         session.Say($"The state of {CoreStates.Names(chosen)} is used.");
         return await RestartAsync(session, client, states, chosen, options, cancel);
     }
 
-    private static async Task<int> RestartAsync(
+    private static async Task<ChangeResult> RestartAsync(
         DomainSession session,
         RestartClient client,
         CoreStates states,
@@ -60,8 +56,7 @@ internal static class Recovery
         RecoveryOptions options,
         CancellationToken cancel)
     {
-        if (session.ReadKey() is not var (id, key)) return ExitCodes.Usage;
-        key.Dispose();
+        var id = session.ReadKey().Id;
         string[] replaced = [.. options.Lost.Concat(options.Without).Distinct()];
         var made = new List<NewNode>();
         try
@@ -69,13 +64,8 @@ internal static class Recovery
             var nodes = session.Domain.Nodes;
             foreach (var core in replaced)
             {
-                if (session.Directory.NodeText(core) is not { } text)
-                {
-                    return Refuse(
-                        session,
-                        $"nodes/{core}/node.yaml is missing: recover works in the directory that massif init created.",
-                        ExitCodes.Usage);
-                }
+                var text = session.Directory.NodeText(core) ?? throw Failure.Invalid(
+                    $"nodes/{core}/node.yaml is missing: recover works in the directory that massif init created.");
 
                 var node = NewNode.InPlaceOf(session.Domain.Find(core)!, text);
                 made.Add(node);
@@ -104,32 +94,26 @@ internal static class Recovery
             "its machine, and restart it.";
     }
 
-    /// <summary>Returns why the domain may not be restarted now; null if it may.</summary>
-    private static (string Reason, int Code)? Mistake(DomainSession session, IReadOnlyList<CoreAnswer> answers, RecoveryOptions options)
+    private static void RequireRestartable(DomainSession session, IReadOnlyList<CoreAnswer> answers, RecoveryOptions options)
     {
         var quorums = session.Domain.Quorums;
         var voting = answers.Count(answer => answer.HasVotes);
         if (voting >= quorums.Intersecting)
         {
-            return ($"{voting} of {quorums.Replicas} cores have their votes, and {quorums.Intersecting} are enough: nothing has to be " +
-                "restarted. See: massif status", ExitCodes.Usage);
+            throw Failure.Invalid(
+                $"{voting} of {quorums.Replicas} cores have their votes, and {quorums.Intersecting} are enough: nothing has to be " +
+                "restarted. See: massif status");
         }
 
         if (answers.FirstOrDefault(answer => options.Lost.Contains(answer.Core) && answer.Point is not null) is { } alive)
-            return ($"{alive.Core} is responding, so it is not lost. If it is compromised: --without {alive.Core}", ExitCodes.Usage);
+            throw Failure.Invalid($"{alive.Core} is responding, so it is not lost. If it is compromised: --without {alive.Core}");
         var silent = answers.Where(answer => answer.Point is null && !answer.IsExcluded && !options.Lost.Contains(answer.Core)).ToList();
-        if (silent.Count == 0) return null;
-        foreach (var (core, _, trouble, _) in silent) session.Say($"{core}: {trouble}");
+        if (silent.Count == 0) return;
         var ids = silent.Select(answer => answer.Core).ToList();
-        return ($"{string.Join(" and ", ids)} may still have events, or work without those that you can reach. Start what is " +
+        throw Failure.NotDone(silent.Select(answer => $"{answer.Core}: {answer.Trouble}")).With(
+            $"{string.Join(" and ", ids)} may still have events, or work without those that you can reach. Start what is " +
             "off; if its disk is lost, with an empty data directory. Only if a machine is gone for good: " +
-            string.Join(" ", ids.Select(id => $"--lost {id}")), ExitCodes.Failed);
-    }
-
-    private static int Refuse(DomainSession session, string reason, int code)
-    {
-        session.Say(reason);
-        return code;
+            string.Join(" ", ids.Select(id => $"--lost {id}")));
     }
 
     /// <summary>Asks all cores until they are at rest and have the same, or for some seconds.</summary>

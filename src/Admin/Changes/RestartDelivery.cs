@@ -49,13 +49,13 @@ internal sealed class RestartDelivery
     public bool IsFollowed => Staying.Count >= _session.Domain.Quorums.OneCorrect;
 
     /// <summary>
-    /// Goes on with a restart that an earlier command began, if a core has taken it. Returns whether it is done; null if there is none.
+    /// Goes on with a restart that an earlier command began, if a core has taken it. Returns false if there is none.
     /// </summary>
     /// <param name="session">The domain in its present epoch.</param>
     /// <param name="client">Asks its cores.</param>
     /// <param name="lost">Cores that will never answer.</param>
     /// <param name="cancel">Ends the attempt.</param>
-    public static async Task<bool?> ResumeAsync(
+    public static async Task<bool> ResumeAsync(
         DomainSession session, RestartClient client, IReadOnlyCollection<string> lost, CancellationToken cancel)
     {
         foreach (var (decision, state) in session.Directory.PreparedRestarts())
@@ -67,10 +67,11 @@ internal sealed class RestartDelivery
             session.Say(
                 $"{string.Join(" and ", delivery._taken)} began an earlier restart, which now continues with the others. What they have " +
                 "beyond its state is discarded.");
-            return await delivery.DeliverAsync(decision, cancel);
+            await delivery.DeliverAsync(decision, cancel);
+            return true;
         }
 
-        return null;
+        return false;
     }
 
     /// <summary>Asks the cores who has taken it. One that has just done so does not answer while it begins the next epoch.</summary>
@@ -98,14 +99,14 @@ internal sealed class RestartDelivery
         _session.Directory.KeepSeen(_seen);
     }
 
-    /// <summary>Gives it to the cores until all have it. False, with the reason on standard error, if that cannot be.</summary>
-    public Task<bool> SendAsync(SignedText decision, CancellationToken cancel)
+    /// <summary>Gives it to the cores until all have it. Fails if that cannot be.</summary>
+    public Task SendAsync(SignedText decision, CancellationToken cancel)
     {
         _session.Directory.KeepState(_state.Span);
         return DeliverAsync(decision, cancel);
     }
 
-    private async Task<bool> DeliverAsync(SignedText decision, CancellationToken cancel)
+    private async Task DeliverAsync(SignedText decision, CancellationToken cancel)
     {
         for (var began = DateTime.UtcNow; DateTime.UtcNow - began < Longest; await Task.Delay(Pause, cancel))
         {
@@ -120,7 +121,7 @@ internal sealed class RestartDelivery
             if (_taken.Count == Staying.Count || _taken.Count >= _session.Domain.Quorums.OneCorrect) // The others follow f + 1.
             {
                 _session.Take(decision);
-                return true;
+                return;
             }
 
             if (_troubles.Values.Any(answer => answer.Refused && _seen.ContainsKey(answer.Replica))) break;
@@ -128,10 +129,9 @@ internal sealed class RestartDelivery
 
         if (_taken.Count == 0) _session.Directory.PutAside();
         var reasons = string.Join("; ", _troubles.Values.Select(answer => $"{answer.Replica}: {answer.Trouble}"));
-        _session.Say(_taken.Count == 0
+        throw Failure.NotDone(_taken.Count == 0
             ? $"No core accepted the restart, and nothing was changed ({reasons})."
             : $"Only {string.Join(" and ", _taken)} accepted the restart ({reasons}). Run the same command again to continue.");
-        return false;
     }
 
     private async Task<bool> GiveAsync(string core, string? seen, SignedText decision, CancellationToken cancel)

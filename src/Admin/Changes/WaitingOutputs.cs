@@ -8,19 +8,18 @@ namespace Massif.Admin;
 /// </summary>
 internal static class WaitingOutputs
 {
-    /// <summary>Returns whether enough cores keep everything when one leaves. If not, says why on standard error.</summary>
-    public static async Task<bool> AreKeptWithoutAsync(DomainSession session, string core, CancellationToken cancel)
+    /// <summary>Fails unless enough cores keep everything when one leaves.</summary>
+    public static async Task RequireKeptWithoutAsync(DomainSession session, string core, CancellationToken cancel)
     {
-        using var client = session.Connect();
-        var outputs = OutputBacklog.AtRisk(await client.GetStatusAsync(cancel), core, liars: 0).ToList();
-        foreach (var (name, all) in outputs)
+        var outputs = OutputBacklog.AtRisk(await session.Cores.GetStatusAsync(cancel), core, liars: 0).ToList();
+        if (outputs.Count > 0)
         {
-            session.Say(string.Create(
+            throw Failure.NotDone(outputs.Select(output => string.Create(
                 CultureInfo.InvariantCulture,
-                $"Nothing was changed: the output {name} has about {all:N0} events to write, and without {core} too few cores " +
-                $"have them. Wait until it has written them (massif output ls), or lose them with --force."));
+                $"Nothing was changed: the output {output.Name} has about {output.Events:N0} events to write, and without {core} too " +
+                $"few cores have them. Wait until it has written them (massif output ls), or lose them with --force.")));
         }
 
-        return outputs.Count == 0 && await Backfills.EndAsync(session, core, cancel);
+        await Backfills.EndAsync(session, core, cancel);
     }
 }

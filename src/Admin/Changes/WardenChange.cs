@@ -6,20 +6,19 @@ namespace Massif.Admin;
 /// <summary>Gives a node a warden, or removes it.</summary>
 internal static class WardenChange
 {
-    /// <summary>Adds a warden. Returns the exit code.</summary>
-    public static async Task<int> AddAsync(DomainSession session, string[] ids, bool yes, CancellationToken cancel)
+    /// <summary>Adds a warden.</summary>
+    public static async Task<ChangeResult> AddAsync(DomainSession session, string[] ids, bool yes, CancellationToken cancel)
     {
-        if (ids is not [var id]) return Reject(session, "Add one warden at a time: massif domain add warden NODE");
-        if (!session.Domain.Has(Feature.Renewals))
-            return Reject(session, Feature.Renewals.UpgradeMessage("Wardens require"));
-        if (session.Domain.Find(id) is not { Role: not NodeRole.Retired } node) return Reject(session, $"The domain has no node {id}.");
-        if (node.Warden is not null) return Reject(session, $"{id} already has a warden. To remove it: massif domain remove {id} --warden");
-        if (PartnerChange.Exists(session, id)) return Reject(session, $"{id} runs on two machines, and a warden supervises only one.");
+        if (ids is not [var id]) throw Failure.Invalid("Add one warden at a time: massif domain add warden NODE");
+        session.Require(Feature.Renewals, "Wardens require", FailureKind.Invalid);
+        if (session.Domain.Find(id) is not { Role: not NodeRole.Retired } node) throw Failure.Invalid($"The domain has no node {id}.");
+        if (node.Warden is not null) throw Failure.Invalid($"{id} already has a warden. To remove it: massif domain remove {id} --warden");
+        if (PartnerChange.Exists(session, id)) throw Failure.Invalid($"{id} runs on two machines, and a warden supervises only one.");
         var isCore = node.Role == NodeRole.Core;
         if (isCore && new MemberFiles(session).All().Any(member => member.Node.Id == id))
-            return Reject(session, $"Remove the members of {id} first: {MemberList.NoWarden}.");
+            throw Failure.Invalid($"Remove the members of {id} first: {MemberList.NoWarden}.");
         var text = isCore ? session.Directory.NodeText(id) : null;
-        if (isCore && text is null) return Reject(session, $"nodes/{id}/node.yaml is missing. The warden needs a copy to renew the core.");
+        if (isCore && text is null) throw Failure.Invalid($"nodes/{id}/node.yaml is missing. The warden needs a copy to renew the core.");
 
         using var warden = new NewWarden(id, text);
         node = node with { Warden = warden.Keys };
@@ -37,19 +36,13 @@ internal static class WardenChange
         return await new DomainChange(session, yes).RunAsync(next, [warden], note, cancel);
     }
 
-    /// <summary>Removes a warden, and keeps its node. Returns the exit code.</summary>
-    public static async Task<int> RemoveAsync(DomainSession session, string id, bool yes, CancellationToken cancel)
+    /// <summary>Removes a warden, and keeps its node.</summary>
+    public static async Task<ChangeResult> RemoveAsync(DomainSession session, string id, bool yes, CancellationToken cancel)
     {
-        if (session.Domain.Find(id) is not { Warden: not null } node) return Reject(session, $"The domain has no node {id} with a warden.");
+        if (session.Domain.Find(id) is not { Warden: not null } node) throw Failure.Invalid($"The domain has no node {id} with a warden.");
         node = node with { Warden = null };
         var next = DomainEdit.Next(session.Domain, DomainEdit.Add(session.Domain.Nodes, node));
         var note = $"Now stop the warden and start {id} itself: {LocalNodes.StartCommand(session.Home, node)}";
         return await new DomainChange(session, yes).RunAsync(next, [], note, cancel);
-    }
-
-    private static int Reject(DomainSession session, string reason)
-    {
-        session.Say(reason);
-        return ExitCodes.Usage;
     }
 }

@@ -34,7 +34,7 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
 
     /// <summary>Puts a read on record and collects the export. A missing signature or proof is only a warning.</summary>
     public static async Task<EvidenceExport> ReadAsync(
-        EvidenceSession evidence, EvidenceRecord record, SigningResponse? key, string? reason, CancellationToken cancel)
+        EvidenceOperations evidence, EvidenceRecord record, SigningResponse? key, string? reason, CancellationToken cancel)
     {
         var session = evidence.Session;
         var fetcher = new RecordFetcher(
@@ -73,10 +73,11 @@ internal sealed class EvidenceExport(RecordHeader header, PlainRecord record)
         return export;
 
         Task DecideAsync(ReadRequest read) =>
-            evidence.DecideAsync(DecisionKind.Evidence, new EvidenceDecision(Read: read with { Reason = reason }).ToString(), cancel);
+            EvidenceOperations.DecideAsync(
+                session, DecisionKind.Evidence, new EvidenceDecision(Read: read with { Reason = reason }).ToString(), cancel);
     }
 
-    private async Task ProveAsync(EvidenceSession evidence, List<(string File, long Index)> entries, CancellationToken cancel)
+    private async Task ProveAsync(EvidenceOperations evidence, List<(string File, long Index)> entries, CancellationToken cancel)
     {
         var ledger = new LedgerClient(evidence.Cores, evidence.Session.Domain)
         {

@@ -1,31 +1,42 @@
 using Massif.Client;
 using Massif.Domain;
-using Massif.Events;
 using Massif.Provisioning;
 using NSec.Cryptography;
 
 namespace Massif.Admin;
 
 /// <summary>An operator's access to a running domain: its present description, the directory, the keys.</summary>
-internal sealed class DomainSession
+internal sealed class DomainSession : OperationContext, IDisposable
 {
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(1);
 
     private readonly HashSet<string> _changes = [];
+    private readonly List<VotingClient> _clients = [];
     private readonly ITerminal _terminal;
     private readonly string _path;
     private ClientOptions _options;
+    private DomainDescription _domain;
+    private VotingClient? _cores;
+    private Key? _key;
     private DateTimeOffset? _signedAt;
 
     /// <summary>Opens a session without asking the cores.</summary>
     public DomainSession(ITerminal terminal, string path, ClientOptions options, DomainDescription domain) =>
-        (_terminal, _path, _options, Domain, Directory) = (terminal, path, OptionsFor(domain, options), domain, new(path));
+        (_terminal, _path, _options, _domain, Directory) = (terminal, path, OptionsFor(domain, options), domain, new(path));
 
-    /// <summary>Gets the destination for results.</summary>
-    public TextWriter Output => _terminal.Output;
+    public override DomainDescription Domain => _domain;
 
-    /// <summary>Gets the present description.</summary>
-    public DomainDescription Domain { get; private set; }
+    /// <summary>Gets a client for the current cores. It stays usable after a change of epoch, until <see cref="Disconnect"/>.</summary>
+    public override VotingClient Cores
+    {
+        get
+        {
+            if (_cores is null) _clients.Add(_cores = Connect());
+            return _cores;
+        }
+    }
+
+    public override bool IsRestricted => _options.IsRestricted;
 
     /// <summary>Gets the present cores, and the certificate to ask them.</summary>
     public ClientOptions Client => _options;
@@ -42,14 +53,13 @@ internal sealed class DomainSession
     /// <summary>Gets or sets whether new epochs are followed only in memory, without updating the directory.</summary>
     public bool IsReadOnly { get; set; }
 
-    /// <summary>Gets or sets whether the command prints JSON, so that nothing else may go to <see cref="Output"/>.</summary>
-    public bool PrintsJson { get; set; }
-
     /// <summary>Gets or sets the decided rules as this command read them. Its decision fails if they have changed since.</summary>
     public string? RulesRead { get; set; }
 
     /// <summary>Gets whether the domain has moved on to a feature level that this program does not support.</summary>
     public bool IsUnsupported { get; private set; }
+
+    protected override string StatusAdvice => "See: massif status";
 
     private string KeyFile => KeyCredential.Resolve(
         Path.Combine(_path, "clients", "operator", "key.pem") is var file && File.Exists(file) ? file : Path.Combine(_path, "key.pem"));
@@ -57,20 +67,18 @@ internal sealed class DomainSession
     /// <summary>Makes a client for the present cores.</summary>
     public VotingClient Connect() => new(_options);
 
-    /// <summary>Reads the operator's key for signatures, and its id in the domain. Null if there is none, which is printed.</summary>
-    public (string Id, Key Key)? ReadKey()
+    /// <summary>Returns the operator's key for signatures, which the session owns, and its id in the domain.</summary>
+    public (string Id, Key Key) ReadKey()
     {
-        if (FindKey() is not { } key)
-        {
-            Say($"{KeyFile} has no Ed25519 key, so it gives read-only access.");
-            return null;
-        }
-
-        if (Domain.Operators.FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } one) return (one.Id, key);
-        Say($"The domain has no operator with the key in {KeyFile}.");
-        key.Dispose();
-        return null;
+        var key = _key ??= FindKey() ?? throw Failure.Invalid($"{KeyFile} has no Ed25519 key, so it gives read-only access.");
+        return Domain.Operators.FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } one
+            ? (one.Id, key)
+            : throw Failure.Invalid($"The domain has no operator with the key in {KeyFile}.");
     }
+
+    /// <summary>Returns this operator; null if the directory has no signing key of the domain.</summary>
+    public DomainOperator? FindOperator() =>
+        (_key ??= FindKey()) is { } key ? Domain.Operators.FirstOrDefault(one => one.Key.Equals(key.PublicKey)) : null;
 
     /// <summary>Returns whether a decision of this kind needs more signatures than that of one operator.</summary>
     public bool NeedsApproval(string kind, string id) =>
@@ -119,11 +127,42 @@ internal sealed class DomainSession
         }
     }
 
-    /// <summary>Prints a line on standard error.</summary>
-    public void Say(string line) => _terminal.Error.WriteLine(EventText.Printable(line));
+    /// <inheritdoc cref="ITerminal.Say"/>
+    public void Say(string line) => _terminal.Say(line);
 
-    /// <summary>Asks the user whether to continue. Reports it if the answer is no.</summary>
-    public bool Confirm() => _terminal.Confirm();
+    /// <inheritdoc cref="ITerminal.Show"/>
+    public void Show(string line) => _terminal.Show(line);
+
+    /// <summary>Fails unless the user has agreed in advance, or does so now.</summary>
+    public void Confirm(bool hasAgreed = false)
+    {
+        if (!hasAgreed && !_terminal.Confirm()) throw Failure.NotDone();
+    }
+
+    /// <summary>Closes the clients that <see cref="Cores"/> has returned, one for each epoch.</summary>
+    public void Disconnect()
+    {
+        _clients.ForEach(client => client.Dispose());
+        _clients.Clear();
+        _cores = null;
+    }
+
+    public void Dispose()
+    {
+        Disconnect();
+        _key?.Dispose();
+    }
+
+    protected override string DescribeRestriction(string what) => $"An operator who is restricted to channels cannot read {what}.";
+
+    protected override (string Id, Key Key) SignerOf(string kind) => ReadKey();
+
+    protected override void ProposeIfRequired(string kind, string text)
+    {
+        var (id, key) = ReadKey();
+        if (NeedsApproval(kind, id))
+            throw ProposalFile.Create(this, SignedText.Propose(Domain, kind, id, key, TimeProvider.System.GetUtcNow(), text));
+    }
 
     // Clients follow new keys in memory. The session's own description changes only when it is asked to catch up.
     private static ClientOptions OptionsFor(DomainDescription domain, ClientOptions options) =>
@@ -142,7 +181,9 @@ internal sealed class DomainSession
         }
 
         _changes.UnionWith(steps.Where(step => !step.IsRenewal).Select(step => step.Text.Digest.ToString()));
-        (Domain, _signedAt) = (steps[^1].Domain, steps[^1].Text.Time);
+        _domain = steps[^1].Domain;
+        _signedAt = steps[^1].Text.Time;
+        _cores = null;
         _options = OptionsFor(Domain, _options);
     }
 }

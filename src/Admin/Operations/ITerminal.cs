@@ -1,14 +1,14 @@
 namespace Massif.Admin;
 
-/// <summary>How an operation talks to the user who started it.</summary>
+/// <summary>The callbacks through which a long operation reaches the user who started it. Lines may quote untrusted text.</summary>
 internal interface ITerminal
 {
-    /// <summary>Gets the destination for results.</summary>
-    TextWriter Output { get; }
+    /// <summary>Receives progress or a warning.</summary>
+    void Say(string line);
 
-    /// <summary>Gets the destination for progress, warnings and errors.</summary>
-    TextWriter Error { get; }
+    /// <summary>Receives a plan or a partial result, which the user needs before the operation ends.</summary>
+    void Show(string line);
 
-    /// <summary>Asks whether to continue. If the answer is no, it reports that nothing was changed.</summary>
+    /// <summary>Asks whether to continue. If not, it reports that nothing was changed.</summary>
     bool Confirm();
 }

@@ -8,32 +8,29 @@ namespace Massif.Admin;
 /// <summary>The file in which a proposal travels from one administrator to the next.</summary>
 internal static class ProposalFile
 {
-    /// <summary>Writes a new proposal to the domain directory and says what to do next. Returns the exit code.</summary>
-    public static int Create(DomainSession session, SignedText proposal)
+    /// <summary>Writes a new proposal to the domain directory and returns the failure that says what to do next.</summary>
+    public static OperationException Create(DomainSession session, SignedText proposal)
     {
         var folder = Directory.CreateDirectory(Path.Combine(session.Home, "proposals")).FullName;
         var file = Path.Combine(folder, $"{ApprovalRules.NameOf(proposal.Kind)}-{proposal.Digest.ToString()[..8]}.proposal");
         Write(file, proposal);
-        session.Say($"Nothing is in force yet: this change needs the signatures of {session.Domain.Approvals.For(proposal.Kind)}.");
-        if (session.PrintsJson) session.Say($"Proposal: {file}");
-        else session.Output.WriteLine($"Proposal: {file}");
-        session.Say(Invariant($"It is valid until {proposal.Expires:u}, or until the domain's next epoch begins."));
-        session.Say("  Each other administrator:  massif proposal sign FILE");
-        session.Say("  Then, in this directory:   massif proposal submit FILE");
-        return ExitCodes.Proposed;
+        string[] lines =
+        [
+            $"Nothing is in force yet: this change needs the signatures of {session.Domain.Approvals.For(proposal.Kind)}.",
+            Invariant($"It is valid until {proposal.Expires:u}, or until the domain's next epoch begins."),
+            "  Each other administrator:  massif proposal sign FILE",
+            "  Then, in this directory:   massif proposal submit FILE",
+        ];
+        return new(FailureKind.NeedsApproval, lines) { Proposal = file };
     }
 
     /// <summary>Writes a proposal, replacing the file as a whole.</summary>
     public static void Write(string file, SignedText proposal) => AtomicFile.Write(file, proposal.ToBytes());
 
-    /// <summary>Reads a proposal without verifying it. Returns null after printing an error.</summary>
-    public static SignedText? Read(DomainSession session, string file)
+    /// <summary>Reads a proposal without verifying it.</summary>
+    public static SignedText Read(DomainSession session, string file)
     {
-        if (!File.Exists(file))
-        {
-            session.Say($"{file} does not exist, or is not a file.");
-            return null;
-        }
+        if (!File.Exists(file)) throw Failure.Invalid($"{file} does not exist, or is not a file.");
 
         using var reader = new StreamReader(file, Encoding.UTF8);
         var buffer = new char[2 * SignedText.BytesMax];
@@ -44,7 +41,7 @@ internal static class ProposalFile
         var found = forms.Select(form => SignedText.TryParse(form, out var read) && read is { Expires: not null, Ends: [] } ? read : null)
             .OfType<SignedText>().ToList();
         if (found.Count > 0) return found.Find(one => one.Verify(session.Domain)?.Code != RejectionCodes.Unauthenticated) ?? found[0];
-        session.Say($"{file} is not a proposal, or was cut off or edited. It must end with a \"# signed:\" or \"# approved:\" line.");
-        return null;
+        throw Failure.Invalid(
+            $"{file} is not a proposal, or was cut off or edited. It must end with a \"# signed:\" or \"# approved:\" line.");
     }
 }

@@ -26,10 +26,6 @@ internal static class ScanImport
         return $"There is no zone '{zone}'.{hint} The zones are: {string.Join(", ", names)}";
     }
 
-    /// <summary>Imports a report from a seekable stream.</summary>
-    public static Task<ScanOutcomes> ImportAsync(DomainSession session, Stream report, string zone, CancellationToken cancel) =>
-        ImportAsync(session, ScanFile.Read(new ScanInput(report, TimeProvider.System.GetUtcNow()), zone), [], false, cancel);
-
     /// <summary>Imports a report, rating lists, or both.</summary>
     public static async Task<ScanOutcomes> ImportAsync(
         DomainSession session, ScanReport? report, IReadOnlyList<RatingList> lists, bool isDryRun, CancellationToken cancel)
@@ -45,21 +41,18 @@ internal static class ScanImport
             ScanOutcome[] ratings = [.. lists.Select(list => plan.Add(list))];
             first ??= new(hosts, ratings, plan.Removed, plan.Kept);
             var edits = plan.ToEdits();
-            if (isDryRun || await SubmitAsync(session, cores, edits, cancel)) return first;
+            if (isDryRun || await SubmitAsync(session, edits, cancel)) return first;
         }
 
         throw new ScansUnavailableException("The import is incomplete, because others keep changing the inventory. Run it again.");
     }
 
     /// <summary>Submits decisions in turn. Returns false if a concurrent change removed a part that they refer to.</summary>
-    public static async Task<bool> SubmitAsync(
-        DomainSession session, VotingClient cores, IReadOnlyList<ScanEdit> edits, CancellationToken cancel)
+    public static async Task<bool> SubmitAsync(OperationContext context, IReadOnlyList<ScanEdit> edits, CancellationToken cancel)
     {
-        if (session.ReadKey() is not var (id, key)) throw new FormatException("Cannot sign the change");
-        using var owned = key;
         foreach (var (done, edit) in edits.Index())
         {
-            var errors = await DecisionMaker.MakeAsync(cores, session.Domain, DecisionKind.Scans, id, key, edit.ToString(), cancel);
+            var errors = await context.SubmitAsync(DecisionKind.Scans, edit.ToString(), cancel);
             if (errors.Any(error => error.Mentions(ScanEdit.Conflict))) return false;
             if (errors.Count == 0) continue;
             var progress = done > 0 ? $"\nConfirmed parts: {done} of {edits.Count}. Run the command again to resume." : "";

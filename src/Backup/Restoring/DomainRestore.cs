@@ -35,39 +35,34 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             ? new(pending.Directory, pending.Identity, pending.SkipsDamaged)
             : null;
 
-    /// <summary>Runs the restore. Returns the exit code.</summary>
+    /// <summary>Runs the restore. Returns whether it is complete.</summary>
     /// <exception cref="IOException">It cannot begin or continue.</exception>
-    public async Task<int> RunAsync(CancellationToken cancel)
+    public async Task<bool> RunAsync(CancellationToken cancel)
     {
         foreach (var step in backup.Later.Where(step => step.Domain.Epoch > session.Domain.Epoch)) session.Take(step.Text);
         if (options.Lost.FirstOrDefault(id => session.Domain.Members.All(node => node.Id != id)) is { } unknown)
-        {
-            session.Say($"The domain has no node {unknown}.");
-            return ExitCodes.Usage;
-        }
-
+            throw Failure.Invalid($"The domain has no node {unknown}.");
         using (var client = new RestartClient(session.Client))
-            if (await RestartDelivery.ResumeAsync(session, client, options.Lost, cancel) == false) return ExitCodes.Failed;
+            await RestartDelivery.ResumeAsync(session, client, options.Lost, cancel);
         if (PendingRestore.Read(session) is { } pending && await pending.HasBegunAsync(session, cancel))
-            session.Output.WriteLine(Invariant($"Continuing the restore that began epoch {pending.Epoch + 1}."));
-        else if (await BeginAsync(cancel) is var code and not ExitCodes.Ok)
-            return code;
+            session.Show(Invariant($"Continuing the restore that began epoch {pending.Epoch + 1}."));
+        else
+            await BeginAsync(cancel);
         var hasEvents = await new RestoreUpload(session, backup).RunAsync(cancel);
         if (hasEvents) PendingRestore.Delete(session);
         foreach (var line in backup.Manifest.Gaps()) session.Say(line);
         var isWhole = hasEvents && backup.Manifest.Gaps().Count == 0;
-        session.Output.WriteLine(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
-        session.Output.WriteLine(
+        session.Show(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
+        session.Show(
             "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");
-        return isWhole ? ExitCodes.Ok : ExitCodes.Failed;
+        return isWhole;
     }
 
-    private async Task<int> BeginAsync(CancellationToken cancel)
+    private async Task BeginAsync(CancellationToken cancel)
     {
         string[] replaced = [.. options.NewKeys ? session.Domain.Members.Select(node => node.Id) : options.Lost.Distinct()];
         await new EmptyCores(session, backup, replaced).RequireAsync(cancel);
-        if (session.ReadKey() is not var (id, key)) return ExitCodes.Usage;
-        key.Dispose();
+        var id = session.ReadKey().Id;
         var made = new List<NewNode>();
         try
         {
@@ -87,14 +82,12 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             using var client = new RestartClient(session.Client);
             var delivery = new RestartDelivery(session, client, next, state, new Dictionary<string, string>());
             var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync, OnProposed = delivery.Keep };
-            var code = await change.RunAsync(next, made, "", cancel);
-            if (code != ExitCodes.Ok) return code;
+            foreach (var line in (await change.RunAsync(next, made, "", cancel)).Lines) session.Show(line);
             if (replaced.Length > 0) session.Say($"Start {string.Join(", ", replaced)} from {Path.Combine(session.Home, "nodes")}.");
             if (!delivery.IsFollowed && next.Members.Any(node => node.Since < next.Epoch && node.Role != NodeRole.Core))
                 session.Say($"Copy {session.DescriptionFile} into the directory of each node that keeps its keys, and restart it.");
-            if (delivery.Staying.Count >= next.Quorums.Available) return ExitCodes.Ok;
-            session.Say("The restore is not finished. When the new cores are running, run this command again.");
-            return ExitCodes.Failed;
+            if (delivery.Staying.Count < next.Quorums.Available)
+                throw Failure.NotDone("The restore is not finished. When the new cores are running, run this command again.");
         }
         finally
         {
@@ -113,8 +106,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             .. backup.State.Users.Select(user => $"user {user.Name} ({YamlMap.Word(user.Role)})"),
             .. backup.State.MqttClients.Select(name => $"MQTT client {name}"),
         ];
-        session.Output.WriteLine($"The backup has {BackupSummary.Of(backup.Manifest).Contents()}.");
-        session.Output.WriteLine("The restore reinstates these keys and accounts. Remove any that were revoked after the backup:");
-        foreach (var line in keys) session.Output.WriteLine($"  {line}");
+        session.Show($"The backup has {BackupSummary.Of(backup.Manifest).Contents()}.");
+        session.Show("The restore reinstates these keys and accounts. Remove any that were revoked after the backup:");
+        foreach (var line in keys) session.Show($"  {line}");
     }
 }

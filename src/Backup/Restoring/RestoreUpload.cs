@@ -27,7 +27,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         var cores = new CoreUploads(session, client);
         await SendStateAsync(cores, client, cancel);
         await SendLedgerAsync(cores, cancel);
-        session.Output.WriteLine(
+        session.Show(
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
         await SendEvidenceAsync(cores, cancel);
         var hasEvents = await SendEventsAsync(cores, client, cancel);
@@ -145,7 +145,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         var searchable = parts.Where(part => (ulong)part.First >= new Votes(session.Domain.Quorums.Faults).Lowest(ranges
             .Select(range => part.Only is { } only ? range.Channels?.GetValueOrDefault(only, range.First) ?? range.First : range.First)))
             .Sum(part => part.Count ?? 0);
-        session.Output.WriteLine(searchable == total
+        session.Show(searchable == total
             ? $"Restored {BackupSummary.Count(total, "event", "events")}."
             : Invariant($"Restored at least {searchable:N0} of {total:N0} events. Older ones can be read with: massif archive export"));
         if (searchable < total)
@@ -175,7 +175,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
                 .Count(record => readable.Contains(record.Id) && record.State != RecordState.Safe);
             if (waiting == 0 && await new CustodyClient(client).GetStateAsync(cancel) is { Key: { } key } && !key.IsLostIn(session.Domain))
             {
-                session.Output.WriteLine($"Restored {BackupSummary.Count(readable.Count, "kept record", "kept records")}.");
+                session.Show($"Restored {BackupSummary.Count(readable.Count, "kept record", "kept records")}.");
                 return;
             }
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
-using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -57,22 +56,6 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
         };
     }
 
-    /// <summary>Signs an action, waits until the cores have it, and prints what changed. Returns the exit code.</summary>
-    public static async Task<int> DoAsync(ParseResult parse, DomainSession session, AlarmAction action, CancellationToken cancel)
-    {
-        var errors = new ConfigErrors();
-        if (AlarmAction.Parse(action.ToString(), errors) is null)
-        {
-            foreach (var error in errors.Items) session.Say($"{error.Key}: {error.Message} (allowed: {error.AllowedRange})");
-            return ExitCodes.Usage;
-        }
-
-        if (await Decision.MakeAsync(session, DecisionKind.Alarms, action.ToString(), cancel) is not ExitCodes.Ok and var failure)
-            return failure;
-        foreach (var line in action.Changes()) parse.InvocationConfiguration.Output.WriteLine(Output.Printable(line));
-        return ExitCodes.Ok;
-    }
-
     private Command Simple(AlarmDeed deed, string name, string description) =>
         Make(name, description, [], (_, _) => new AlarmAction(deed));
 
@@ -94,10 +77,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
             (parse, session) =>
             {
                 if (parse.GetValue(verdict) is not null && !session.Domain.Has(Feature.Triage))
-                {
-                    session.Say(AlarmAction.VerdictNeedsUpgrade);
-                    return null;
-                }
+                    throw Failure.Invalid(AlarmAction.VerdictNeedsUpgrade);
 
                 var span = parse.GetValue(length);
                 if (span == default && parse.GetValue(final)) span = AlarmAction.ClosedDefault;
@@ -140,13 +120,12 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
             HelpName = "NAME",
             Required = true,
         };
-        return Make("assign", $"Assign {choice.Alarms} to a user.", [to], (parse, session) =>
+        return Make("assign", $"Assign {choice.Alarms} to a user.", [to], (parse, _) =>
         {
             var name = parse.GetValue(to)!;
             if (name == Nobody) return new(AlarmDeed.Assign);
-            if (Person.IsName(name)) return new(AlarmDeed.Assign) { To = name };
-            session.Say($"\"{name}\" is not a valid user name. Allowed: {Person.NameForm}.");
-            return null;
+            UserOperations.CheckName(name);
+            return new(AlarmDeed.Assign) { To = name };
         }).WithExamples($"massif {choice.Name} assign 1db601c0 --to alice", $"massif {choice.Name} assign 1db601c0 --to {Nobody}");
     }
 
@@ -169,58 +148,25 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
     }
 
     private Command Make(
-        string name, string description, IReadOnlyList<Option> options, Func<ParseResult, DomainSession, AlarmAction?> make)
+        string name, string description, IReadOnlyList<Option> options, Func<ParseResult, DomainSession, AlarmAction> make)
     {
-        var (text, domain) = (TextOption(), OperatorAccess.DomainOption());
+        var text = TextOption();
         var command = new Command(name, description) { choice.Ids };
         foreach (var option in options.Concat(choice.Limits)) command.Add(option);
         command.Add(text);
-        command.Add(domain);
-        command.SetAction(async (parse, cancel) =>
+        return command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (make(parse, session) is not { } action) return ExitCodes.Usage;
-            using var client = session.Connect();
-            if (action.To is { } name && !await IsKnownAsync(session, client, name, cancel)) return ExitCodes.Failed;
-            var alarms = await choice.FindAsync(parse, client, action.Deed, session.Say, cancel);
-            if (alarms is null) return ExitCodes.Failed;
-            return await DoAllAsync(parse, session, action with { Text = parse.GetValue(text) }, alarms, cancel);
+            var action = make(parse, session) with { Text = parse.GetValue(text) };
+            if (action.To is { } name && !await IsKnownAsync(session, name, cancel))
+                throw Failure.NotDone($"\"{name}\" has no role in this domain. See: massif user ls");
+            var alarms = await choice.FindAsync(parse, session.Cores, action.Deed, session.Say, cancel) ?? throw Failure.NotDone();
+            await AlarmOperations.ApplyAsync(session, action, alarms, session.Print, cancel);
+            if (alarms.Count > 1) session.Show($"{alarms.Count} alarms {action.Did}");
         });
-        return command;
-    }
-
-    /// <summary>Does something with many alarms, and says with how many. Returns the exit code.</summary>
-    private static async Task<int> DoAllAsync(
-        ParseResult parse, DomainSession session, AlarmAction action, IReadOnlyList<string> alarms, CancellationToken cancel)
-    {
-        if (action.TooMany(alarms.Count) is { } reason)
-        {
-            session.Say($"{reason} Nothing was changed.");
-            return ExitCodes.Usage;
-        }
-
-        var done = 0;
-        foreach (var some in alarms.Chunk(AlarmAction.AlarmsMax))
-        {
-            if (await DoAsync(parse, session, action with { Alarms = some }, cancel) is not ExitCodes.Ok and var failure)
-            {
-                if (done > 0) session.Say($"Only {done} of {alarms.Count} alarms {action.Did}");
-                return failure;
-            }
-
-            done += some.Length;
-        }
-
-        if (done > 1) await parse.InvocationConfiguration.Output.WriteLineAsync($"{done} alarms {action.Did}");
-        return ExitCodes.Ok;
     }
 
     /// <summary>Returns whether the domain knows a person or an operator. While nobody has a role in it, every name may be right.</summary>
-    private static async Task<bool> IsKnownAsync(DomainSession session, VotingClient client, string name, CancellationToken cancel)
-    {
-        if (session.Domain.Operators.Any(known => known.Id == name)) return true;
-        if (await client.GetPeopleAsync(cancel) is not { People.Count: > 0 } people || people.Find(name) is not null) return true;
-        session.Say($"\"{name}\" has no role in this domain. See: massif user ls");
-        return false;
-    }
+    private static async Task<bool> IsKnownAsync(DomainSession session, string name, CancellationToken cancel) =>
+        session.Domain.Operators.Any(known => known.Id == name)
+        || await session.Cores.GetPeopleAsync(cancel) is not { People.Count: > 0 } people || people.Find(name) is not null;
 }

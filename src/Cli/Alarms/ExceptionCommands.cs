@@ -43,20 +43,17 @@ internal static class ExceptionCommands
         {
             id, length, reason, network, fields, domain,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            if (await AlarmChoice.FindAsync(client, [parse.GetValue(id)!], session.Say, cancel) is not [var alarm]) return ExitCodes.Failed;
-            if (KeyOf(alarm, parse.GetValue(fields) ?? [], parse.GetValue(network), session.Say) is not { } key) return ExitCodes.Usage;
-            return await AlarmWorkCommands.DoAsync(
-                parse,
+            if (await AlarmChoice.FindAsync(session.Cores, [parse.GetValue(id)!], session.Say, cancel) is not [var alarm])
+                throw Failure.NotDone();
+            return await AlarmOperations.ApplyAsync(
                 session,
                 new(AlarmDeed.Except)
                 {
                     Alarms = [alarm.Id],
                     Rule = alarm.Rule,
-                    Key = key,
+                    Key = KeyOf(alarm, parse.GetValue(fields) ?? [], parse.GetValue(network), session.Say),
                     IsExact = parse.GetValue(fields) is not { Length: > 0 },
                     Until = TimeProvider.System.GetUtcNow() + parse.GetValue(length),
                     Text = parse.GetValue(reason),
@@ -69,29 +66,25 @@ internal static class ExceptionCommands
             "massif alarm except 1db601c0 --for 7d --key host.name --reason \"being rebuilt\"");
     }
 
-    private static IReadOnlyList<ExceptionField>? KeyOf(AlarmInfo alarm, string[] fields, string? network, Action<string> say)
+    private static IReadOnlyList<ExceptionField> KeyOf(AlarmInfo alarm, string[] fields, string? network, Action<string> say)
     {
         if (fields.Except(alarm.Key.Select(one => one.Key)).FirstOrDefault() is { } unknown)
         {
-            say($"{unknown} is not in the key of this alarm, which has {string.Join(", ", alarm.Key.Select(one => one.Key))}.");
-            return null;
+            throw Failure.Invalid(
+                $"{unknown} is not in the key of this alarm, which has {string.Join(", ", alarm.Key.Select(one => one.Key))}.");
         }
 
         if (alarm.Key.Count == 0)
         {
-            say("This alarm has no key, so an exception would disable its rule. Change the rule: massif rules apply FILE");
-            return null;
+            throw Failure.Invalid(
+                "This alarm has no key, so an exception would disable its rule. Change the rule: massif rules apply FILE");
         }
 
         var wanted = alarm.Key.Where(one => fields.Length == 0 || fields.Contains(one.Key));
         IReadOnlyList<ExceptionField> key = [.. wanted.Select(one => new ExceptionField(one.Key, one.Value))];
         if (network is null) return key;
         var inNetwork = ExceptionKey.InNetwork(key, network, out var mistake);
-        if (mistake is not null)
-        {
-            say(mistake);
-            return null;
-        }
+        if (mistake is not null) throw Failure.Invalid(mistake);
 
         if (fields.Length == 0 && key.Intersect(inNetwork).ToList() is { Count: > 0 } rest)
         {
@@ -143,11 +136,8 @@ internal static class ExceptionCommands
         });
         var (text, domain) = (AlarmWorkCommands.TextOption("Reason for ending the exception."), OperatorAccess.DomainOption());
         var command = new Command("unexcept", "End an exception before it expires.") { number, text, domain };
-        command.SetAction(async (parse, cancel) =>
-            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
-                ? await AlarmWorkCommands.DoAsync(
-                    parse, session, new(AlarmDeed.Unexcept) { Exception = parse.GetValue(number), Text = parse.GetValue(text) }, cancel)
-                : ExitCodes.Usage);
+        command.Bind((parse, session, cancel) => AlarmOperations.ApplyAsync(
+            session, new(AlarmDeed.Unexcept) { Exception = parse.GetValue(number), Text = parse.GetValue(text) }, cancel));
         return command.WithExamples("massif alarm unexcept 3");
     }
 
@@ -198,7 +188,7 @@ internal static class ExceptionCommands
                 json.WriteEndObject();
             }
 
-            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, Encoding.UTF8.GetString(bytes.ToArray())));
+            Output.PrintRaw(parse, Encoding.UTF8.GetString(bytes.ToArray()));
         }
     }
 }

@@ -41,18 +41,15 @@ internal static class ArchiveCommand
         {
             directory, verify, json, domain,
         };
-        command.SetAction(async (parse, cancel) =>
-            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
-                ? await BackUpAsync(
-                    session, Path.GetFullPath(parse.GetValue(directory)!), parse.GetValue(verify), parse.GetValue(json), cancel)
-                : ExitCodes.Usage);
+        command.Bind((parse, session, cancel) => BackUpAsync(
+            session, Path.GetFullPath(parse.GetValue(directory)!), parse.GetValue(verify), parse.GetValue(json), cancel));
         return command.WithExamples("massif archive backup /mnt/backup/massif", "massif archive backup /mnt/backup/massif --verify");
     }
 
-    private static async Task<int> BackUpAsync(DomainSession session, string directory, bool verifies, bool json, CancellationToken cancel)
+    private static async Task BackUpAsync(DomainSession session, string directory, bool verifies, bool json, CancellationToken cancel)
     {
-        if (!session.Domain.Has(Feature.ColumnarArchive)) return Fail(Feature.ColumnarArchive.UpgradeMessage("this requires"));
-        if (session.Client.IsRestricted) return Fail("this requires access to all channels");
+        if (!session.Domain.Has(Feature.ColumnarArchive)) throw Fail(Feature.ColumnarArchive.UpgradeMessage("this requires"));
+        if (session.Client.IsRestricted) throw Fail("this requires access to all channels");
         using var client = session.Connect();
         try
         {
@@ -60,21 +57,17 @@ internal static class ArchiveCommand
             var summary = string.Create(
                 CultureInfo.InvariantCulture,
                 $"Copied {result.Copied:N0} events. {directory} has {result.Events:N0} events in {result.Bytes / 1048576.0:N1} MiB.");
-            await session.Output.WriteLineAsync(json ? ApiJson.Write(result) : summary);
-            if (result.Complete) return ExitCodes.Ok;
-            session.Say("The backup is incomplete: some events are gone, or could not be fetched or verified. See: massif status");
-            return ExitCodes.Failed;
+            session.Show(json ? ApiJson.Write(result) : summary);
+            if (result.Complete) return;
+            throw Failure.NotDone(
+                "The backup is incomplete: some events are gone, or could not be fetched or verified. See: massif status");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or LedgerGapException)
         {
-            return Fail(failure.Message);
+            throw Fail(failure.Message);
         }
 
-        int Fail(string reason)
-        {
-            session.Say($"The backup failed: {reason.TrimEnd('.')}.");
-            return ExitCodes.Failed;
-        }
+        static OperationException Fail(string reason) => Failure.NotDone($"The backup failed: {reason.TrimEnd('.')}.");
     }
 
     private static Command CreateExport()

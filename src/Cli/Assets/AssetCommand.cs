@@ -1,11 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Analysis;
-using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
-using Massif.Contracts;
-using Massif.Domain;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -28,27 +24,10 @@ internal static class AssetCommand
         var command = new Command("apply", "Replace the domain's assets with those of a file.") { file, dryRun };
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
-            var (path, errors) = (parse.GetValue(file)!, new ConfigErrors());
-            if (YamlDocument.ReadText(path, errors) is not { } text || AssetReader.Parse(path, text, errors) is not { } assets)
-                return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
-            if (!session.Domain.Has(Feature.Assets))
-                return Fail(session, Feature.Assets.UpgradeMessage("Applying assets requires"));
-            using var cores = session.Connect();
-            var current = await AssetClient.ReadTextAsync(cores, cancel);
-            var packed = PackedText.Pack(text.ReplaceLineEndings("\n").TrimEnd() + "\n");
-            if (packed == current.Text)
-            {
-                session.Say("The assets are unchanged.");
-                return ExitCodes.Ok;
-            }
-
-            var decision = new RulesDecision(packed, RulesDecision.HashOf(current.Text)).ToString();
-            var code = parse.GetValue(dryRun) ? ExitCodes.Ok : await Decision.MakeAsync(session, DecisionKind.Assets, decision, cancel);
-            if (code != ExitCodes.Ok) return code;
-            foreach (var change in AssetChanges.Between(AssetClient.Parse(current) ?? Assets.None, assets))
-                session.Output.WriteLine(Output.Printable(ChangeWording.Of(change)));
-            if (parse.GetValue(dryRun)) session.Say("Dry run: nothing was applied.");
-            return code;
+            var result = await AssetOperations.ApplyAsync(session, parse.GetValue(file)!, parse.GetValue(dryRun), cancel);
+            if (result is not null) session.Print(result);
+            if (result is null) session.Say("The assets are unchanged.");
+            else if (parse.GetValue(dryRun)) session.Say("Dry run: nothing was applied.");
         }).WithExamples("massif asset apply assets.yaml", "massif asset apply assets.yaml --dry-run");
     }
 
@@ -57,8 +36,7 @@ internal static class AssetCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object per asset." };
         return SessionCommand.Bind(new("ls", "List the assets, most valuable first.") { json }, async (parse, session, cancel) =>
         {
-            using var cores = session.Connect();
-            var assets = AssetClient.Parse(await AssetClient.ReadTextAsync(cores, cancel));
+            var assets = AssetClient.Parse(await AssetClient.ReadTextAsync(session.Cores, cancel));
             if (assets is null) session.Say(NoneApplied);
             var table = new TextTable("NAME", "WORTH", "OWNER", "HOSTS AND ADDRESSES");
             foreach (var asset in (assets?.All ?? []).OrderByDescending(one => one.Worth))
@@ -71,22 +49,13 @@ internal static class AssetCommand
             }
 
             if (!parse.GetValue(json) && assets is not null) table.Print(parse);
-            return ExitCodes.Ok;
         }).WithExamples("massif asset ls");
     }
 
     private static Command Show() => SessionCommand.Bind(new("show", "Print the applied file."), async (parse, session, cancel) =>
     {
-        using var cores = session.Connect();
-        var current = await AssetClient.ReadTextAsync(cores, cancel);
-        if (PackedText.Unpack(current.Text, out _) is not { Length: > 0 } text) return Fail(session, NoneApplied);
-        foreach (var line in text.TrimEnd().Split('\n')) session.Output.WriteLine(Output.Json(parse, line));
-        return ExitCodes.Ok;
+        var current = await AssetClient.ReadTextAsync(session.Cores, cancel);
+        if (PackedText.Unpack(current.Text, out _) is not { Length: > 0 } text) throw Failure.NotDone(NoneApplied);
+        foreach (var line in text.TrimEnd().Split('\n')) Output.PrintRaw(parse, line);
     }).WithExamples("massif asset show > assets.yaml");
-
-    private static int Fail(DomainSession session, string error)
-    {
-        session.Say(error);
-        return ExitCodes.Failed;
-    }
 }

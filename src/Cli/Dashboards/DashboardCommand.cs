@@ -2,9 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.WebConsole.Dashboards;
-using static Massif.Cli.SessionCommand;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -17,23 +15,23 @@ internal static class DashboardCommand
         new Command("dashboard", "List, export, import and remove the console's dashboards.") { List(), Show(), Apply(), Remove() }
             .WithExamples("massif dashboard show web > shop.yaml", "massif dashboard apply shop.yaml");
 
-    /// <summary>Returns a shipped or stored dashboard; null after printing an error.</summary>
-    public static async Task<WorkspaceItem?> FindAsync(DomainSession session, string name, CancellationToken cancel)
+    /// <summary>Returns a shipped or stored dashboard.</summary>
+    public static async Task<WorkspaceItem> FindAsync(DomainSession session, string name, CancellationToken cancel)
     {
         if (ShippedDashboards.Find(name) is { } shipped) return shipped;
-        if (await ReadAsync(session, cancel) is not { } workspace) return null;
+        var workspace = await ReadAsync(session, cancel);
         if (workspace.Find(WorkspaceItemType.Dashboard, name) is { } item) return item;
         var closest = Spelling.Closest(name, ShippedDashboards.With(workspace).Select(one => one.Name));
-        session.Say($"There is no dashboard {name}. {(closest is null ? "See: massif dashboard ls" : $"Did you mean {closest}?")}");
-        return null;
+        throw Failure.NotDone(
+            $"There is no dashboard {name}. {(closest is null ? "See: massif dashboard ls" : $"Did you mean {closest}?")}");
     }
 
     private static Command List()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object per dashboard." };
-        return Bind(new("ls", "List the built-in dashboards and those of the team.") { json }, async (parse, session, cancel) =>
+        return new Command("ls", "List the built-in dashboards and those of the team.") { json }.Bind(async (parse, session, cancel) =>
         {
-            var workspace = session.Client.IsRestricted ? new(0, []) : await ReadAsync(session, cancel);
+            var workspace = await WorkspaceOperations.ReadAsync(session, cancel);
             var table = new TextTable("NAME", "TITLE", "PANELS", "VERSION", "AUTHOR");
             foreach (var (_, name, text, version, author) in ShippedDashboards.With(workspace))
             {
@@ -45,18 +43,17 @@ internal static class DashboardCommand
             }
 
             if (!parse.GetValue(json)) table.Print(parse);
-            return workspace is null ? ExitCodes.Failed : ExitCodes.Ok;
+            if (workspace is null) throw session.Unknown(WorkspaceOperations.Dashboards);
         }).WithExamples("massif dashboard ls");
     }
 
     private static Command Show()
     {
         var name = Name();
-        return Bind(new("show", "Print a dashboard as YAML.") { name }, async (parse, session, cancel) =>
+        return SessionCommand.Bind(new("show", "Print a dashboard as YAML.") { name }, async (parse, session, cancel) =>
         {
-            if (await FindAsync(session, parse.GetValue(name)!, cancel) is not { } item) return ExitCodes.Failed;
-            foreach (var line in item.Text.TrimEnd().Split('\n')) session.Output.WriteLine(Output.Json(parse, line.TrimEnd('\r')));
-            return ExitCodes.Ok;
+            var item = await FindAsync(session, parse.GetValue(name)!, cancel);
+            foreach (var line in item.Text.TrimEnd().Split('\n')) Output.PrintRaw(parse, line.TrimEnd('\r'));
         }).WithExamples("massif dashboard show web > shop.yaml");
     }
 
@@ -73,53 +70,45 @@ internal static class DashboardCommand
         {
             file, name, version,
         };
-        return Bind(command, async (parse, session, cancel) =>
+        return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
             var (path, errors) = (parse.GetValue(file)!, new ConfigErrors());
             if (YamlDocument.ReadText(path, errors) is not { } text || Dashboard.Parse(path, text, errors, checkQueries: true) is null)
-                return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
+                throw Failure.Of(errors.Items);
             var target = parse.GetValue(name) ?? Path.GetFileNameWithoutExtension(path);
-            return await ChangeAsync(session, target, text, parse.GetValue(version), cancel);
+            await ChangeAsync(session, target, text, parse.GetValue(version), cancel);
         }).WithExamples("massif dashboard apply shop.yaml", "massif dashboard apply web.yaml --name shop --if-version 12");
     }
 
     private static Command Remove()
     {
         var name = Name();
-        return Bind(new("rm", "Remove a dashboard of the team.") { name }, (parse, session, cancel) =>
+        return SessionCommand.Bind(new("rm", "Remove a dashboard of the team.") { name }, (parse, session, cancel) =>
             ChangeAsync(session, parse.GetValue(name)!, null, null, cancel)).WithExamples("massif dashboard rm shop");
     }
 
-    private static async Task<int> ChangeAsync(DomainSession session, string name, string? text, long? version, CancellationToken cancel)
+    private static async Task ChangeAsync(DomainSession session, string name, string? text, long? version, CancellationToken cancel)
     {
         var edit = new WorkspaceEdit(WorkspaceItemType.Dashboard, name, 0, text);
-        if ((ShippedDashboards.Find(name) is null ? edit.Check() : $"{name} is built in; save a copy with apply --name") is { } invalid)
-            return End(ExitCodes.Usage, $"Nothing was changed: {invalid}.");
-        if (!session.Domain.Has(Feature.Workspace)) return End(ExitCodes.Failed, WorkspaceApi.NeedsUpgrade);
-        if (await ReadAsync(session, cancel) is not { } workspace) return ExitCodes.Failed;
-        var current = workspace.Find(edit.Type, name);
-        if (current is null && text is null) return End(ExitCodes.Failed, $"There is no dashboard {name}. See: massif dashboard ls");
+        if (ShippedDashboards.Find(name) is not null)
+            throw Failure.Invalid($"Nothing was changed: {name} is built in; save a copy with apply --name.");
+        WorkspaceOperations.Check(session, edit);
+        var current = (await ReadAsync(session, cancel)).Find(edit.Type, name);
+        if (current is null && text is null) throw Failure.NotDone($"There is no dashboard {name}. See: massif dashboard ls");
         edit = edit with { Replaces = version ?? current?.Version ?? 0 };
-        if (current?.Text == text && current?.Version == edit.Replaces) return End(ExitCodes.Ok, $"The dashboard {name} is unchanged.");
-        var code = await Decision.MakeAsync(session, WorkspaceEdit.DecisionKind, edit.ToString(), cancel);
-        if (code == ExitCodes.Ok) await session.Output.WriteLineAsync(ChangeWording.Of(edit.Describe()));
-        return code;
-
-        int End(int exitCode, string message)
+        if (current?.Text == text && current?.Version == edit.Replaces)
         {
-            session.Say(message);
-            return exitCode;
+            session.Say($"The dashboard {name} is unchanged.");
+            return;
         }
+
+        await WorkspaceOperations.ApplyAsync(session, edit, cancel);
+        session.Show(ChangeWording.Of(edit.Describe()));
     }
 
-    private static async Task<WorkspaceResponse?> ReadAsync(DomainSession session, CancellationToken cancel)
-    {
-        if (!session.Domain.Has(Feature.Workspace)) return new(0, []);
-        using var client = session.Connect();
-        var workspace = await client.QueryAsync(WorkspaceApi.Get, Empty.Value, cancel);
-        if (workspace is null) session.Say(session.Client.WhyUnknown("the team's dashboards"));
-        return workspace;
-    }
+    private static async Task<WorkspaceResponse> ReadAsync(DomainSession session, CancellationToken cancel) =>
+        (session.IsRestricted ? null : await WorkspaceOperations.ReadAsync(session, cancel))
+        ?? throw session.Unknown(WorkspaceOperations.Dashboards);
 
     private static Argument<string> Name() => new("NAME") { Description = "The name of the dashboard." };
 }

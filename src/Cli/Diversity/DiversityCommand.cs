@@ -2,7 +2,6 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -29,12 +28,11 @@ internal static class DiversityCommand
         var read = AddReports(command, "[NAME=]REPORT", "The report of a running system. NAME defaults to the file's name.");
         command.SetAction(parse =>
         {
-            if (read(parse) is not { } images) return ExitCodes.Usage;
-            if (images.Pool.Images.Count < 2 && images.Running.Count < 2) return Reject(parse, "A comparison needs at least two systems.");
+            var images = read(parse);
+            if (images.Pool.Images.Count < 2 && images.Running.Count < 2) throw Failure.Invalid("A comparison needs at least two systems.");
             var view = new ComparisonView(parse, images, parse.GetValue(faults) ?? Math.Max(1, (images.Running.Count - 1) / 3));
             if (parse.GetValue(json)) view.PrintJson();
             else view.Print(parse.GetValue(all) ? int.MaxValue : 20);
-            return ExitCodes.Ok;
         });
         return command.WithExamples(
             "massif diversity core1.json core2.json core3.json core4.json",
@@ -45,15 +43,16 @@ internal static class DiversityCommand
     {
         var command = new Command("apply", "Replace the domain's image pool. Wardens draw each renewed core's image from the candidates.");
         var read = AddReports(command, "[CORE=]REPORT", "The report of the image that a core runs. Other cores keep their known image.");
-        return SessionCommand.Bind(command, async (parse, session, cancel) => read(parse) is { } images
-                ? await ReplaceAsync(parse, session, new(0, images.Pool, images.Running), cancel)
-                : ExitCodes.Usage)
-            .WithExamples("massif diversity apply core1=pool/debian.json core2=pool/alma.json --candidate pool/*.json");
+        return command.Bind((parse, session, cancel) =>
+        {
+            var images = read(parse);
+            return DiversityOperations.ReplaceAsync(session, new(0, images.Pool, images.Running), cancel);
+        }).WithExamples("massif diversity apply core1=pool/debian.json core2=pool/alma.json --candidate pool/*.json");
     }
 
     private static Command Clear() => SessionCommand.Bind(
             new("clear", "Remove the image pool, so that wardens stop drawing images."),
-            (parse, session, cancel) => ReplaceAsync(parse, session, new(0, DiversityState.None.Pool, []), cancel))
+            (_, session, cancel) => DiversityOperations.ReplaceAsync(session, new(0, DiversityState.None.Pool, []), cancel))
         .WithExamples("massif diversity clear");
 
     private static Command Show()
@@ -62,43 +61,17 @@ internal static class DiversityCommand
         var command = new Command("show", "Show the image pool, what each core runs, and the odds of its next draw.") { json };
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
-            if (await ReadAsync(session, cancel) is not { } state) return ExitCodes.Failed;
-            using var cores = session.Connect();
-            var starts = state.Running.Any(one => one.Drawn) ? await AttestClient.ReadAsync(cores, cancel) : [];
+            var state = await DiversityOperations.ReadAsync(session, cancel);
+            var starts = state.Running.Any(one => one.Drawn) ? await AttestClient.ReadAsync(session.Cores, cancel) : [];
             if (starts is null) session.Say("WARNING: the cores do not confirm that the drawn images were started.");
             if (parse.GetValue(json)) PoolView.PrintJson(parse, state, session.Domain, starts ?? []);
             else if (state.Pool.Images.Count == 0) session.Say("The domain has no image pool. To define one, run: massif diversity apply");
             else PoolView.Print(parse, state, session.Domain, starts ?? []);
-            return ExitCodes.Ok;
         }).WithExamples("massif diversity show");
     }
 
-    private static async Task<int> ReplaceAsync(ParseResult parse, DomainSession session, DiversityDecision next, CancellationToken cancel)
-    {
-        if (await ReadAsync(session, cancel) is not { } state) return ExitCodes.Failed;
-        if ((next.Pool.Check() ?? next.Check(state, session.Domain)) is { } error) return Reject(parse, $"Cannot apply the pool: {error}.");
-        var code = await Decision.MakeAsync(session, DecisionKind.Diversity, (next with { Replaces = state.Revision }).ToString(), cancel);
-        if (code != ExitCodes.Ok) return code;
-        foreach (var change in next.Describe()) session.Output.WriteLine(ChangeWording.Of(change));
-        return code;
-    }
-
-    private static async Task<DiversityState?> ReadAsync(DomainSession session, CancellationToken cancel)
-    {
-        if (!session.Domain.Has(Feature.Diversity))
-        {
-            session.Say(Feature.Diversity.UpgradeMessage("An image pool requires"));
-            return null;
-        }
-
-        using var cores = session.Connect();
-        var state = await DiversityClient.ReadAsync(cores, cancel);
-        if (state is null) session.Say($"Cannot read the image pool: fewer than {cores.Options.OneCorrect} cores return the same one.");
-        return state;
-    }
-
-    /// <summary>Adds the arguments that name reports. The returned function reads them, or prints the error and returns null.</summary>
-    private static Func<ParseResult, ImageComparison?> AddReports(Command command, string name, string description)
+    /// <summary>Adds the arguments that name reports. The returned function reads them.</summary>
+    private static Func<ParseResult, ImageComparison> AddReports(Command command, string name, string description)
     {
         var systems = new Argument<string[]>(name) { Description = $"{description} Repeat a name to merge several reports." };
         var candidates = new Option<string[]>("--candidate")
@@ -127,17 +100,10 @@ internal static class DiversityCommand
             }
             catch (FormatException invalid)
             {
-                _ = Reject(parse, invalid.Message);
-                return null;
+                throw Failure.Invalid(invalid.Message);
             }
         };
     }
 
     private static Option<bool> JsonOption() => new("--json") { Description = "Print one JSON object." };
-
-    private static int Reject(ParseResult parse, string error)
-    {
-        parse.InvocationConfiguration.Error.WriteLine(Output.Printable(error));
-        return ExitCodes.Usage;
-    }
 }

@@ -24,17 +24,17 @@ internal static class DomainBackupCommands
         {
             directory, recipients, verify, json, domain,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var options = new BackupOptions(FullPath(parse.GetValue(directory)!), parse.GetValue(recipients)!, parse.GetValue(verify));
-            return await GuardAsync(session, "The backup failed", async () =>
+            return await GuardAsync("The backup failed", async () =>
             {
                 RequireAdmin(session);
                 using var key = session.FindKey()!;
                 var summary = await new DomainBackup(session, key, options).RunAsync(cancel);
                 var copied = BackupSummary.Count(summary.Copied ?? 0, "event", "events");
-                return Print(session, summary, parse.GetValue(json), $"Copied {copied}. {options.Directory} has {summary.Contents()}.");
+                return Print(
+                    parse, session, summary, parse.GetValue(json), $"Copied {copied}. {options.Directory} has {summary.Contents()}.");
             });
         });
         return command.WithExamples(
@@ -77,9 +77,8 @@ internal static class DomainBackupCommands
                 Yes = parse.GetValue(yes),
             };
             if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);
-            return Open(session, options) is { } backup && BackupSummary.Of(backup.Manifest) is var summary
-                ? Print(session, summary, parse.GetValue(json), $"Verified {options.Directory}. It has {summary.Contents()}.")
-                : ExitCodes.Failed;
+            var summary = BackupSummary.Of(Open(session, options).Manifest);
+            return Print(parse, session, summary, parse.GetValue(json), $"Verified {options.Directory}. It has {summary.Contents()}.");
         });
         return command.WithExamples(
             "massif domain restore /mnt/backup/massif --identity backup.key --verify",
@@ -97,16 +96,16 @@ internal static class DomainBackupCommands
     /// <summary>Begins or continues a restore. Returns the exit code.</summary>
     public static async Task<int> RestoreAsync(DomainSession session, RestoreOptions options, CancellationToken cancel)
     {
-        if (Open(session, options) is not { } backup) return ExitCodes.Failed;
+        var backup = Open(session, options);
         await session.CatchUpAsync(cancel);
-        return await GuardAsync(session, "The restore failed", () =>
+        return await GuardAsync("The restore failed", async () =>
         {
             RequireAdmin(session, backup.Later is [.., var last] && last.Domain.Epoch > session.Domain.Epoch ? last.Domain : null);
-            return new DomainRestore(session, backup, options).RunAsync(cancel);
+            return await new DomainRestore(session, backup, options).RunAsync(cancel) ? ExitCodes.Ok : ExitCodes.Failed;
         });
     }
 
-    private static OpenBackup? Open(DomainSession session, RestoreOptions options)
+    private static OpenBackup Open(DomainSession session, RestoreOptions options)
     {
         try
         {
@@ -114,8 +113,7 @@ internal static class DomainBackupCommands
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            session.Say($"{options.Directory} cannot be restored: {failure.Message.TrimEnd('.')}. Nothing was changed.");
-            return null;
+            throw Failure.NotDone($"{options.Directory} cannot be restored: {failure.Message.TrimEnd('.')}. Nothing was changed.");
         }
     }
 
@@ -128,14 +126,14 @@ internal static class DomainBackupCommands
             throw new BackupException("this requires an operator with the role admin");
     }
 
-    private static int Print(DomainSession session, BackupSummary summary, bool json, string line)
+    private static int Print(ParseResult parse, DomainSession session, BackupSummary summary, bool json, string line)
     {
-        session.Output.WriteLine(json ? ApiJson.Write(summary) : line);
+        parse.InvocationConfiguration.Output.WriteLine(json ? ApiJson.Write(summary) : line);
         if (summary.Gaps.Count > 0) session.Say($"The backup has a gap. {string.Join(' ', summary.Gaps)}");
         return summary.Complete ? ExitCodes.Ok : ExitCodes.Failed;
     }
 
-    private static async Task<int> GuardAsync(DomainSession session, string what, Func<Task<int>> run)
+    private static async Task<int> GuardAsync(string what, Func<Task<int>> run)
     {
         try
         {
@@ -143,8 +141,7 @@ internal static class DomainBackupCommands
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            session.Say($"{what}: {failure.Message.TrimEnd('.')}.");
-            return ExitCodes.Failed;
+            throw Failure.NotDone($"{what}: {failure.Message.TrimEnd('.')}.");
         }
     }
 

@@ -19,8 +19,8 @@ internal static class DomainCommand
             "starts a new epoch. The other nodes pick it up automatically.")
         {
             Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
-            DomainUpgradeCommand.Create(Yes()), DomainDrainCommand.Create(Yes()), DomainInviteCommand.Create(),
-            DomainBackupCommands.CreateBackup(), DomainBackupCommands.CreateRestore(Yes()),
+            DomainUpgradeCommand.Create(Help.YesOption()), DomainDrainCommand.Create(Help.YesOption()), DomainInviteCommand.Create(),
+            DomainBackupCommands.CreateBackup(), DomainBackupCommands.CreateRestore(Help.YesOption()),
         };
         return command.WithExamples(
             "massif domain show --domain /root/massif",
@@ -33,12 +33,10 @@ internal static class DomainCommand
         var (domain, json) = (OperatorAccess.DomainOption(), new Option<bool>("--json") { Description = "Print one JSON object." });
         var text = new Option<bool>("--yaml") { Description = "Print the description as YAML, for \"massif domain apply\"." };
         var command = new Command("show", "Show the current domain description. It is confirmed by f + 1 cores.") { domain, json, text };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (parse.GetValue(text)) parse.InvocationConfiguration.Output.Write(DomainText.Of(session.Domain));
             else DomainView.Print(parse, session.Domain, parse.GetValue(json));
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif domain show", "massif domain show --yaml > domain-new.yaml");
     }
@@ -48,19 +46,17 @@ internal static class DomainCommand
         var domain = OperatorAccess.DomainOption();
         var file = File();
         var command = new Command("diff", "Compare an edited description with the current one.") { file, domain };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (Read(parse, session, parse.GetValue(file)!) is not { } next) return ExitCodes.Usage;
+            var next = Read(session, parse.GetValue(file)!);
             foreach (var line in DomainDifference.Between(session.Domain, next)) parse.InvocationConfiguration.Output.WriteLine(line);
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif domain diff domain-new.yaml");
     }
 
     private static Command Apply()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var file = File();
         var command = new Command(
             "apply",
@@ -69,17 +65,11 @@ internal static class DomainCommand
         {
             file, domain, yes,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (Read(parse, session, parse.GetValue(file)!) is not { } next) return ExitCodes.Usage;
-            if (DomainDifference.Between(session.Domain, next).Count == 0)
-            {
-                parse.InvocationConfiguration.Output.WriteLine("Nothing would change.");
-                return ExitCodes.Ok;
-            }
-
-            if (await ReleaseChange.ReportStrandedAsync(session, next, cancel)) return ReleaseChange.Reject(session);
+            var next = Read(session, parse.GetValue(file)!);
+            if (DomainDifference.Between(session.Domain, next).Count == 0) return new ChangeResult("Nothing would change.");
+            await ReleaseChange.CheckStrandedAsync(session, next, force: false, cancel);
             return await new DomainChange(session, parse.GetValue(yes)).RunAsync(next, [], "", cancel);
         });
         return command.WithExamples("massif domain apply domain-new.yaml --yes");
@@ -87,7 +77,7 @@ internal static class DomainCommand
 
     private static Command Add()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var role = new Argument<string>("ROLE")
         {
             Description = "What to add. A member shares the work of a core or an edge; a partner is the second machine of an edge. An " +
@@ -153,9 +143,8 @@ internal static class DomainCommand
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
             result.AddError("An operator needs --role admin, analyst or holder; --role applies only to operators.");
         });
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var (names, hosts, requested) = (parse.GetValue(ids)!, parse.GetValue(address)!, ports.Read(parse));
             if (parse.GetValue(role) is "operator" or "console")
             {
@@ -193,7 +182,7 @@ internal static class DomainCommand
 
     private static Command Remove()
     {
-        var (domain, yes, id) = (OperatorAccess.DomainOption(), Yes(), Id());
+        var (domain, yes, id) = (OperatorAccess.DomainOption(), Help.YesOption(), Id());
         var force = new Option<bool>("--force") { Description = "Remove the node or member even if events stored only there are lost." };
         var warden = new Option<bool>("--warden") { Description = "Remove only the warden of the node." };
         var command = new Command(
@@ -204,9 +193,8 @@ internal static class DomainCommand
         {
             id, domain, yes, force, warden,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (parse.GetValue(warden)) return await WardenChange.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
             if (OperatorMembership.Has(session.Domain, parse.GetValue(id)!))
                 return await OperatorMembership.RemoveAsync(session, parse.GetValue(id)!, parse.GetValue(yes), cancel);
@@ -224,7 +212,7 @@ internal static class DomainCommand
 
     private static Command Replace()
     {
-        var (domain, yes, id) = (OperatorAccess.DomainOption(), Yes(), Id());
+        var (domain, yes, id) = (OperatorAccess.DomainOption(), Help.YesOption(), Id());
         var force = new Option<bool>("--force") { Description = "Replace a core even if an output loses events as a result." };
         var command = new Command(
             "replace",
@@ -234,18 +222,14 @@ internal static class DomainCommand
         {
             id, domain, yes, force,
         };
-        command.SetAction(async (parse, cancel) =>
-        {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            return await Membership.ReplaceAsync(
-                session, parse.GetValue(id)!, parse.GetValue(yes), parse.GetValue(force), cancel);
-        });
+        command.Bind((parse, session, cancel) =>
+            Membership.ReplaceAsync(session, parse.GetValue(id)!, parse.GetValue(yes), parse.GetValue(force), cancel));
         return command.WithExamples("massif domain replace core4 --domain /root/massif --yes");
     }
 
     private static Command Rotate()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var command = new Command(
             "rotate",
             "Start a new epoch with the same members. Every pair of nodes gets new MAC keys, and votes lost in the previous epoch no " +
@@ -254,9 +238,8 @@ internal static class DomainCommand
         {
             domain, yes,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var next = DomainEdit.Next(session.Domain, session.Domain.Nodes);
             return await new DomainChange(session, parse.GetValue(yes)).RunAsync(next, [], "", cancel);
         });
@@ -265,7 +248,7 @@ internal static class DomainCommand
 
     private static Command Recover()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), Yes());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var lost = new Option<string[]>("--lost")
         {
             Description = "A core that is unreachable and permanently lost. It gets new keys. Repeatable.",
@@ -290,9 +273,8 @@ internal static class DomainCommand
         {
             lost, without, state, domain, yes,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var options = new RecoveryOptions(
                 parse.GetValue(lost) ?? [], parse.GetValue(without) ?? [], parse.GetValue(state), parse.GetValue(yes));
             return await Recovery.RunAsync(session, options, cancel);
@@ -302,30 +284,26 @@ internal static class DomainCommand
             "massif domain recover --lost core3 --lost core4  # two machines are permanently lost");
     }
 
-    private static DomainDescription? Read(ParseResult parse, DomainSession session, string file)
+    private static DomainDescription Read(DomainSession session, string file)
     {
         var (wanted, errors) = DomainDescription.Load(file);
-        if (Report.Errors(errors, parse) is not null) return null;
+        if (errors.Count > 0) throw Failure.Of(errors);
         if (wanted!.Epoch == session.Domain.Epoch && wanted.FeatureLevel != session.Domain.FeatureLevel)
         {
-            session.Say(string.Create(
+            throw Failure.Invalid(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{file}: {FeatureLevels.Key} is {wanted.FeatureLevel}, but the domain is at level {session.Domain.FeatureLevel}. " +
                 $"The level cannot be lowered, and only \"{Features.UpgradeCommand}\" raises it."));
-            return null;
         }
 
         if (wanted.Epoch == session.Domain.Epoch) return DomainEdit.Next(session.Domain, wanted);
-        session.Say(string.Create(
+        throw Failure.Invalid(string.Create(
             CultureInfo.InvariantCulture,
             $"{file} is based on epoch {wanted.Epoch}, but the domain is in epoch {session.Domain.Epoch}. " +
             $"Start from: massif domain show --yaml"));
-        return null;
     }
 
     private static Argument<string> Id() => new("ID") { Description = "ID of the node." };
 
     private static Argument<string> File() => new("FILE") { Description = "The edited domain description." };
-
-    private static Option<bool> Yes() => new("--yes", "-y") { Description = "Do not prompt for confirmation." };
 }

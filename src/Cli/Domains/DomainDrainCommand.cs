@@ -21,15 +21,13 @@ internal static class DomainDrainCommand
         {
             id, noWait, undo, domain, yes,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var files = new MemberFiles(session);
             if (files.Find(parse.GetValue(id)!) is { } member)
                 return await MemberDrain.Of(session, member).RunAsync(parse.GetValue(undo), !parse.GetValue(noWait), cancel);
             var known = string.Join(", ", files.All().Select(one => $"{one.Id} of {one.Node.Id}").DefaultIfEmpty("none"));
-            session.Say($"The domain has no member \"{parse.GetValue(id)}\". Members: {known}.");
-            return ExitCodes.Usage;
+            throw Failure.Invalid($"The domain has no member \"{parse.GetValue(id)}\". Members: {known}.");
         });
         return command.WithExamples("massif domain drain m1", "massif domain drain m1 --undo");
     }

@@ -77,13 +77,12 @@ internal static class DomainInviteCommand
                 result.AddError($"{option.Name} does not apply to {word}.");
             if (word == "operator" && result.GetResult(rights) is null) result.AddError("An operator needs --role.");
         });
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             if (TypedTime.ParseDuration(parse.GetValue(valid)!) is not { TotalSeconds: >= 1, TotalHours: <= 24 } validity)
-                return Reject(session, $"--valid is {parse.GetValue(valid)}; allowed: a duration from 1s to 24h, such as 15m.");
+                throw Failure.Invalid($"--valid is {parse.GetValue(valid)}; allowed: a duration from 1s to 24h, such as 15m.");
             if (ListenAddress(parse.GetValue(listen), session.Domain) is not { } place)
-                return Reject(session, "--listen must be an address of this machine that the new one can reach, such as 10.0.0.5:7990.");
+                throw Failure.Invalid("--listen must be an address of this machine that the new one can reach, such as 10.0.0.5:7990.");
             NodeRole? nodeRole = Enum.TryParse<NodeRole>(parse.GetValue(role), ignoreCase: true, out var known) ? known : null;
             var options = new InviteOptions(parse.GetValue(id)!, nodeRole, place, validity)
             {
@@ -96,7 +95,7 @@ internal static class DomainInviteCommand
                 Replace = parse.GetValue(replace),
                 Force = parse.GetValue(force),
             };
-            if (options.Placement.Check([options.Id]) is { } misplaced) return Reject(session, misplaced);
+            if (options.Placement.Check([options.Id]) is { } misplaced) throw Failure.Invalid(misplaced);
             return await new Invite(session, options).RunAsync(cancel);
         });
         return command.WithExamples(
@@ -113,11 +112,5 @@ internal static class DomainInviteCommand
         var isValid = HostPort.TryParse(isFree ? text[..^1] + "1" : text, out var place)
             || HostPort.TryParse(new HostPort(text, DefaultPort).ToString(), out place);
         return !isValid || place.IsAny ? null : isFree ? place with { Port = 0 } : place;
-    }
-
-    private static int Reject(DomainSession session, string reason)
-    {
-        session.Say(reason);
-        return ExitCodes.Usage;
     }
 }

@@ -30,32 +30,25 @@ internal static class DomainUpgradeCommand
         {
             domain, yes, force,
         };
-        command.SetAction(async (parse, cancel) =>
-            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
-                ? await RunAsync(session, parse, parse.GetValue(yes), parse.GetValue(force), cancel)
-                : ExitCodes.Usage);
+        command.Bind((parse, session, cancel) => RunAsync(session, parse.GetValue(yes), parse.GetValue(force), cancel));
         return command.WithExamples(
             "massif domain upgrade --domain /root/massif",
             "massif domain upgrade --yes --force  # an edge is switched off and will be upgraded later");
     }
 
-    private static async Task<int> RunAsync(DomainSession session, ParseResult parse, bool yes, bool force, CancellationToken cancel)
+    private static async Task<ChangeResult> RunAsync(DomainSession session, bool yes, bool force, CancellationToken cancel)
     {
-        if (session.IsUnsupported) return ExitCodes.Usage;
-        var (domain, output) = (session.Domain, parse.InvocationConfiguration.Output);
+        if (session.IsUnsupported) throw Failure.Invalid();
+        var domain = session.Domain;
         if (domain.FeatureLevel == Target)
-        {
-            output.WriteLine(Invariant($"Domain {domain.Name} is already at feature level {Target}, the newest of this version."));
-            return ExitCodes.Ok;
-        }
+            return new(Invariant($"Domain {domain.Name} is already at feature level {Target}, the newest of this version."));
 
-        DomainFeatures features;
-        using (var client = session.Connect()) features = await client.GetFeaturesAsync(cancel);
-        if (!MayProceed(session, features.Unconfirmed(domain, Target), force)) return ExitCodes.Failed;
+        var features = await session.Cores.GetFeaturesAsync(cancel);
+        if (!MayProceed(session, features.Unconfirmed(domain, Target), force)) throw Failure.NotDone();
         var consoles = domain.Operators.Where(one => one.Role == OperatorRole.Console).Select(one => one.Id).ToList();
         if (consoles.Count > 0)
             session.Say($"The version of consoles cannot be checked. Make sure that these are upgraded: {string.Join(", ", consoles)}");
-        output.WriteLine("The upgrade cannot be undone. Older versions of Massif cannot join or manage the domain afterward.");
+        session.Show("The upgrade cannot be undone. Older versions of Massif cannot join or manage the domain afterward.");
         return await new DomainChange(session, yes).RunAsync(
             DomainEdit.Upgrade(domain, Target), [], Invariant($"The domain is at feature level {Target}."), cancel);
     }

@@ -55,7 +55,7 @@ internal static class BlockCommands
         var all = new Option<bool>("--all") { Description = "Apply to all edges (the default)." };
         var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
         var json = new Option<bool>("--json") { Description = "Print one JSON object per address." };
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var yes = Help.YesOption();
         var dry = new Option<bool>("--dry-run")
         {
             Description = "Show what would happen and who would be affected, without changing anything.",
@@ -64,13 +64,10 @@ internal static class BlockCommands
         command.SetAction(async (parse, cancel) =>
         {
             if (parse.GetValue(all) && parse.GetValue(edges) is { Length: > 0 })
-            {
-                await parse.InvocationConfiguration.Error.WriteLineAsync("--all and --edge cannot be used together.");
-                return ExitCodes.Usage;
-            }
+                throw Failure.Invalid("--all and --edge cannot be used together.");
 
-            if (Read(parse, parse.GetValue(addresses) ?? [], parse.GetValue(file)) is not { Count: > 0 } ranges) return ExitCodes.Usage;
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            var ranges = Read(parse.GetValue(addresses) ?? [], parse.GetValue(file));
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
             var request = new CommandRequest(deed)
             {
                 Addresses = ranges,
@@ -78,7 +75,7 @@ internal static class BlockCommands
                 Length = parse.GetValue(length),
                 Reason = parse.GetValue(reason),
             };
-            if (await IsRefusedAsync(session, request, cancel)) return ExitCodes.Failed;
+            await CheckAsync(session, request, cancel);
             if (parse.GetValue(dry))
             {
                 var works = parse.GetValue(json)
@@ -87,14 +84,20 @@ internal static class BlockCommands
                 return works ? ExitCodes.Ok : ExitCodes.Failed;
             }
 
-            if (!parse.GetValue(yes) && !await ConfirmsAsync(parse, session, request, cancel)) return ExitCodes.Failed;
+            // An allow is often urgent: somebody is locked out.
+            if (!parse.GetValue(yes) && (deed != CommandDeed.Allow || ranges.Any(CommandLimits.IsLarge)))
+            {
+                await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Error, cancel);
+                session.Confirm();
+            }
+
             return await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);
         });
         return command;
     }
 
     /// <summary>Checks the whole list first: it is ordered in parts, and a mistake must not leave it half done.</summary>
-    private static async Task<bool> IsRefusedAsync(DomainSession session, CommandRequest request, CancellationToken cancel)
+    private static async Task CheckAsync(DomainSession session, CommandRequest request, CancellationToken cancel)
     {
         using var client = session.Connect();
         var (known, ranges) = (await client.GetCommandsAsync(null, cancel), request.Addresses);
@@ -104,37 +107,20 @@ internal static class BlockCommands
         var open = known.Commands.Values.Count(one => one.IsOpen);
         if (refusal is null && open + ranges.Count > CommandBook.OpenMax)
             refusal = $"there are {open} commands, so {ranges.Count} more would exceed the limit of {CommandBook.OpenMax}";
-        if (refusal is not null) session.Say($"Rejected; nothing was changed: {refusal}.");
-        return refusal is not null;
+        if (refusal is not null) throw Failure.NotDone($"Rejected; nothing was changed: {refusal}.");
     }
 
-    private static async Task<bool> ConfirmsAsync(
-        ParseResult parse, DomainSession session, CommandRequest request, CancellationToken cancel)
+    private static List<AddressRange> Read(IEnumerable<string> given, string? file)
     {
-        // An allow is often urgent: somebody is locked out.
-        if (request.Deed == CommandDeed.Allow && !request.Addresses.Any(CommandLimits.IsLarge)) return true;
-        await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Error, cancel);
-        return session.Confirm();
-    }
-
-    private static List<AddressRange>? Read(ParseResult parse, IEnumerable<string> given, string? file)
-    {
-        if (CommandChoice.WordsOf(parse, given, file) is not { } words) return null;
-        var error = parse.InvocationConfiguration.Error;
-        var (ranges, seen, isRight) = (new List<AddressRange>(), new HashSet<AddressRange>(), true);
-        foreach (var word in words)
+        var ranges = new List<AddressRange>();
+        var errors = new List<string>();
+        foreach (var word in CommandChoice.WordsOf(given, file))
         {
-            if (AddressRange.Parse(word, out var mistake) is { } range)
-            {
-                if (seen.Add(range)) ranges.Add(range);
-                continue;
-            }
-
-            error.WriteLine(Output.Printable($"{mistake}."));
-            isRight = false;
+            if (AddressRange.Parse(word, out var error) is { } range) ranges.Add(range);
+            else errors.Add($"{error}.");
         }
 
-        if (isRight && ranges.Count == 0) error.WriteLine("Specify an address or --file.");
-        return isRight ? ranges : null;
+        if (errors.Count > 0) throw Failure.Invalid(errors);
+        return ranges.Count > 0 ? [.. ranges.Distinct()] : throw Failure.Invalid("Specify an address or --file.");
     }
 }

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Massif.Client;
+using Massif.Admin;
 using Massif.Contracts;
 
 namespace Massif.Cli;
@@ -31,11 +31,11 @@ internal static class CommandChoice
         return id;
     }
 
-    /// <summary>Returns the commands with these ids or addresses; null if one is missing or not unique, which is told.</summary>
-    public static async Task<IReadOnlyList<CommandRecord>?> FindAsync(
-        VotingClient client, IEnumerable<string> ids, Action<string> say, CancellationToken cancel)
+    /// <summary>Returns the commands with these ids or addresses. Fails if an id is unknown or not unique.</summary>
+    public static async Task<IReadOnlyList<CommandRecord>> FindAsync(
+        DomainSession session, IEnumerable<string> ids, CancellationToken cancel)
     {
-        if (await AllAsync(client, say, cancel) is not { } list) return null;
+        var list = await CommandOperations.ListAsync(session, cancel);
         var found = new List<CommandRecord>();
         var open = list.Commands.Values.Where(one => one.IsOpen).ToLookup(one => one.Target);
         foreach (var id in ids)
@@ -43,23 +43,16 @@ internal static class CommandChoice
             if (AddressRange.Parse(id, out _) is { } range)
             {
                 found.AddRange(open[range.ToString()]);
-                if (!open.Contains(range.ToString())) say($"There is no active or pending command for {range}.");
+                if (!open.Contains(range.ToString())) session.Say($"There is no active or pending command for {range}.");
                 continue;
             }
 
             List<CommandRecord> fitting = list.Commands.TryGetValue(id, out var exact)
                 ? [exact]
                 : [.. list.Commands.Values.Where(one => IsId(id) && one.Id.StartsWith(id, StringComparison.OrdinalIgnoreCase))];
-            if (fitting is [var only])
-            {
-                found.Add(only);
-                continue;
-            }
-
-            say(fitting.Count == 0
-                ? $"There is no command {Output.Printable(id)}. See: massif command ls --all"
-                : $"{id} matches {fitting.Count} commands; use a longer prefix.");
-            return null;
+            found.Add(fitting is [var only] ? only : throw Failure.NotDone(fitting.Count == 0
+                ? $"There is no command {id}. See: massif command ls --all"
+                : $"{id} matches {fitting.Count} commands; use a longer prefix."));
         }
 
         return found;
@@ -72,8 +65,8 @@ internal static class CommandChoice
         HelpName = "FILE",
     };
 
-    /// <summary>Returns the words of the command line and those of a file; null if it cannot be read, which is told.</summary>
-    public static List<string>? WordsOf(ParseResult parse, IEnumerable<string>? words, string? file)
+    /// <summary>Returns the words of the command line and those of a file.</summary>
+    public static List<string> WordsOf(IEnumerable<string>? words, string? file)
     {
         try
         {
@@ -82,17 +75,8 @@ internal static class CommandChoice
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            parse.InvocationConfiguration.Error.WriteLine($"{file}: {failure.Message}");
-            return null;
+            throw Failure.Invalid($"{file}: {failure.Message}");
         }
-    }
-
-    /// <summary>Returns all commands; null if the cores do not agree on them, which is told.</summary>
-    public static async Task<CommandList?> AllAsync(VotingClient client, Action<string> say, CancellationToken cancel)
-    {
-        if (await client.GetCommandsAsync(null, cancel) is { Answered: true } list) return list;
-        say(client.Options.WhyUnknown("the list of commands"));
-        return null;
     }
 
     private static bool IsId(string word) => word.Length is >= DigitsMin and <= 16 && word.All(char.IsAsciiHexDigit);

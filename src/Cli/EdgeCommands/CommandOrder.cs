@@ -4,7 +4,6 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -28,26 +27,17 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
             .Concat(request.Commands.Chunk(CommandRequest.TargetsMax).Select(some => request with { Commands = some }));
         var result = ExitCodes.Ok;
         foreach (var part in parts)
-            if (await RunPartAsync(part, cancel) is not ExitCodes.Ok and var code) result = code;
+            if (await Report.StepAsync(parse, () => RunPartAsync(part, cancel)) is not ExitCodes.Ok and var code) result = code;
         if (_ordered < count) session.Say($"Only {_ordered} of {count} were submitted. See: massif command ls");
         return result;
     }
 
     private async Task<int> RunPartAsync(CommandRequest request, CancellationToken cancel)
     {
-        var errors = new ConfigErrors();
-        if (CommandRequest.Parse(request.ToString(), errors) is null)
-        {
-            foreach (var error in errors.Items) session.Say($"{error.Key}: {error.Message} (allowed: {error.AllowedRange})");
-            return ExitCodes.Usage;
-        }
-
         using var client = session.Connect();
         var before = await client.GetCommandsAsync(null, cancel);
-        if (await Decision.MakeAsync(session, DecisionKind.Commands, request.ToString(), cancel) is not ExitCodes.Ok and var failure)
-            return failure;
+        await CommandOperations.OrderAsync(session, request, cancel);
         _ordered += request.Addresses.Count + request.Commands.Count;
-        if (request.Deed == CommandDeed.Policy) return ExitCodes.Ok;
         var results = await SettledAsync(client, before, request, cancel);
         // What an edge had refused before does not make an undo fail.
         var isUndo = request.Deed == CommandDeed.Undo;
@@ -63,8 +53,7 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         // An agent has only one edge, so the others need not relay its command.
         var hasFailed = results.Any(one => one.Agent is null ? one.Edges.Any(Fails) : one.Edges.All(Fails));
         if (results.Count > 0) return hasFailed ? ExitCodes.Failed : ExitCodes.Ok;
-        session.Say("The cores accepted the command, but do not list it yet. See: massif command ls");
-        return ExitCodes.Failed;
+        throw Failure.NotDone("The cores accepted the command, but do not list it yet. See: massif command ls");
     }
 
     /// <summary>Waits until no edge is silent any more. Edges that are away get the command later.</summary>

@@ -31,16 +31,11 @@ internal static class EndCommands
         var command = new Command(name, description) { ids, file, reason, json, domain };
         command.SetAction(async (parse, cancel) =>
         {
-            if (CommandChoice.WordsOf(parse, parse.GetValue(ids), parse.GetValue(file)) is not { } words) return ExitCodes.Usage;
-            if (words.Count == 0)
-            {
-                await parse.InvocationConfiguration.Error.WriteLineAsync("Specify an ID, an address, or --file.");
-                return ExitCodes.Usage;
-            }
+            var words = CommandChoice.WordsOf(parse.GetValue(ids), parse.GetValue(file));
+            if (words.Count == 0) throw Failure.Invalid("Specify an ID, an address, or --file.");
 
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            if (await CommandChoice.FindAsync(client, words, session.Say, cancel) is not { Count: > 0 } found) return ExitCodes.Failed;
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            if (await CommandChoice.FindAsync(session, words, cancel) is not { Count: > 0 } found) return ExitCodes.Failed;
             var request = new CommandRequest(deed)
             {
                 Commands = [.. found.Select(one => one.Id).Distinct()],

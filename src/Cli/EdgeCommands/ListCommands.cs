@@ -23,26 +23,24 @@ internal static class ListCommands
         {
             all, json, domain,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            if (await CommandChoice.AllAsync(client, session.Say, cancel) is not { } list) return ExitCodes.Failed;
+            var list = await CommandOperations.ListAsync(session, cancel);
             var now = TimeProvider.System.GetUtcNow();
             var shown = list.Commands.Values.Where(one => parse.GetValue(all) || one.IsPresentAt(now))
                 .OrderBy(one => one.From).ThenBy(one => one.Target, StringComparer.Ordinal).ToList();
-            var view = await CommandView.CreateAsync(client, shown, cancel);
+            var view = await CommandView.CreateAsync(session.Cores, shown, cancel);
             if (parse.GetValue(json))
             {
                 foreach (var one in shown)
-                    await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, view.ToJson(one)));
-                return ExitCodes.Ok;
+                    Output.PrintRaw(parse, view.ToJson(one));
+                return;
             }
 
             if (shown.Count == 0)
             {
                 await parse.InvocationConfiguration.Output.WriteLineAsync("There are no active commands.");
-                return ExitCodes.Ok;
+                return;
             }
 
             var table = new TextTable("ID", "ACTION", "TARGET", "STATE", "ENFORCEMENT", "UNTIL", "EDGES", "BY", "ALARM", "REASON");
@@ -63,7 +61,6 @@ internal static class ListCommands
             }
 
             table.Print(parse);
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif command ls", "massif command ls --all --json | jq .target");
     }
@@ -74,17 +71,14 @@ internal static class ListCommands
         var (ids, domain) = (CommandChoice.One(), OperatorAccess.DomainOption());
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command("show", "Show a command with its cause and history.") { ids, json, domain };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            var found = await CommandChoice.FindAsync(client, [parse.GetValue(ids)!], session.Say, cancel);
-            if (found is not [var one]) return ExitCodes.Failed;
-            var view = await CommandView.CreateAsync(client, found, cancel);
+            var found = await CommandChoice.FindAsync(session, [parse.GetValue(ids)!], cancel);
+            if (found is not [var one]) throw Failure.NotDone();
+            var view = await CommandView.CreateAsync(session.Cores, found, cancel);
             if (parse.GetValue(json))
-                await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, view.ToJson(one)));
+                Output.PrintRaw(parse, view.ToJson(one));
             else Print(parse, view, one);
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif command show 5f0c2a91");
     }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -39,14 +38,9 @@ internal static class OnDemandCommands
         var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(YamlMap.Word(deed), description) { name, agent, edges, length, reason, json, domain };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (!session.Domain.Has(Feature.OnDemand))
-            {
-                session.Say(Feature.OnDemand.UpgradeMessage($"{command.Name} requires"));
-                return ExitCodes.Failed;
-            }
+            session.Require(Feature.OnDemand, $"{command.Name} requires");
 
             var request = new CommandRequest(deed)
             {

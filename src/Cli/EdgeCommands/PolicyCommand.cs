@@ -41,31 +41,16 @@ internal static class PolicyCommand
         {
             second, never, accounts, domain,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            if (await CommandChoice.AllAsync(client, session.Say, cancel) is not { Policy: var policy } known) return ExitCodes.Failed;
-            var (classes, ranges) = (parse.GetValue(second) ?? [], new List<AddressRange>());
-            foreach (var text in (parse.GetValue(never) ?? []).Where(text => text != Nothing))
-            {
-                if (AddressRange.Parse(text, out var mistake) is { } range)
-                {
-                    ranges.Add(range);
-                    continue;
-                }
-
-                session.Say($"{mistake}.");
-                return ExitCodes.Usage;
-            }
-
+            var known = await CommandOperations.ListAsync(session, cancel);
+            var policy = known.Policy;
+            var classes = parse.GetValue(second) ?? [];
+            var ranges = (parse.GetValue(never) ?? []).Where(text => text != Nothing)
+                .Select(text => AddressRange.Parse(text, out var error) ?? throw Failure.Invalid($"{error}.")).ToList();
             var names = parse.GetValue(accounts) ?? [];
             if (names.FirstOrDefault(name => !AccountName.IsValid(name)) is { } invalid)
-            {
-                session.Say(Output.Printable($"\"{invalid}\" is not {AccountName.Form}"));
-                return ExitCodes.Usage;
-            }
-
+                throw Failure.Invalid($"\"{invalid}\" is not {AccountName.Form}");
             var next = new CommandPolicy(
                 classes.Length == 0 ? policy.SecondPerson
                     : [.. classes.Where(one => one != Nothing).Select(one => Enum.Parse<CommandClass>(one, ignoreCase: true)).Distinct()],
@@ -73,24 +58,14 @@ internal static class PolicyCommand
             {
                 NeverAccounts = [.. names.Contains(Nothing) ? names.Except([Nothing]) : policy.NeverAccounts.Union(names)],
             };
-            if (next.NamesAccounts && !session.Domain.Has(Feature.Restrictions))
-            {
-                session.Say(Restrictions.NeedsUpgrade);
-                return ExitCodes.Failed;
-            }
-
-            if (!next.Equals(policy))
-            {
-                var code = await new CommandOrder(parse, session, false).RunAsync(new(CommandDeed.Policy) { Policy = next }, cancel);
-                if (code != ExitCodes.Ok) return code;
-            }
+            if (next.NamesAccounts && !session.Domain.Has(Feature.Restrictions)) throw Failure.NotDone(Restrictions.NeedsUpgrade);
+            if (!next.Equals(policy)) await CommandOperations.OrderAsync(session, new(CommandDeed.Policy) { Policy = next }, cancel);
 
             var output = parse.InvocationConfiguration.Output;
             foreach (var line in next.ToLines()) await output.WriteLineAsync(line);
             if (known.Addresses.Length > 0)
                 await output.WriteLineAsync($"addresses of edges, which are never blocked: {string.Join(", ", known.Addresses.Select(
                     one => $"{one.Address} ({one.Edge})"))}");
-            return ExitCodes.Ok;
         });
         return command.WithExamples(
             "massif command policy",

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 
@@ -23,12 +24,8 @@ internal static class RestrictCommands
         };
         return Complete(command, parse =>
         {
-            var flows = new List<Flow>();
-            foreach (var range in parse.GetValue(ports)!)
-            {
-                if (Flow.Parse($"{parse.GetValue(from)} to {parse.GetValue(to)} {range}", out var error) is { } flow) flows.Add(flow);
-                else return Invalid(parse, error);
-            }
+            var flows = parse.GetValue(ports)!.Select(range =>
+                Flow.Parse($"{parse.GetValue(from)} to {parse.GetValue(to)} {range}", out var error) ?? throw Failure.Invalid(error));
 
             return new(CommandDeed.Restrict) { Flows = [.. flows.Distinct()] };
         }).WithExamples(
@@ -45,57 +42,49 @@ internal static class RestrictCommands
             accounts,
         };
         return Complete(command, parse => parse.GetValue(accounts)!.FirstOrDefault(name => !AccountName.IsValid(name)) is { } invalid
-                ? Invalid(parse, $"\"{invalid}\" is not {AccountName.Form}")
+                ? throw Failure.Invalid($"\"{invalid}\" is not {AccountName.Form}")
                 : new(CommandDeed.Suspend) { Accounts = [.. parse.GetValue(accounts)!.Distinct()] })
             .WithExamples("massif command suspend deploy --for 4h --reason \"leaked key\"");
-    }
-
-    private static CommandRequest? Invalid(ParseResult parse, string error)
-    {
-        parse.InvocationConfiguration.Error.WriteLine(Output.Printable(error));
-        return null;
     }
 
     /// <summary>Returns why the cores would reject a request; null if they would not, or if their policy is unknown.</summary>
     private static async Task<string?> RefusalAsync(DomainSession session, CommandRequest request, CancellationToken cancel)
     {
-        using var client = session.Connect();
-        if (await CommandChoice.AllAsync(client, session.Say, cancel) is not { Policy: var policy }) return null;
+        if (await session.Cores.GetCommandsAsync(null, cancel) is not { Answered: true, Policy: var policy })
+        {
+            session.Say(session.Unknown("the list of commands").Message);
+            return null;
+        }
+
         return request.Targets.Select(target => Restrictions.CauseOf(request.Deed, target, session.Domain, policy))
             .OfType<Change>().Select(cause => ChangeWording.Of(cause)).FirstOrDefault();
     }
 
-    private static Command Complete(Command command, Func<ParseResult, CommandRequest?> read)
+    private static Command Complete(Command command, Func<ParseResult, CommandRequest> read)
     {
         var (edges, length, domain) = (BlockCommands.EdgeOption(), BlockCommands.LengthOption(), OperatorAccess.DomainOption());
         var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var yes = Help.YesOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per command." };
         foreach (var option in (Option[])[edges, length, reason, yes, json, domain]) command.Add(option);
         command.SetAction(async (parse, cancel) =>
         {
-            if (read(parse) is not { } what) return ExitCodes.Usage;
-            var request = what with
+            var request = read(parse) with
             {
                 Edges = parse.GetValue(edges) ?? [],
                 Length = parse.GetValue(length),
                 Reason = parse.GetValue(reason),
             };
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
             var refusal = !session.Domain.Has(Feature.Restrictions)
                 ? Restrictions.NeedsUpgrade
                 : OperatorAddresses.RefusalOf(request.Flows, Environment.GetEnvironmentVariable("SSH_CONNECTION"))
                     ?? await RefusalAsync(session, request, cancel);
-            if (refusal is not null)
-            {
-                session.Say($"Rejected; nothing was changed: {refusal}");
-                return ExitCodes.Failed;
-            }
-
+            if (refusal is not null) throw Failure.NotDone($"Rejected; nothing was changed: {refusal}");
             if (!parse.GetValue(yes))
             {
-                foreach (var line in request.Changes()) session.Say(Output.Printable($"Planned: {line}"));
-                if (!session.Confirm()) return ExitCodes.Failed;
+                foreach (var line in request.Changes()) session.Say($"Planned: {line}");
+                session.Confirm();
             }
 
             return await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Contracts;
 
 namespace Massif.Cli;
@@ -41,9 +40,8 @@ internal static class SettingCommands
         foreach (var argument in own) command.Add(argument);
         foreach (var option in new Option[] { edges, reason, json, domain }) command.Add(option);
         if (name == "set") command.Add(length);
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
             var request = make(parse) with { Edges = parse.GetValue(edges) ?? [], Reason = parse.GetValue(reason) };
             if (name == "set") request = request with { Length = parse.GetValue(length) };
             return await new CommandOrder(parse, session, parse.GetValue(json)).RunAsync(request, cancel);

@@ -57,7 +57,7 @@ internal static class TargetPreview
                 ["events_last_day"] = await CountAsync(client, range, cancel),
                 ["notes"] = new JsonArray([.. notes.Select(note => (JsonNode)note.Text)]),
             };
-            await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Json(parse, one.ToJsonString()));
+            Output.PrintRaw(parse, one.ToJsonString());
         }
 
         return works;

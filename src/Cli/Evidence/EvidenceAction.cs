@@ -4,7 +4,6 @@ using System.Text.Json.Serialization.Metadata;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -17,18 +16,16 @@ internal static class EvidenceAction
     private static readonly JsonSerializerOptions Options = new(ApiJson.Options) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
     /// <summary>Adds <c>--domain</c>, <c>--json</c>, and an action that runs with the store of a domain.</summary>
-    public static Command Bind(Command command, Func<ParseResult, EvidenceSession, CancellationToken, Task<int>> run)
+    public static Command Bind(Command command, Func<ParseResult, EvidenceOperations, CancellationToken, Task<int>> run)
     {
         command.Add(JsonOption());
-        return SessionCommand.Bind(command, (parse, session, cancel) => GuardAsync(parse, async () =>
-        {
-            if (!session.Domain.Has(Feature.Evidence)) throw new EvidenceException(EvidenceApi.NeedsUpgrade);
-            if (session.Client.IsRestricted) throw new EvidenceException(session.Client.WhyUnknown("evidence"));
-            session.PrintsJson = parse.GetValue<bool>(Json);
-            using var evidence = new EvidenceSession(session);
-            return await run(parse, evidence, cancel);
-        }));
+        return SessionCommand.Bind(command, (parse, session, cancel) => GuardAsync(parse, () =>
+            EvidenceOperations.WhyUnavailable(session) is { } reason
+                ? throw new EvidenceException(reason)
+                : Report.StepAsync(parse, () => run(parse, new(session), cancel), IsJson(parse))));
     }
+
+    public static bool IsJson(ParseResult parse) => parse.GetValue<bool>(Json);
 
     /// <summary>Runs an action, and turns an expected error into a message and exit code 1.</summary>
     public static async Task<int> GuardAsync(ParseResult parse, Func<Task<int>> run, string prefix = "")
@@ -59,7 +56,7 @@ internal static class EvidenceAction
     /// <summary>Prints a result as JSON or as text.</summary>
     public static void Print<T>(ParseResult parse, T json, params IEnumerable<string> lines)
     {
-        lines = parse.GetValue<bool>(Json) ? [Output.Json(parse, JsonSerializer.Serialize(json, Options))] : lines.Select(Output.Printable);
+        lines = IsJson(parse) ? [Output.Json(parse, JsonSerializer.Serialize(json, Options))] : lines.Select(Output.Printable);
         foreach (var line in lines) parse.InvocationConfiguration.Output.WriteLine(line);
     }
 

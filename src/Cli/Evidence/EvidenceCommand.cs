@@ -23,7 +23,7 @@ internal static class EvidenceCommand
         EvidenceAction.Bind(new("ls", "List the records, newest first."), async (parse, evidence, cancel) =>
         {
             var records = await evidence.Store.ListAsync(null, cancel);
-            if (evidence.Session.PrintsJson) records.ForEach(record => EvidenceAction.Print(parse, RecordView.JsonOf(record)));
+            if (EvidenceAction.IsJson(parse)) records.ForEach(record => EvidenceAction.Print(parse, RecordView.JsonOf(record)));
             else if (records.Count == 0) evidence.Session.Say("There are no records. To make one: massif incident keep ID");
             else RecordView.PrintTable(parse, records);
             foreach (var one in (await evidence.Store.GetStatusAsync(cancel)).Rejected) evidence.Session.Say(RetentionCommands.LineOf(one));
@@ -51,12 +51,13 @@ internal static class EvidenceCommand
             "Requires an administrator, and the same approvals as a domain change.");
         return EvidenceAction.Bind(command, async (parse, evidence, cancel) =>
         {
-            if (evidence.Operator?.Role != OperatorRole.Admin) throw new EvidenceException("Only an administrator can deal a key.");
+            if (evidence.Session.FindOperator()?.Role != OperatorRole.Admin)
+                throw new EvidenceException("Only an administrator can deal a key.");
             var key = evidence.Deal(await evidence.Store.GetKeyAsync(cancel), cancel);
-            var code = await Decision.MakeAsync(evidence.Session, DecisionKind.Signing, ApiJson.Write(key) + "\n", cancel);
+            await evidence.Session.DecideAsync(DecisionKind.Signing, ApiJson.Write(key) + "\n", cancel);
             var json = new { Key = key.Fingerprint(), key.Threshold, Holders = key.Holders.Select(holder => holder.Core) };
-            if (code == ExitCodes.Ok) EvidenceAction.Print(parse, json, $"Dealt a {ChangeWording.Of(key.Describe())}.");
-            return code;
+            EvidenceAction.Print(parse, json, $"Dealt a {ChangeWording.Of(key.Describe())}.");
+            return ExitCodes.Ok;
         }).WithExamples("massif evidence deal");
     }
 }

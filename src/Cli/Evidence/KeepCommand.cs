@@ -3,7 +3,6 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
-using Massif.Domain;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -54,17 +53,14 @@ internal sealed class KeepCommand
             "massif incident keep 1db601c0", "massif incident keep 1db601c0 --for 10y --search host.name:web-1 --since 2h");
     }
 
-    private async Task<int> RunAsync(ParseResult parse, EvidenceSession evidence, CancellationToken cancel)
+    private async Task<int> RunAsync(ParseResult parse, EvidenceOperations evidence, CancellationToken cancel)
     {
         var (label, alarms) = await RecordChoice.FindIncidentAsync(evidence.Cores, parse.GetValue(_id)!, cancel)
             ?? throw new EvidenceException($"{parse.GetValue(_id)}: no such incident or alarm. See: massif incident ls --all");
         var (events, code) = (await SearchAsync(parse, evidence.Cores, cancel), ExitCodes.Ok);
         var kept = new List<string>();
         var keeper = new IncidentKeeper(
-            evidence.Cores,
-            evidence.Session.Directory.Rules(),
-            text => evidence.DecideAsync(DecisionKind.Evidence, text, cancel),
-            warning => evidence.Session.Say($"WARNING: {warning}"));
+            evidence.Session, evidence.Session.Directory.Rules(), warning => evidence.Session.Say($"WARNING: {warning}"));
         await foreach (var record in keeper.KeepAsync(new(label, alarms, parse.GetValue(_period)!, events), cancel))
         {
             var manifest = record.Header!.ReadManifest()!;

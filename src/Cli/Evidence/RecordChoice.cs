@@ -32,7 +32,7 @@ internal static class RecordChoice
     }
 
     /// <summary>Returns the readable record with the most events for an ID, and names the others.</summary>
-    public static async Task<EvidenceRecord> FindAsync(EvidenceSession evidence, string id, CancellationToken cancel)
+    public static async Task<EvidenceRecord> FindAsync(EvidenceOperations evidence, string id, CancellationToken cancel)
     {
         var all = (await evidence.Store.ListAsync(null, cancel)).OrderBy(IsUnreadable).ThenByDescending(EventsOf).ToList();
         var full = Complete(id, all.SelectMany(record => new[] { record.Id, record.Label }));
@@ -49,7 +49,7 @@ internal static class RecordChoice
     }
 
     /// <summary>Names the records of some alarms, except those already shown.</summary>
-    public static void NameOthers(EvidenceSession evidence, List<EvidenceRecord> all, HashSet<string> alarms, List<string> shown)
+    public static void NameOthers(EvidenceOperations evidence, List<EvidenceRecord> all, HashSet<string> alarms, List<string> shown)
     {
         foreach (var one in all.Where(one => alarms.Contains(one.Label) && !shown.Contains(one.Id)))
         {
@@ -77,7 +77,7 @@ internal static class RecordChoice
 
     /// <summary>A record's label is one of its alarms. Its request in the ledger lists them all, and outlasts the alarm store.</summary>
     private static async Task<EvidenceRecord?> FindInLedgerAsync(
-        EvidenceSession evidence, List<EvidenceRecord> records, string id, CancellationToken cancel)
+        EvidenceOperations evidence, List<EvidenceRecord> records, string id, CancellationToken cancel)
     {
         if (records.Count == 0) return null;
         var ledger = new LedgerClient(evidence.Cores, evidence.Session.Domain);

@@ -12,7 +12,7 @@ internal static class RetentionCommands
 {
     public static Command CreateRelease()
     {
-        var (ids, yes) = (AlarmChoice.Several(), new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." });
+        var (ids, yes) = (AlarmChoice.Several(), Help.YesOption());
         ids.Description = "IDs of records; a prefix of at least 6 digits is enough.";
         var command = new Command(
             "release",
@@ -26,16 +26,16 @@ internal static class RetentionCommands
             var chosen = parse.GetValue(ids)!.Select(id => RecordChoice.Complete(id, all.Keys)
                 ?? throw new EvidenceException($"{id}: no record has this ID. See: massif evidence ls")).Distinct().ToList();
             foreach (var id in chosen) session.Say(Invariant($"To delete: {id} of incident {all[id].Label}, kept until {all[id].Until:u}"));
-            if (!parse.GetValue(yes) && !session.Confirm()) return ExitCodes.Failed;
-            var code = await Decision.MakeAsync(session, DecisionKind.Retention, new RetentionDecision(chosen).ToString(), cancel);
-            if (code == ExitCodes.Ok) chosen.ForEach(id => EvidenceAction.Print(parse, new { Id = id }, $"Released {id}."));
-            return code;
+            session.Confirm(parse.GetValue(yes));
+            await session.DecideAsync(DecisionKind.Retention, new RetentionDecision(chosen).ToString(), cancel);
+            chosen.ForEach(id => EvidenceAction.Print(parse, new { Id = id }, $"Released {id}."));
+            return ExitCodes.Ok;
         }).WithExamples("massif evidence release 8c1f42aa");
     }
 
     public static Command CreateReplaceKey()
     {
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var yes = Help.YesOption();
         var command = new Command(
             "replace-key",
             "Give up a lost evidence key, so that new records can be sealed. Existing records can never be exported again. " +
@@ -47,10 +47,10 @@ internal static class RetentionCommands
         {
             var session = evidence.Session;
             session.Say("If the key is lost, this gives it up: existing records can never be exported again.");
-            if (!parse.GetValue(yes) && !session.Confirm()) return ExitCodes.Failed;
-            var code = await Decision.MakeAsync(session, DecisionKind.Retention, $"{new RetentionDecision(ReplaceKey: true)}", cancel);
-            if (code == ExitCodes.Ok) EvidenceAction.Print(parse, new { Replaced = true }, "The custodians are generating a new key.");
-            return code;
+            session.Confirm(parse.GetValue(yes));
+            await session.DecideAsync(DecisionKind.Retention, $"{new RetentionDecision(ReplaceKey: true)}", cancel);
+            EvidenceAction.Print(parse, new { Replaced = true }, "The custodians are generating a new key.");
+            return ExitCodes.Ok;
         }).WithExamples("massif evidence replace-key");
     }
 
@@ -82,17 +82,15 @@ internal static class RetentionCommands
             var (store, rules, rule, each) = status.Limits;
             var limits = new EvidenceLimits(Edit("store", store), Edit("rules", rules), Edit("rule", rule), Edit("operator", each));
             if (limits.Check() is { } error) throw new EvidenceException($"Nothing was changed: {error}.");
-            var code = limits == status.Limits
-                ? ExitCodes.Ok
-                : await Decision.MakeAsync(evidence.Session, DecisionKind.Retention, $"{new RetentionDecision(Limits: limits)}", cancel);
-            if (code != ExitCodes.Ok) return code;
+            if (limits != status.Limits)
+                await evidence.Session.DecideAsync(DecisionKind.Retention, $"{new RetentionDecision(Limits: limits)}", cancel);
             EvidenceAction.Print(parse, new { status.Used, Limits = limits, status.Rejected },
             [
                 Line("used", status.Used), Line("store", limits.Store), Line("rules", limits.Rules), Line("rule", limits.Rule),
                 Line("operator", limits.Operator),
                 .. status.Rejected.Select(LineOf),
             ]);
-            return code;
+            return ExitCodes.Ok;
 
             EvidenceAmount Edit(string name, EvidenceAmount quota) => name == parse.GetValue(scope)
                 ? new(parse.GetValue(records) ?? quota.Records, (parse.GetValue(size) * (1L << 20)) ?? quota.Bytes)

@@ -114,6 +114,7 @@ internal static class ExposureCommand
                 while (true)
                 {
                     await RoundAsync(run, watch, cancel);
+                    run.Session.Disconnect();
                     await Task.Delay(run.Parse.GetValue(every) ?? TimeSpan.FromMinutes(5), cancel);
                     await run.Session.CatchUpAsync(cancel);
                 }
@@ -127,11 +128,10 @@ internal static class ExposureCommand
 
     private static async Task<int> RoundAsync(ExposureSession run, ExposureWatch watch, CancellationToken cancel)
     {
-        using var cores = run.Session.Connect(); // The cores can change between rounds.
         try
         {
-            var (sent, deferred) = await watch.RunAsync(cores, await (run with { Cores = cores }).AnalyzeAsync(cancel), cancel);
-            foreach (var line in sent) await run.Session.Output.WriteLineAsync(Output.Printable(line));
+            var (sent, deferred) = await watch.RunAsync(run.Session.Cores, await run.AnalyzeAsync(cancel), cancel);
+            foreach (var line in sent) run.Session.Show(line);
             if (deferred > 0) run.Session.Say($"{deferred:N0} more events exceed the limit of one round.");
             return ExitCodes.Ok;
         }

@@ -50,7 +50,7 @@ internal static class SourcesCommand
     private static void PrintJson(ParseResult parse, SourcePage page)
     {
         foreach (var source in page.Sources)
-            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, SourcePage.ToJson(source)));
+            Output.PrintRaw(parse, SourcePage.ToJson(source));
         PrintFailures(parse, page);
     }
 

@@ -22,20 +22,14 @@ internal static class HistoryCommand
         {
             domain, json,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            if (await client.GetHistoryAsync(cancel) is not { } decisions)
-            {
-                session.Say("f + 1 cores do not report the same history. See: massif status");
-                return ExitCodes.Failed;
-            }
+            var decisions = await session.Cores.GetHistoryAsync(cancel)
+                ?? throw Failure.NotDone("f + 1 cores do not report the same history. See: massif status");
 
-            decisions = await Task.WhenAll(decisions.Select(one => WithRecoverySignersAsync(client, session.Domain, one, cancel)));
-            if (parse.GetValue(json)) PrintJson(parse, decisions);
+            decisions = await Task.WhenAll(decisions.Select(one => WithRecoverySignersAsync(session.Cores, session.Domain, one, cancel)));
+            if (parse.GetValue(json)) Output.PrintEach(parse, decisions);
             else PrintTable(parse, decisions);
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif history", "massif history --json | jq .operator");
     }
@@ -48,12 +42,6 @@ internal static class HistoryCommand
         && SignedText.TryParse(text, out var signed) && signed.Approvals.Count > 0
             ? entry with { DecidedAt = signed.Time, Proof = signed.Proof }
             : entry;
-
-    private static void PrintJson(ParseResult parse, IReadOnlyList<PastDecision> decisions)
-    {
-        foreach (var decision in decisions)
-            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, ApiJson.Write(decision)));
-    }
 
     private static void PrintTable(ParseResult parse, IReadOnlyList<PastDecision> decisions)
     {

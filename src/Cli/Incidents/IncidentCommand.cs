@@ -130,7 +130,7 @@ internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Ass
         var assets = Assets.None;
         try
         {
-            assets = await DomainAssets.ReadAsync(client, directory, cancel);
+            assets = await AssetOperations.ReadAsync(client, directory, cancel);
         }
         catch (AssetsUnavailableException e)
         {

@@ -3,7 +3,6 @@ using Massif.Admin;
 using Massif.Cep.Intel;
 using Massif.Client;
 using Massif.Configuration;
-using Massif.RuleFiles;
 
 namespace Massif.Cli;
 
@@ -49,11 +48,11 @@ internal sealed class IntelAddCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (Read(parse) is not { } import) return ExitCodes.Usage;
+            var import = Read(parse);
             foreach (var line in import.Describe().Concat(import.Errors)) await parse.InvocationConfiguration.Output.WriteLineAsync(line);
-            return parse.GetValue(_dryRun)
-                ? ExitCodes.Ok
-                : await IntelSession.RunAsync(parse, _domain, intel => UploadAsync(parse, intel, import.Set, cancel), cancel);
+            if (parse.GetValue(_dryRun)) return;
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
+            await UploadAsync(parse, session, import.Set, cancel);
         });
         return command.WithExamples(
             "massif intel add botnets addresses.txt --expires 7d",
@@ -61,7 +60,7 @@ internal sealed class IntelAddCommand
             "massif intel add cert bundle.json --dry-run");
     }
 
-    private IndicatorImport? Read(ParseResult parse)
+    private IndicatorImport Read(ParseResult parse)
     {
         var path = parse.GetValue(_file)!;
         try
@@ -74,39 +73,21 @@ internal sealed class IntelAddCommand
         catch (Exception failed) when (failed is FormatException or IOException or UnauthorizedAccessException)
         {
             var hint = failed is InvalidEntriesException && !parse.GetValue(_skip) ? " To add the valid entries, pass --skip-invalid." : "";
-            parse.InvocationConfiguration.Error.WriteLine($"{Output.Printable(path)}: {failed.Message}\nNothing was changed.{hint}");
-            return null;
+            throw Failure.Invalid($"{Output.Printable(path)}: {failed.Message}\nNothing was changed.{hint}".Split('\n'));
         }
     }
 
-    private async Task<int> UploadAsync(ParseResult parse, IntelSession intel, IndicatorSet wanted, CancellationToken cancel)
+    private async Task UploadAsync(ParseResult parse, DomainSession session, IndicatorSet wanted, CancellationToken cancel)
     {
-        var (name, output) = (parse.GetValue(_name)!, intel.Session.Output);
-        if (intel.Current.CheckRoom(name, wanted.Bytes) is { } error) return intel.Fail($"Nothing was changed: {error}.");
-        var current = intel.Current.Lists.FirstOrDefault(list => list.Name == name);
-        if (await new IntelClient(intel.Cores).DownloadAsync(current, cancel) is not { } before) return intel.Fail(IntelClient.Unavailable);
-        var edits = before.EditsTo(wanted).ToList();
-        var plan = IntelClient.Plan(name, current, edits, parse.GetValue(_expires)).ToList();
-        foreach (var (done, decision) in plan.Index())
-        {
-            var code = await intel.SubmitAsync(decision, cancel);
-            if (code == ExitCodes.Ok) continue;
-            if (plan.Count > 1) intel.Session.Say($"Confirmed parts of the update: {done} of {plan.Count}. Run it again to resume.");
-            return code;
-        }
-
-        var removed = edits.Count(edit => edit.Expires == Indicator.Removed);
-        await output.WriteLineAsync(
-            $"The list {name} is {(plan.Count == 0 ? "unchanged" : "active")} (indicators: {wanted.Count:N0}, "
-            + $"added: {wanted.Count + removed - before.Count:N0}, removed: {removed:N0}).");
-        if (parse.GetValue(_expires) is { } expires) await output.WriteLineAsync($"It expires at {expires:u}.");
-        else if (current?.Expires is not null) intel.Session.Say("Warning: its expiry was removed, because --expires was not given.");
-        if (await RuleChange.PresentAsync(intel.Session, cancel) is { } rules
-            && RuleFile.Parse("rules", rules, new())?.Lists.Any(used => IndicatorList.Selects(used, name)) == false)
-            intel.Session.Say("Warning: no rule uses this list, so it raises no alarms. Add the built-in rules with: massif rules upgrade");
-        if (edits.Count == removed) return ExitCodes.Ok;
-        await output.WriteLineAsync("Rules test only new events. To search past events:");
-        await output.WriteLineAsync($"  massif search --since 30d '{IntelClient.SearchFor(name, wanted)}'");
-        return ExitCodes.Ok;
+        var name = parse.GetValue(_name)!;
+        var update = await IntelOperations.ReplaceAsync(
+            session, name, wanted, parse.GetValue(_expires), () => RuleOperations.FindAsync(session, cancel), cancel);
+        session.Show($"The list {name} is {(update.IsUnchanged ? "unchanged" : "active")} (indicators: {wanted.Count:N0}, "
+            + $"added: {update.Added:N0}, removed: {update.Removed:N0}).");
+        if (parse.GetValue(_expires) is { } expires) session.Show($"It expires at {expires:u}.");
+        foreach (var warning in update.Warnings) session.Say(warning);
+        if (update.Edits == update.Removed) return;
+        session.Show("Rules test only new events. To search past events:");
+        session.Show($"  massif search --since 30d '{IntelClient.SearchFor(name, wanted)}'");
     }
 }

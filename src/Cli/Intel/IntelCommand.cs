@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Client;
 using Massif.Contracts;
 using Massif.Replicated.Intel;
 
@@ -19,34 +18,34 @@ internal static class IntelCommand
     private static Command List()
     {
         var json = JsonOption("list");
-        return Bind(new("ls", "List the indicator lists.") { json }, (parse, intel, _) =>
+        return new Command("ls", "List the indicator lists.") { json }.Bind(async (parse, session, cancel) =>
         {
+            var lists = (await IntelOperations.ListAsync(session, cancel)).Lists;
             var table = new TextTable("LIST", "STATE", "INDICATORS", "EXPIRES", "UPDATED", "BY");
-            foreach (var list in intel.Current.Lists)
+            foreach (var list in lists)
             {
-                if (parse.GetValue(json)) intel.Session.Output.WriteLine(Output.Json(parse, ApiJson.Write(list)));
                 var state = list.StateAt(TimeProvider.System.GetUtcNow());
                 table.Row(list.Name, state, $"{list.Indicators:N0}", TimeOf(list.Expires), TimeOf(list.Updated), list.UpdatedBy);
             }
 
-            if (intel.Current.Lists.Count == 0) intel.Session.Say("There are no indicator lists. Add one with: massif intel add");
-            else if (!parse.GetValue(json)) table.Print(parse);
-            return Task.FromResult(ExitCodes.Ok);
+            if (lists.Count == 0) session.Say("There are no indicator lists. Add one with: massif intel add");
+            else if (parse.GetValue(json)) Output.PrintEach(parse, lists);
+            else table.Print(parse);
         }).WithExamples("massif intel ls");
     }
 
     private static Command Show()
     {
         var (name, json) = (NameArgument(), JsonOption("indicator, with its type and expiry"));
-        return Bind(new("show", "Print the indicators of a list, including expired ones.") { name, json }, async (parse, intel, cancel) =>
+        var command = new Command("show", "Print the indicators of a list, including expired ones.") { name, json };
+        return command.Bind(async (parse, session, cancel) =>
         {
-            if (intel.Require(parse.GetValue(name)!) is not { } list) return ExitCodes.Usage;
-            if (await new IntelClient(intel.Cores).DownloadAsync(list, cancel) is not { } set) return intel.Fail(IntelClient.Unavailable);
+            var list = await IntelOperations.FindAsync(session, parse.GetValue(name)!, cancel);
+            var set = await IntelOperations.DownloadAsync(session, list, cancel);
             var (stored, isJson) = (new StoredList(list, set), parse.GetValue(json));
             var lines = set.Entries.Select(stored.Describe).OrderBy(entry => entry.Indicator, StringComparer.Ordinal)
                 .Select(entry => isJson ? Output.Json(parse, ApiJson.Write(entry)) : Output.Printable(entry.Indicator));
-            foreach (var chunk in lines.Chunk(1_000)) await intel.Session.Output.WriteLineAsync(string.Join('\n', chunk));
-            return ExitCodes.Ok;
+            foreach (var chunk in lines.Chunk(1_000)) await parse.InvocationConfiguration.Output.WriteLineAsync(string.Join('\n', chunk));
         }).WithExamples("massif intel show botnets");
     }
 
@@ -59,42 +58,29 @@ internal static class IntelCommand
                 result.AddError($"'{Output.Printable(token.Value)}' is not an address, domain, URL, email address, or hash.");
         });
         var json = JsonOption("match");
-        return Bind(new("lookup", "Show which lists contain a value.") { value, json }, async (parse, intel, cancel) =>
+        return new Command("lookup", "Show which lists contain a value.") { value, json }.Bind(async (parse, session, cancel) =>
         {
+            var lists = (await IntelOperations.ListAsync(session, cancel)).Lists;
             var now = TimeProvider.System.GetUtcNow();
-            var request = new IntelLookup(IndicatorImport.Normalize(parse.GetValue(value)!), now.ToUnixTimeSeconds());
-            if (await intel.Cores.QueryAsync(IntelApi.Lookup, request, cancel) is not { } found) return intel.Fail(IntelClient.Unavailable);
+            var matches = await IntelOperations.LookUpAsync(session, parse.GetValue(value)!, now, cancel);
             var table = new TextTable("LIST", "EXPIRES", "INDICATOR");
-            foreach (var match in found.Matches)
-            {
-                if (parse.GetValue(json)) await intel.Session.Output.WriteLineAsync(Output.Json(parse, ApiJson.Write(match)));
+            foreach (var match in matches)
                 table.Row(match.List, TimeOf(match.Expires) + (match.Expires <= now ? " (expired)" : ""), match.Indicator);
-            }
-
-            if (found.Matches.Count == 0) intel.Session.Say($"Not listed (lists checked: {intel.Current.Lists.Count}).");
-            else if (!parse.GetValue(json)) table.Print(parse);
-            return ExitCodes.Ok;
+            if (matches.Count == 0) session.Say($"Not listed (lists checked: {lists.Count}).");
+            else if (parse.GetValue(json)) Output.PrintEach(parse, matches);
+            else table.Print(parse);
         }).WithExamples("massif intel lookup 198.51.100.7", "massif intel lookup cdn.evil.example");
     }
 
     private static Command Remove()
     {
         var name = NameArgument();
-        return Bind(new("rm", "Remove a list, unless a rule names it.") { name }, async (parse, intel, cancel) =>
+        return new Command("rm", "Remove a list, unless a rule names it.") { name }.Bind(async (parse, session, cancel) =>
         {
-            if (intel.Require(parse.GetValue(name)!) is not { } list) return ExitCodes.Usage;
-            var code = await intel.SubmitAsync(new(list.Name, list.Revision), cancel);
-            if (code == ExitCodes.Ok) await intel.Session.Output.WriteLineAsync($"Removed the list {list.Name}.");
-            return code;
+            var list = await IntelOperations.FindAsync(session, parse.GetValue(name)!, cancel);
+            await IntelOperations.RemoveAsync(session, list, cancel);
+            session.Show($"Removed the list {list.Name}.");
         }).WithExamples("massif intel rm botnets");
-    }
-
-    private static Command Bind(Command command, Func<ParseResult, IntelSession, CancellationToken, Task<int>> run)
-    {
-        var domain = OperatorAccess.DomainOption();
-        command.Add(domain);
-        command.SetAction((parse, cancel) => IntelSession.RunAsync(parse, domain, intel => run(parse, intel, cancel), cancel));
-        return command;
     }
 
     private static Argument<string> NameArgument() => new("NAME") { Description = "The list." };

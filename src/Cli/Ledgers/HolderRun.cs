@@ -38,7 +38,7 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
     {
         await RoundAsync(waits: true, cancel);
         if (_holder is { Fork: null, Checkpoint.Head: var head })
-            await _session.Output.WriteLineAsync(Invariant($"Endorsed {head.Size} entries of {head.Origin}."));
+            _session.Show(Invariant($"Endorsed {head.Size} entries of {head.Origin}."));
         if (_errors.Count == 0 && _trouble is { } trouble) _session.Say($"WARNING: {trouble}.");
         return _trouble is null ? ExitCodes.Ok : ExitCodes.Failed;
     }
@@ -51,8 +51,8 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
             await RoundAsync(waits: false, cancel);
             if (_holder.LogKey is not { } key || key == announced) continue;
             announced = key;
-            await _session.Output.WriteLineAsync(Invariant($"Following {key.Name} from {_holder.Checkpoint!.Head.Size} entries on."));
-            await _session.Output.WriteLineAsync($"Log key for witnesses: {key}");
+            _session.Show(Invariant($"Following {key.Name} from {_holder.Checkpoint!.Head.Size} entries on."));
+            _session.Show($"Log key for witnesses: {key}");
         }
     }
 

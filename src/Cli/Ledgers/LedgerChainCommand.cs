@@ -34,7 +34,7 @@ internal static class LedgerChainCommand
         for (var epoch = 1u; epoch < domain.Epoch; epoch++)
         {
             if (pages.Count(page => page.After(epoch) is not null) <= 2 * faults)
-                pages = await ChainClient.ReadAsync(cores.Client, domain, epoch, cancel);
+                pages = await ChainClient.ReadAsync(cores.Session.Cores, domain, epoch, cancel);
             if (pages.Count <= faults) throw new LedgerGapException("fewer than f + 1 cores responded; see: massif status");
             var next = ChainCopy.Merge(pages, faults, epoch, before);
             before = next is null ? null : DomainDescription.Parse(next.Text).Domain;

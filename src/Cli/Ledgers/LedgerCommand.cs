@@ -26,7 +26,7 @@ internal static class LedgerCommand
         {
             var checkpoint = await ledger.Ledger.GetCheckpointAsync(cancel);
             var head = checkpoint.Head;
-            await ledger.Session.Output.WriteLineAsync(
+            await parse.InvocationConfiguration.Output.WriteLineAsync(
                 Invariant($"origin   {head.Origin}\nentries  {head.Size}\nroot     {Base64Text.Of(head.Root)}\n"));
             var table = new TextTable("CORE", "COSIGNED", "ENTRIES", "CORRUPT FILES", "RESTORED", "INCOMPLETE");
             var copies = await ledger.Ledger.GetCopiesAsync(head, cancel);
@@ -113,7 +113,7 @@ internal static class LedgerCommand
                 forks.Add(Invariant($"FORK: {holder.Id} endorses other entries than the first {head.Size} of the cores."));
         }
 
-        await ledger.Session.Output.WriteLineAsync();
+        ledger.Session.Show("");
         table.Print(parse);
         forks.ForEach(ledger.Session.Say);
         return forks.Count == 0;

@@ -18,7 +18,7 @@ internal static class LedgerEraseCommand
             Arity = ArgumentArity.ZeroOrMore,
         };
         var entries = new Option<long[]>("--entry") { Description = "Erase the entry with this index. Repeatable.", HelpName = "INDEX" };
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var yes = Help.YesOption();
         var command = new Command(
             "erase",
             "Delete the content of ledger entries on all cores, for example personal data. All other proofs stay valid, and the " +
@@ -33,14 +33,13 @@ internal static class LedgerEraseCommand
         });
         return LedgerSession.Bind(command, async (parse, ledger, cancel) =>
         {
-            if (await FindAsync(ledger, parse.GetValue(ids) ?? [], parse.GetValue(entries) ?? [], cancel) is not { } indexes)
-                return ExitCodes.Failed;
+            var indexes = await FindAsync(ledger, parse.GetValue(ids) ?? [], parse.GetValue(entries) ?? [], cancel);
             ledger.Session.Say($"This permanently deletes the content of these entries: {new Erasure(indexes).List}.");
-            if (!parse.GetValue(yes) && !ledger.Session.Confirm()) return ExitCodes.Failed;
+            ledger.Session.Confirm(parse.GetValue(yes));
             var code = ExitCodes.Ok;
             foreach (var some in indexes.Chunk(Erasure.IndexesMax))
             {
-                code = await Decision.MakeAsync(ledger.Session, Leaf.LedgerDecision, new Erasure(some).ToString(), cancel);
+                code = await Report.StepAsync(parse, () => ledger.Session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some)}", cancel));
                 if (code is not (ExitCodes.Ok or ExitCodes.Proposed)) return code;
             }
 
@@ -48,7 +47,7 @@ internal static class LedgerEraseCommand
 
             // A core signs the next checkpoint only after it has deleted the bodies, or while it is checking its copy.
             var copies = await ledger.Ledger.GetCopiesAsync((await ledger.Ledger.GetCheckpointAsync(cancel)).Head, cancel);
-            await ledger.Session.Output.WriteLineAsync(Invariant($"Entries erased: {indexes.Count}."));
+            ledger.Session.Show(Invariant($"Entries erased: {indexes.Count}."));
             foreach (var copy in copies.Where(copy => !copy.IsCurrent))
                 ledger.Session.Say($"WARNING: {copy.Core} has not confirmed the erasure. It deletes its copies when it has caught up.");
             ledger.Session.Say("Later revisions of an alarm, and commands that it caused, have their own entries. See: massif ledger ls");
@@ -56,8 +55,7 @@ internal static class LedgerEraseCommand
         }).WithExamples("massif ledger erase 3fa85f64", "massif ledger erase --entry 1207 --yes");
     }
 
-    /// <summary>Returns the indexes to erase; null after printing an error.</summary>
-    private static async Task<IReadOnlyList<long>?> FindAsync(LedgerSession ledger, string[] ids, long[] entries, CancellationToken cancel)
+    private static async Task<IReadOnlyList<long>> FindAsync(LedgerSession ledger, string[] ids, long[] entries, CancellationToken cancel)
     {
         var reader = await ledger.Ledger.OpenAsync(await ledger.Ledger.GetCheckpointAsync(cancel), cancel);
         var indexes = new SortedSet<long>(entries);
@@ -65,20 +63,18 @@ internal static class LedgerEraseCommand
         {
             var leaf = index >= 0 && index < reader.Tree.Head.Size ? await reader.ReadLeafAsync(index, cancel) : null;
             if (leaf?.IsErasable == true) continue;
-            ledger.Session.Say(leaf is null
+            throw Failure.NotDone(leaf is null
                 ? Invariant($"The ledger has no entry {index}.")
                 : Invariant($"Entry {index} ({leaf.Kind}) cannot be erased, because it establishes trust or records an erasure."));
-            return null;
         }
 
         foreach (var id in ids)
         {
-            if (await ledger.ResolveAsync(id, cancel) is not { } full) return null;
+            var full = await ledger.ResolveAsync(id, cancel) ?? throw Failure.NotDone();
             var found = await ledger.Ledger.FindEntriesAsync(reader, full, cancel);
             indexes.UnionWith(found);
-            if (found.Count > 0) continue;
-            ledger.Session.Say($"The ledger has no content of {full}. Only alarms and the events of ledger channels have entries.");
-            return null;
+            if (found.Count == 0)
+                throw Failure.NotDone($"The ledger has no content of {full}. Only alarms and the events of ledger channels have entries.");
         }
 
         return [.. indexes];

@@ -96,7 +96,7 @@ internal sealed class LedgerKeepCommand
             await using var server = parse.GetValue(_listen) is { } address
                 ? await MetricsServer.StartAsync(IPEndPoint.Parse(address), run, cancel: cancel)
                 : null;
-            if (server is not null) await session.Output.WriteLineAsync($"Log: http://{server.Endpoint}/checkpoint");
+            if (server is not null) session.Show($"Log: http://{server.Endpoint}/checkpoint");
             await run.RunAsync(cancel);
             return ExitCodes.Ok;
         }

@@ -57,7 +57,12 @@ internal sealed class LedgerOptions
         ParseResult parse, Func<LedgerSession, Task<int>> onCores, Func<LedgerView, DomainDescription?, Task<int>> onCopy,
         CancellationToken cancel)
     {
-        if (parse.GetValue(Copy) is not { } copy) return await LedgerSession.RunAsync(parse, parse.GetValue(_domain)!, onCores, cancel);
+        if (parse.GetValue(Copy) is not { } copy)
+        {
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
+            return await LedgerSession.RunAsync(session, onCores);
+        }
+
         if (!TryReadPolicy(parse, out var policy)) return ExitCodes.Usage;
         var (domain, errors) = policy is null ? DomainDescription.Load(Path.Combine(parse.GetValue(_domain)!, "domain.yaml")) : (null, []);
         if (Report.Errors(errors, parse) is not null)

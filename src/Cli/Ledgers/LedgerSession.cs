@@ -8,37 +8,28 @@ namespace Massif.Cli;
 
 /// <summary>One run of a command that reads the ledger.</summary>
 /// <param name="Session">The domain.</param>
-/// <param name="Client">The connections to its cores.</param>
-/// <param name="Ledger">Its ledger.</param>
-internal sealed record LedgerSession(DomainSession Session, VotingClient Client, LedgerClient Ledger)
+///  <param name="Ledger">Its ledger.</param>
+internal sealed record LedgerSession(DomainSession Session, LedgerClient Ledger)
 {
     /// <summary>Adds <c>--domain</c> and an action to a command. What the cores cannot provide is printed, with exit code 1.</summary>
-    public static Command Bind(Command command, Func<ParseResult, LedgerSession, CancellationToken, Task<int>> run)
-    {
-        var domain = OperatorAccess.DomainOption();
-        command.Add(domain);
-        command.SetAction((parse, cancel) => RunAsync(parse, parse.GetValue(domain)!, cores => run(parse, cores, cancel), cancel));
-        return command;
-    }
+    public static Command Bind(Command command, Func<ParseResult, LedgerSession, CancellationToken, Task<int>> run) =>
+        command.Bind((parse, session, cancel) => RunAsync(session, ledger => run(parse, ledger, cancel)));
 
-    /// <summary>Connects to the cores of a domain directory, and runs an action.</summary>
-    public static async Task<int> RunAsync(ParseResult parse, string domain, Func<LedgerSession, Task<int>> run, CancellationToken cancel)
+    /// <summary>Runs an action with the ledger of a domain.</summary>
+    public static async Task<int> RunAsync(DomainSession session, Func<LedgerSession, Task<int>> run)
     {
-        if (await OperatorAccess.OpenSessionAsync(parse, domain, cancel) is not { } session) return ExitCodes.Usage;
-        using var client = session.Connect();
-        var ledger = new LedgerClient(client, session.Domain)
+        var ledger = new LedgerClient(session.Cores, session.Domain)
         {
             OnFalseData = (core, what) => session.Say($"WARNING: {core} returned false data, which was ignored: {what}."),
             OnWarning = warning => session.Say($"WARNING: {warning}."),
         };
         try
         {
-            return await run(new(session, client, ledger));
+            return await run(new(session, ledger));
         }
         catch (LedgerGapException missing)
         {
-            session.Say(SentenceOf(missing));
-            return ExitCodes.Failed;
+            throw Failure.NotDone(SentenceOf(missing));
         }
     }
 
@@ -55,7 +46,8 @@ internal sealed record LedgerSession(DomainSession Session, VotingClient Client,
         id = id.Trim();
         if (EventId.TryParse(id, out var one)) return one.ToString();
         if (Cep.AlarmId.TryParse(id, out var alarm)) return alarm.ToString();
-        if (id.Length > 0 && id.All(char.IsAsciiHexDigit)) return (await AlarmChoice.FindAsync(Client, [id], Session.Say, cancel))?[0].Id;
+        if (id.Length > 0 && id.All(char.IsAsciiHexDigit))
+            return (await AlarmChoice.FindAsync(Session.Cores, [id], Session.Say, cancel))?[0].Id;
         Session.Say(NotAnId(id));
         return null;
     }

@@ -1,9 +1,7 @@
 using System.CommandLine;
-using System.Globalization;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 using Massif.Outputs;
 
 namespace Massif.Cli;
@@ -64,15 +62,15 @@ internal static class OutputCommand
         {
             name, to, gateway, send, where, format, from, domain,
         };
-        command.SetAction((parse, cancel) => ChangeAsync(parse, domain, (session, present) =>
+        command.Bind((parse, session, cancel) => ChangeAsync(session, present =>
         {
             var id = parse.GetValue(name)!;
-            if (present.Outputs.Any(output => output.Name == id)) return Refuse(session, $"Output {id} already exists.");
+            if (present.Outputs.Any(output => output.Name == id)) throw Failure.Invalid($"Output {id} already exists.");
             var gateways = session.Domain.Gateways;
             if (gateways.Count == 0)
-                return Refuse(session, "The domain has no gateway. Add one first: massif domain add gateway gateway1 --address HOST");
+                throw Failure.Invalid("The domain has no gateway. Add one first: massif domain add gateway gateway1 --address HOST");
             if (parse.GetValue(gateway) is null && gateways.Count > 1)
-                return Refuse(session, "There are several gateways: add --gateway ID");
+                throw Failure.Invalid("There are several gateways: add --gateway ID");
             var destination = parse.GetValue(to)!;
             var settings = new List<(string, string)>
             {
@@ -83,7 +81,7 @@ internal static class OutputCommand
             if (parse.GetValue(where) is { } condition) settings.Add(("where", condition));
             if (parse.GetValue(format) is { } form) settings.Add(("format", form));
             if (parse.GetValue(from) == "beginning") settings.Add(("from", "beginning"));
-            if (OddOne(destination) is { } odd) return Refuse(session, $"\"{odd}\" is not KEY=VALUE.");
+            if (OddOne(destination) is { } odd) throw Failure.Invalid($"\"{odd}\" is not KEY=VALUE.");
             return OutputEdit.Add(present, settings, destination[0], destination.Skip(1));
         }, cancel));
         return command.WithExamples(
@@ -107,26 +105,12 @@ internal static class OutputCommand
         command.SetAction(async (parse, cancel) =>
         {
             var (id, destination) = (parse.GetValue(name), parse.GetValue(to) ?? []);
-            var error = parse.InvocationConfiguration.Error;
-            if (id is null == (destination.Length == 0))
-            {
-                await error.WriteLineAsync("Specify an output, or describe one with --to.");
-                return ExitCodes.Usage;
-            }
-
-            if (OddOne(destination) is { } odd)
-            {
-                await error.WriteLineAsync($"\"{odd}\" is not KEY=VALUE.");
-                return ExitCodes.Usage;
-            }
+            if (id is null == (destination.Length == 0)) throw Failure.Invalid("Specify an output, or describe one with --to.");
+            if (OddOne(destination) is { } odd) throw Failure.Invalid($"\"{odd}\" is not KEY=VALUE.");
 
             if (id is null) return await OutputTrial.RunAsync(parse, destination, ContentFor(destination), cancel);
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
-            if (present.Outputs.FirstOrDefault(output => output.Name == id) is { } found)
-                return await OutputTrial.RunAsync(parse, found, cancel);
-            Refuse(session, Unknown(present, id));
-            return ExitCodes.Usage;
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            return await OutputTrial.RunAsync(parse, OutputOperations.Find(await OutputOperations.ReadAsync(session, cancel), id), cancel);
         });
         return command.WithExamples(
             "massif output test night",
@@ -147,16 +131,10 @@ internal static class OutputCommand
 
     private static Command Show()
     {
-        var domain = OperatorAccess.DomainOption();
-        var command = new Command("show", "Print all output definitions for \"massif output apply\".") { domain };
-        command.SetAction(async (parse, cancel) =>
-        {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
-            parse.InvocationConfiguration.Output.Write(OutputEdit.Show(present));
-            return ExitCodes.Ok;
-        });
-        return command.WithExamples("massif output show > outputs.yaml");
+        return new Command("show", "Print all output definitions for \"massif output apply\".")
+            .Bind(async (parse, session, cancel) =>
+                parse.InvocationConfiguration.Output.Write(OutputEdit.Show(await OutputOperations.ReadAsync(session, cancel))))
+            .WithExamples("massif output show > outputs.yaml");
     }
 
     private static Command Apply()
@@ -167,40 +145,28 @@ internal static class OutputCommand
         {
             file, domain,
         };
-        command.SetAction((parse, cancel) =>
-        {
-            var name = parse.GetValue(file)!;
-            return ChangeAsync(parse, domain, (_, _) => File.ReadAllText(name), cancel, name);
-        });
+        command.Bind((parse, session, cancel) =>
+            ChangeAsync(session, _ => File.ReadAllText(parse.GetValue(file)!), cancel, parse.GetValue(file)));
         return command.WithExamples("massif output apply outputs.yaml");
     }
 
-    private static Command Pause() => Change("pause", "Pause an output. The cores retain its records within their storage limits.",
-        (present, name) => OutputEdit.Change(present, name, "paused", "true"));
+    private static Command Pause() =>
+        Change("pause", "Pause an output. The cores retain its records within their storage limits.", OutputOperations.Pause);
 
-    private static Command Resume() => Change("resume", "Resume a paused output from where it stopped.",
-        (present, name) => OutputEdit.Change(present, name, "paused", null));
+    private static Command Resume() => Change("resume", "Resume a paused output from where it stopped.", OutputOperations.Resume);
 
-    private static Command Retry() => Change(
-        "retry",
-        "Resend the records that the destination rejected. Fix the cause first.",
-        (present, name) => OutputEdit.Change(
-            present, name, "retries",
-            (present.Outputs.First(output => output.Name == name).Retries + 1).ToString(CultureInfo.InvariantCulture)));
+    private static Command Retry() =>
+        Change("retry", "Resend the records that the destination rejected. Fix the cause first.", OutputOperations.Retry);
 
     private static Command Remove() => Change("rm", "Remove an output. Data already written is not deleted.", OutputEdit.Remove);
 
-    private static Command Change(string word, string description, Func<OutputList, string, string> change)
+    private static Command Change(string word, string description, Func<OutputList, OutputDefinition, string> change)
     {
-        var (domain, name) = (OperatorAccess.DomainOption(), Name());
-        var command = new Command(word, description) { name, domain };
-        command.SetAction((parse, cancel) => ChangeAsync(parse, domain, (session, present) =>
-        {
-            var id = parse.GetValue(name)!;
-            if (present.Outputs.Any(output => output.Name == id)) return change(present, id);
-            return Refuse(session, Unknown(present, id));
-        }, cancel));
-        return command.WithExamples($"massif output {word} archive");
+        var name = Name();
+        return new Command(word, description) { name }
+            .Bind((parse, session, cancel) =>
+                ChangeAsync(session, present => change(present, OutputOperations.Find(present, parse.GetValue(name)!)), cancel))
+            .WithExamples($"massif output {word} archive");
     }
 
     private static Argument<string> Name() => new("NAME") { Description = "Name of the output." };
@@ -228,46 +194,17 @@ internal static class OutputCommand
 
     private static string? OddOne(string[] to) => to.Skip(1).FirstOrDefault(setting => setting.IndexOf('=', StringComparison.Ordinal) < 1);
 
-    private static string Unknown(OutputList present, string name)
+    private static async Task ChangeAsync(
+        DomainSession session, Func<OutputList, string> change, CancellationToken cancel, string? file = null)
     {
-        var known = present.Outputs.Count == 0 ? "none" : string.Join(", ", present.Outputs.Select(output => output.Name));
-        return $"There is no output {name}. The domain has: {known}";
-    }
+        await OutputOperations.ChangeAsync(session, present => Checked(change(present)), cancel);
+        session.Show("The cores have agreed on it. See: massif output ls");
 
-    private static string? Refuse(DomainSession session, string why)
-    {
-        session.Say(why);
-        return null;
-    }
-
-    private static async Task<OutputList?> PresentAsync(DomainSession session, CancellationToken cancel)
-    {
-        using var client = session.Connect();
-        if (await client.GetOutputsAsync(cancel) is { } text && OutputList.Parse("outputs", text, new()) is { } present) return present;
-        session.Say("f + 1 replicas do not agree on the outputs at the moment. See: massif status");
-        return null;
-    }
-
-    private static async Task<int> ChangeAsync(
-        ParseResult parse,
-        Option<string> domain,
-        Func<DomainSession, OutputList, string?> change,
-        CancellationToken cancel,
-        string? file = null)
-    {
-        if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-        if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
-        if (change(session, present) is not { } text) return ExitCodes.Usage;
-        var errors = new ConfigErrors();
-        if (OutputEdit.Check(file ?? "outputs", text, errors, session.Domain.FeatureLevel) is null)
+        string Checked(string text)
         {
-            if (file is not null) return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
-            foreach (var error in errors.Items) session.Say(OutputEdit.InOptions(error));
-            return ExitCodes.Usage;
+            var errors = new ConfigErrors();
+            if (OutputEdit.Check(file ?? "outputs", text, errors, session.Domain.FeatureLevel) is not null) return text;
+            throw file is null ? Failure.Invalid(errors.Items.Select(OutputEdit.InOptions)) : Failure.Of(errors.Items);
         }
-
-        if (await Decision.MakeAsync(session, DecisionKind.Outputs, text, cancel) is not ExitCodes.Ok and var failure) return failure;
-        parse.InvocationConfiguration.Output.WriteLine("The cores have agreed on it. See: massif output ls");
-        return ExitCodes.Ok;
     }
 }

@@ -27,12 +27,8 @@ internal static class OutputEdit
     }
 
     /// <summary>Returns the text without an output.</summary>
-    public static string Remove(OutputList present, string name) =>
-        Of(present, present.Outputs.Where(output => output.Name != name).Select(output => YamlText.Of(output.Map, 4)));
-
-    /// <summary>Returns the text with another value in one key of an output; null leaves the key out.</summary>
-    public static string Change(OutputList present, string name, string key, string? value) =>
-        present.With(name, key, value);
+    public static string Remove(OutputList present, OutputDefinition gone) =>
+        Of(present, present.Outputs.Where(output => output.Name != gone.Name).Select(output => YamlText.Of(output.Map, 4)));
 
     /// <summary>Reads a text and checks all of it, also conditions and destinations. Null if it has mistakes.</summary>
     public static OutputList? Check(string file, string text, ConfigErrors errors, int featureLevel = FeatureLevels.Newest)

@@ -33,8 +33,8 @@ internal sealed class ProcessSource
     {
         if (parse.GetValue(File) is { } file) return LoadedRules.Load(file, parse) is { } own ? print(new(own)) : ExitCodes.Usage;
         if (!DomainRules.HasDomain(parse, Domain)) return print(new((await DomainRules.ReadOrIncludedAsync(parse, Domain, cancel))!));
-        if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel) is not { } session) return ExitCodes.Usage;
-        if (await DomainRules.ReadAsync(session, parse, cancel) is not { } rules) return ExitCodes.Failed;
+        using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel);
+        var rules = await RuleOperations.CompileAsync(session, cancel);
         if (!session.Domain.Has(Feature.ExtendedRules)) return print(new(rules) { IsLevel1 = true });
 
         using var client = session.Connect();
@@ -44,8 +44,6 @@ internal sealed class ProcessSource
             && work.StateOf(alarm.Id, TimeProvider.System.GetUtcNow()) is AlarmState.Open or AlarmState.Acknowledged);
         var view = new ProcessView(rules, counts, alarms.Answered && work.Answered ? [.. open] : null);
         var code = print(view);
-        if (view is { Counts: not null, Open: not null }) return code;
-        await parse.InvocationConfiguration.Error.WriteLineAsync(client.Options.WhyUnknown("the state of the cases"));
-        return ExitCodes.Failed;
+        return view is { Counts: not null, Open: not null } ? code : throw session.Unknown("the state of the cases");
     }
 }

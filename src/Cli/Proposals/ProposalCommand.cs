@@ -19,29 +19,29 @@ internal static class ProposalCommand
 
     private static Command Show() => Bind(
         new("show", "Show a proposal's full text, what it would change, and who has signed it. Exits with 1 if it is invalid."),
-        async (_, session, _, proposal, cancel) => await ReviewAsync(session, proposal, cancel) ? ExitCodes.Ok : ExitCodes.Failed);
+        async (_, session, _, proposal, cancel) =>
+        {
+            await ReviewAsync(session, proposal, cancel);
+            return ExitCodes.Ok;
+        });
 
     private static Command Sign()
     {
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var yes = Help.YesOption();
         var command = new Command("sign", "Show a proposal and add your signature to its file. This does not submit it.") { yes };
         return Bind(command, async (parse, session, file, proposal, cancel) =>
         {
-            if (session.ReadKey() is not var (id, key)) return ExitCodes.Usage;
-            using var owned = key;
+            var (id, key) = session.ReadKey();
             var isAdmin = session.Domain.Operators.Any(one => one.Id == id && one.Role == OperatorRole.Admin);
-            if (!isAdmin || proposal.Signers.Contains(id))
-            {
-                session.Say(isAdmin ? $"You ({id}) have already signed this proposal." : $"You ({id}) are not an administrator.");
-                return ExitCodes.Failed;
-            }
-
-            if (!await ReviewAsync(session, proposal, cancel) || (!parse.GetValue(yes) && !session.Confirm())) return ExitCodes.Failed;
+            if (!isAdmin) throw Failure.NotDone($"You ({id}) are not an administrator.");
+            if (proposal.Signers.Contains(id)) throw Failure.NotDone($"You ({id}) have already signed this proposal.");
+            await ReviewAsync(session, proposal, cancel);
+            session.Confirm(parse.GetValue(yes));
             var signed = ApprovalSignatures.Add(session.Domain, proposal, id, key);
             ProposalFile.Write(file, signed);
-            await session.Output.WriteLineAsync(Output.Printable(signed.Refusal(session.Domain) is { } missing
+            session.Show(signed.Refusal(session.Domain) is { } missing
                 ? $"Signed as {id}, but {missing}. Pass {file} to the next administrator."
-                : $"Signed as {id}. It has enough signatures. Return {file} to {signed.Operator}, who runs: massif proposal submit FILE"));
+                : $"Signed as {id}. It has enough signatures. Return {file} to {signed.Operator}, who runs: massif proposal submit FILE");
             return ExitCodes.Ok;
         });
     }
@@ -57,31 +57,33 @@ internal static class ProposalCommand
             force,
         };
         return Bind(command, async (parse, session, _, proposal, cancel) =>
-            await ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel) is var code and not ExitCodes.Ok ? code
-            : DomainRestore.FindBegun(session, proposal) is { } restore ? await DomainBackupCommands.RestoreAsync(session, restore, cancel)
-            : ExitCodes.Ok);
+        {
+            session.Print(await ProposalSubmission.RunAsync(session, proposal, parse.GetValue(force), cancel));
+            return DomainRestore.FindBegun(session, proposal) is { } restore
+                ? await DomainBackupCommands.RestoreAsync(session, restore, cancel)
+                : ExitCodes.Ok;
+        });
     }
 
-    private static async Task<bool> ReviewAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
+    private static async Task ReviewAsync(DomainSession session, SignedText proposal, CancellationToken cancel)
     {
-        if (ProposalSubmission.Error(session.Domain, proposal) is not { } error)
-            return await new ProposalView(session, proposal).PrintAsync(cancel);
-        session.Say(await ProposalSubmission.WasAppliedAsync(session, proposal, cancel)
-            ? "The proposal has already been applied. See: massif history"
-            : $"The proposal is not valid: {error}.");
-        return false;
+        if (ProposalSubmission.Error(session.Domain, proposal) is { } error)
+        {
+            throw Failure.NotDone(await ProposalSubmission.WasAppliedAsync(session, proposal, cancel)
+                ? "The proposal has already been applied. See: massif history"
+                : $"The proposal is not valid: {error}.");
+        }
+
+        if (!await new ProposalView(session, proposal).PrintAsync(cancel)) throw Failure.NotDone();
     }
 
     private static Command Bind(Command command, Func<ParseResult, DomainSession, string, SignedText, CancellationToken, Task<int>> run)
     {
-        var (file, domain) = (new Argument<string>("FILE") { Description = "The proposal file." }, OperatorAccess.DomainOption());
+        var file = new Argument<string>("FILE") { Description = "The proposal file." };
         command.Add(file);
-        command.Add(domain);
-        command.SetAction(async (parse, cancel) =>
-            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
-            && ProposalFile.Read(session, parse.GetValue(file)!) is { } proposal
-                ? await run(parse, session, parse.GetValue(file)!, proposal, cancel)
-                : ExitCodes.Usage);
-        return command.WithExamples($"massif proposal {command.Name} domain-3fa85f64.proposal");
+        return command
+            .Bind((parse, session, cancel) =>
+                run(parse, session, parse.GetValue(file)!, ProposalFile.Read(session, parse.GetValue(file)!), cancel))
+            .WithExamples($"massif proposal {command.Name} domain-3fa85f64.proposal");
     }
 }

@@ -55,7 +55,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
             case DecisionKind.Domain:
                 return await OfDomainAsync(cancel);
             case DecisionKind.Rules:
-                if (await RuleChange.PresentAsync(session, cancel) is not { } rules) return null;
+                var rules = await RuleOperations.ReadAsync(session, cancel);
                 CheckBase(RulesDecision.Parse(proposal.Text).Replaces, RulesDecision.HashOf(session.RulesRead!));
                 return (RuleFile.Parse("current rules", rules, _errors), RuleFile.Parse("proposal", text, _errors)) is ({ } old, { } next)
                     ? RuleChanges.Between(old, next).ToLines()
@@ -167,5 +167,5 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
     private string WithOrganization(string id) =>
         session.Domain.Operators.FirstOrDefault(one => one.Id == id)?.Organization is { } organization ? $"{id} ({organization})" : id;
 
-    private void Print(string line) => session.Output.WriteLine(Output.Printable(line));
+    private void Print(string line) => session.Show(line);
 }

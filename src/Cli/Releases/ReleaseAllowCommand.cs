@@ -18,7 +18,7 @@ internal static class ReleaseAllowCommand
         var revoke = new Option<string[]>("--revoke") { Description = "Stop allowing this key.", HelpName = "KEY" };
         var serial = new Option<long?>("--min-serial") { Description = "Reject releases with a lower serial number.", HelpName = "N" };
         var force = new Option<bool>("--force") { Description = "Make the change even if it excludes a release that is running." };
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not prompt for confirmation." };
+        var yes = Help.YesOption();
         var command = new Command(
             "allow",
             "Set which releases the wardens of a domain may start. The change starts a new epoch. It is rejected if a warden could " +
@@ -33,11 +33,8 @@ internal static class ReleaseAllowCommand
             var revoked = parse.GetValue(revoke)!.Select(ReleaseKey.LoadPublic).ToList();
             var allowed = present.Keys.Concat(parse.GetValue(keys)!.Select(ReleaseKey.LoadPublic)).Except(revoked).ToList();
             var unknown = revoked.Except(present.Keys).Select(ReleaseKey.TextOf).FirstOrDefault();
-            if (unknown is not null || allowed.Count == 0)
-            {
-                session.Say(unknown is null ? "At least one key must be allowed." : $"--revoke: the domain has no key {unknown}.");
-                return ExitCodes.Usage;
-            }
+            if (unknown is not null) throw Failure.Invalid($"--revoke: the domain has no key {unknown}.");
+            if (allowed.Count == 0) throw Failure.Invalid("At least one key must be allowed.");
 
             return await ReleaseChange.RunAsync(
                 session, new(allowed, parse.GetValue(serial) ?? present.MinSerial), parse.GetValue(yes), parse.GetValue(force), cancel);

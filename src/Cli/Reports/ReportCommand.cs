@@ -70,11 +70,11 @@ internal sealed class ReportCommand
         var span = PeriodOf(parse, errors);
         var mail = parse.GetValue(_mail) is { } settings ? ReportMail.Load(settings, errors) : null;
         if (Report.Errors(errors.Items, parse) is { } usage) return usage;
-        if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel) is not { } session) return ExitCodes.Usage;
+        using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
         var name = parse.GetValue(_dashboard) ?? ShippedDashboards.Overview;
         var text = name.AsSpan().ContainsAny('.', '/')
             ? YamlDocument.ReadText(name, errors)
-            : (await DashboardCommand.FindAsync(session, name, cancel))?.Text;
+            : (await DashboardCommand.FindAsync(session, name, cancel)).Text;
         if (text is null || Dashboard.Parse(name, text, errors) is not { } dashboard)
             return Report.Errors(errors.Items, parse) ?? ExitCodes.Failed;
 

@@ -3,7 +3,6 @@ using Massif.Admin;
 using Massif.Analysis.Policies;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -14,19 +13,14 @@ internal static class ContextCommands
     public static Command Status()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object per active context." };
-        return PolicySession.Bind(new("status", "List the active contexts and their commands.") { json }, (parse, domain, _) =>
+        return new Command("status", "List the active contexts and their commands.") { json }.Bind(async (parse, session, cancel) =>
         {
-            var (session, current) = (domain.Session, domain.Current);
-            if (current.Contexts.Count == 0) session.Say(current.Revision == 0 ? PolicySession.NoPolicy : "No context is active.");
-            foreach (var context in current.Contexts)
-            {
-                if (parse.GetValue(json)) session.Output.WriteLine(Output.Json(parse, ApiJson.Write(context)));
-                else Print(session, context);
-            }
-
+            var current = await PolicyOperations.ReadAsync(session, cancel);
+            if (current.Contexts.Count == 0) session.Say(current.Revision == 0 ? PolicyOperations.NoPolicy : "No context is active.");
+            if (parse.GetValue(json)) Output.PrintEach(parse, current.Contexts);
+            else foreach (var context in current.Contexts) Print(session, context);
             foreach (var (context, alarm, time, cause) in current.Skipped)
                 session.Say($"Alarm {alarm} did not start {context} at {time:u}: {ChangeWording.Of(cause)}.");
-            return Task.FromResult(ExitCodes.Ok);
         }).WithExamples("massif response status");
     }
 
@@ -49,8 +43,8 @@ internal static class ContextCommands
         {
             name, subject, length, reason,
         };
-        return PolicySession.Bind(command, (parse, domain, cancel) => SwitchAsync(
-                domain, new(parse.GetValue(name)!, true, parse.GetValue(subject), parse.GetValue(length), parse.GetValue(reason)), cancel))
+        return command.Bind((parse, session, cancel) => SwitchAsync(
+                session, new(parse.GetValue(name)!, true, parse.GetValue(subject), parse.GetValue(length), parse.GetValue(reason)), cancel))
             .WithExamples("massif response start web-taken Web --for 30m --reason drill");
     }
 
@@ -59,48 +53,41 @@ internal static class ContextCommands
     {
         var (name, subject, reason) = (NameArgument(), SubjectArgument("all subjects"), ReasonOption());
         var command = new Command("end", "End a context, and lift the commands that no other context requires.") { name, subject, reason };
-        return PolicySession.Bind(command, (parse, domain, cancel) =>
-                SwitchAsync(domain, new(parse.GetValue(name)!, false, parse.GetValue(subject), null, parse.GetValue(reason)), cancel))
+        return command.Bind((parse, session, cancel) =>
+                SwitchAsync(session, new(parse.GetValue(name)!, false, parse.GetValue(subject), null, parse.GetValue(reason)), cancel))
             .WithExamples("massif response end web-taken");
     }
 
-    private static async Task<int> SwitchAsync(PolicySession domain, ContextSwitch request, CancellationToken cancel)
+    private static async Task<int> SwitchAsync(DomainSession session, ContextSwitch request, CancellationToken cancel)
     {
-        var session = domain.Session;
-        if (domain.Current.Revision == 0) return domain.Fail(PolicySession.NoPolicy);
-        var policy = PolicyReader.Parse("policy", domain.Current.Text, await domain.ReadAssetsAsync(cancel), new());
-        if ((request.Check() ?? policy?.CheckStart(request.Context, request.Subject)) is { } error)
-        {
-            session.Say($"Error: {error}.");
-            return ExitCodes.Usage;
-        }
-
-        var code = await Decision.MakeAsync(session, DecisionKind.Contexts, request.ToString(), cancel);
-        if (code != ExitCodes.Ok) return code;
+        var current = await PolicyOperations.ReadAsync(session, cancel);
+        if (current.Revision == 0) throw Failure.NotDone(PolicyOperations.NoPolicy);
+        var policy = PolicyReader.Parse("policy", current.Text, await PolicyOperations.ReadAssetsAsync(session, cancel), new());
+        await PolicyOperations.SwitchAsync(session, policy, request, cancel);
         if (!request.Start)
         {
-            var states = domain.Current.Contexts.Where(one => one.Name == request.Context).Select(one => one.State).Distinct().ToList();
+            var states = current.Contexts.Where(one => one.Name == request.Context).Select(one => one.State).Distinct().ToList();
             session.Say($"Ended {request.Context}. " + (states is [ContextState.Simulated]
                 ? "Its commands were only simulated."
                 : "To see whether the edges have lifted its commands, run: massif command ls"));
-            return code;
+            return ExitCodes.Ok;
         }
 
         var subject = request.Subject is { } typed ? policy?.FindContext(request.Context)?.About?.FindSubject(typed) : null;
-        if (await domain.Cores.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is { } after && after.Version > domain.Current.Version
+        if (await session.Cores.QueryAsync(PolicyApi.Get, Empty.Value, cancel) is { } after && after.Version > current.Version
             && after.Contexts.Where(one => one.Name == request.Context && one.Subject == subject).ToList() is [_, ..] started)
         {
             foreach (var context in started) Print(session, context);
-            return started.Exists(one => one.State == ContextState.Incomplete) ? ExitCodes.Failed : code;
+            return started.Exists(one => one.State == ContextState.Incomplete) ? ExitCodes.Failed : ExitCodes.Ok;
         }
 
         session.Say("The cores accepted the decision. To see its effect, run: massif response status");
-        return code;
+        return ExitCodes.Ok;
     }
 
     private static void Print(DomainSession session, ContextStatus context)
     {
-        void Line(string text) => session.Output.WriteLine(Output.Printable(text));
+        void Line(string text) => session.Show(text);
         Line($"{context.Name}{(context.Subject is null ? "" : $" ({context.Subject})")}: {YamlMap.Word(context.State)}, by {context.By}"
             + (context.Until is { } until ? $", until {until:u}" : ""));
         foreach (var alarm in context.Alarms) Line($"  alarm {alarm}");

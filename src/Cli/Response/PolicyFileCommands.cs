@@ -5,7 +5,6 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.RuleFiles;
 
 namespace Massif.Cli;
 
@@ -30,13 +29,14 @@ internal static class PolicyFileCommands
             var (path, errors) = (parse.GetValue(file)!, new ConfigErrors());
             if (parse.GetValue(assets) is null && DomainLocation.IsChosen(parse))
             {
-                if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } opened) return ExitCodes.Usage;
-                return await PolicySession.RunAsync(
-                    opened, async state => await ReadAsync(parse, state, path, cancel) is null ? ExitCodes.Usage : ExitCodes.Ok, cancel);
+                using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+                await PolicyOperations.ReadAsync(session, cancel);
+                await CheckAsync(parse, session, path, cancel);
+                return;
             }
 
             if (PolicyFile.Load(path, parse.GetValue(assets), errors) is { } policy) Print(parse, policy, null);
-            return Report.Errors(errors.Items, parse) ?? ExitCodes.Ok;
+            errors.ThrowIfAny();
         });
         return command.WithExamples("massif response check policy.yaml", "massif response check policy.yaml --assets assets.yaml");
     }
@@ -45,48 +45,46 @@ internal static class PolicyFileCommands
     public static Command Apply()
     {
         var file = FileArgument();
-        return PolicySession.Bind(new("apply", "Replace the domain's response policy.") { file }, async (parse, domain, cancel) =>
+        return new Command("apply", "Replace the domain's response policy.") { file }.Bind(async (parse, session, cancel) =>
         {
-            if (await ReadAsync(parse, domain, parse.GetValue(file)!, cancel) is not var (text, policy)) return ExitCodes.Usage;
-            var decision = new PolicyDecision(domain.Current.Revision, text);
-            var code = await Decision.MakeAsync(domain.Session, DecisionKind.Policy, decision.ToString(), cancel);
-            if (code != ExitCodes.Ok) return code;
-            domain.Session.Say(policy.IsEnforced
+            var current = await PolicyOperations.ReadAsync(session, cancel);
+            var (text, policy) = await CheckAsync(parse, session, parse.GetValue(file)!, cancel);
+            await session.DecideAsync(DecisionKind.Policy, new PolicyDecision(current.Revision, text).ToString(), cancel);
+            session.Say(policy.IsEnforced
                 ? "Applied. To see its effect, run: massif response status"
                 : "Applied. Its commands are only simulated until you set 'mode: enforced'.");
-            return code;
         }).WithExamples("massif response apply policy.yaml");
     }
 
     /// <summary>Creates <c>show</c>.</summary>
-    public static Command Show() => PolicySession.Bind(new("show", "Print the applied policy."), (parse, domain, _) =>
+    public static Command Show() => new Command("show", "Print the applied policy.").Bind(async (parse, session, cancel) =>
     {
-        if (domain.Current.Revision == 0) return Task.FromResult(domain.Fail(PolicySession.NoPolicy));
-        foreach (var line in domain.Current.Text.TrimEnd().Split('\n')) domain.Session.Output.WriteLine(Output.Json(parse, line));
-        return Task.FromResult(ExitCodes.Ok);
+        var current = await PolicyOperations.ReadAsync(session, cancel);
+        if (current.Revision == 0) throw Failure.NotDone(PolicyOperations.NoPolicy);
+        foreach (var line in current.Text.TrimEnd().Split('\n')) Output.PrintRaw(parse, line);
     }).WithExamples("massif response show > policy.yaml");
 
     private static Argument<string> FileArgument() => new("FILE") { Description = "The policy as YAML." };
 
-    /// <summary>Checks a file against a domain and prints the result. Returns null if it has errors.</summary>
-    private static async Task<(string Text, ResponsePolicy Policy)?> ReadAsync(
-        ParseResult parse, PolicySession domain, string path, CancellationToken cancel)
+    /// <summary>Checks a file against a domain and prints the result.</summary>
+    private static async Task<(string Text, ResponsePolicy Policy)> CheckAsync(
+        ParseResult parse, DomainSession session, string path, CancellationToken cancel)
     {
-        var (errors, assets) = (new ConfigErrors(), await domain.ReadAssetsAsync(cancel));
+        var errors = new ConfigErrors();
+        var assets = await PolicyOperations.ReadAssetsAsync(session, cancel);
         if (YamlDocument.ReadText(path, errors)?.ReplaceLineEndings("\n") is { } text
-            && PolicyReader.Parse(path, text, assets, errors, domain.Session.Domain) is { } policy)
+            && PolicyReader.Parse(path, text, assets, errors, session.Domain) is { } policy)
         {
-            var rules = await RuleChange.PresentAsync(domain.Session, cancel);
-            Print(parse, policy, rules is null ? null : RuleFile.Parse("rules", rules, new()));
-            var contexts = policy.Contexts.Select(context => context.Name).Prepend(ResponsePolicy.Always);
-            await domain.WarnAsync(policy, contexts.Select(name => new ActiveContext(name)), cancel);
+            Print(parse, policy, await RuleOperations.FindAsync(session, cancel));
+            var contexts = policy.Contexts.Select(context => context.Name).Prepend(ResponsePolicy.Always)
+                .Select(name => new ActiveContext(name));
+            foreach (var warning in await PolicyOperations.FindWarningsAsync(session, policy, contexts, cancel)) session.Say(warning);
             return (text, policy);
         }
 
-        Report.Errors(errors.Items, parse);
-        if (assets == Assets.None && errors.Items.Any(error => error.Key.Split('.', '[') is [.., "assets" or "zones", _]))
-            domain.Session.Say("The domain has no assets or zones. To define them, run: massif asset apply FILE");
-        return null;
+        throw assets == Assets.None && errors.Items.Any(error => error.Key.Split('.', '[') is [.., "assets" or "zones", _])
+            ? Failure.Of(errors.Items).With("The domain has no assets or zones. To define them, run: massif asset apply FILE")
+            : Failure.Of(errors.Items);
     }
 
     private static void Print(ParseResult parse, ResponsePolicy policy, RuleSet? rules)

@@ -30,30 +30,27 @@ internal static class TryCommand
         {
             name, subject, file, start, json,
         };
-        return PolicySession.Bind(command, async (parse, domain, cancel) =>
+        return command.Bind(async (parse, session, cancel) =>
         {
+            var current = await PolicyOperations.ReadAsync(session, cancel);
             var (path, errors) = (parse.GetValue(file), new ConfigErrors());
-            if (path is null && domain.Current.Revision == 0)
-                return domain.Fail("The domain has no response policy. To try a file, add: --policy FILE");
-            var assets = await DomainAssets.ReadAsync(domain.Cores, domain.Session.Home, cancel);
-            if ((path is null ? domain.Current.Text : YamlDocument.ReadText(path, errors)) is not { } text
-                || PolicyReader.Parse(path ?? "policy", text, assets, errors, path is null ? null : domain.Session.Domain)
+            if (path is null && current.Revision == 0)
+                throw Failure.NotDone("The domain has no response policy. To try a file, add: --policy FILE");
+            var assets = await AssetOperations.ReadAsync(session.Cores, session.Home, cancel);
+            if ((path is null ? current.Text : YamlDocument.ReadText(path, errors)) is not { } text
+                || PolicyReader.Parse(path ?? "policy", text, assets, errors, path is null ? null : session.Domain)
                     is not { } policy)
                 return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
 
-            var trial = new ContextTrial(policy, assets, TrialSources.Of(domain.Cores));
+            var trial = new ContextTrial(policy, assets, TrialSources.Of(session.Cores));
             var since = parse.GetValue(start) ?? DateTimeOffset.UtcNow.AddDays(-7);
-            if (trial.Check(parse.GetValue(name)!, parse.GetValue(subject), since) is { } error)
-            {
-                domain.Session.Say(Output.Printable($"Error: {error}."));
-                return ExitCodes.Usage;
-            }
-
+            if (trial.Check(parse.GetValue(name)!, parse.GetValue(subject), since) is { } error) throw Failure.Invalid($"Error: {error}.");
             var result = await trial.RunAsync(parse.GetValue(name)!, parse.GetValue(subject), since, cancel);
             if (parse.GetValue(json)) Output.PrintJson(parse, JsonSerializer.SerializeToElement(result, JsonOptions));
             else Print(parse, result);
-            foreach (var warning in result.Warnings) domain.Session.Say(Output.Printable($"Warning: {warning}"));
-            await domain.WarnAsync(policy, [new(parse.GetValue(name)!, parse.GetValue(subject))], cancel);
+            foreach (var warning in result.Warnings) session.Say($"Warning: {warning}");
+            ActiveContext[] tried = [new(parse.GetValue(name)!, parse.GetValue(subject))];
+            foreach (var warning in await PolicyOperations.FindWarningsAsync(session, policy, tried, cancel)) session.Say(warning);
             return result.Failed ? ExitCodes.Failed : ExitCodes.Ok;
         }).WithExamples("massif response try web-taken", "massif response try account-taken alice --policy policy.yaml --since 30d");
     }

@@ -10,7 +10,7 @@ internal static class ApplyCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), RuleChange.YesOption());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var file = new Argument<string>("FILE") { Description = "File with the complete rule set. See docs/detect/rules.md." };
         var command = new Command(
             "apply",
@@ -25,11 +25,11 @@ internal static class ApplyCommand
             var (errors, path) = (new ConfigErrors(), parse.GetValue(file)!);
             var source = RuleSource.Load(path, errors);
             if (source is not null) ExampleTest.Check(source.Rules, path, errors);
-            if (Report.Errors(errors.Items, parse) is { } code) return code;
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            errors.ThrowIfAny();
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            var present = await RuleOperations.ReadAsync(session, cancel);
             var advice = $"The file replaces all rules. To keep the others: massif rules add {path}";
-            return await RuleChange.MakeAsync(session, present, source!.Text, advice, parse.GetValue(yes), cancel);
+            await RuleOperations.ReplaceAsync(session, present, source!.Text, advice, parse.GetValue(yes), cancel);
         });
         return command.WithExamples(
             "massif rules export > rules.yaml  # export the rules for editing",

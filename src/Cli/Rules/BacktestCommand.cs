@@ -76,24 +76,20 @@ internal static class BacktestCommand
     private static async Task<int> RunAsync(ParseResult parse, CancellationToken cancel)
     {
         var isOfDomain = parse.GetValue(Input) is not { Length: > 0 };
-        var session = isOfDomain ? await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel) : null;
-        if (isOfDomain && session is null) return ExitCodes.Usage;
+        using var session = isOfDomain ? await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel) : null;
         var rules = session is null || parse.GetValue(File) is not null
             ? LoadedRules.Load(parse.GetValue(File), parse)
-            : await DomainRules.ReadAsync(session, parse, cancel);
+            : await RuleOperations.CompileAsync(session, cancel);
         if (rules is null) return session is null ? ExitCodes.Usage : ExitCodes.Failed;
         var wanted = (parse.GetValue(Rule) ?? parse.GetValue(Only)) is { } id ? LoadedRules.Only(rules, id, parse) : rules;
         if (wanted is null) return ExitCodes.Usage;
-        var others = LoadedRules.Included;
-        if (session is not null && !rules.IsComplete)
-        {
-            if (await DomainRules.ReadAsync(session, parse, cancel) is not { } deployed) return ExitCodes.Failed;
-            others = LoadedRules.DefinitionsOf(deployed);
-        }
+        var others = session is null || rules.IsComplete
+            ? LoadedRules.Included
+            : LoadedRules.DefinitionsOf(await RuleOperations.CompileAsync(session, cancel));
 
         if (new LoadedRules(parse.GetValue(File) ?? "rules", rules).Complete(wanted, others, parse) is not { } all) return ExitCodes.Usage;
         var domain = isOfDomain || parse.GetResult(Domain) is { Implicit: false } ? parse.GetValue(Domain) : null;
-        if (await DomainLists.AddAsync(all, domain, parse, cancel) is not { } run) return ExitCodes.Failed;
+        var run = await DomainLists.AddAsync(all, domain, parse, cancel);
         if (await ResultOfAsync(parse, session, run, wanted.Rules.Length == 1, cancel) is not { } result) return ExitCodes.Failed;
         var ids = wanted.Rules.Select(rule => rule.Definition.Id).ToHashSet(StringComparer.Ordinal);
         var shown = result with { Alarms = [.. result.Alarms.Where(alarm => ids.Contains(alarm.Rule.Id))] };

@@ -23,9 +23,8 @@ internal static class DiffCommand
         command.SetAction(async (parse, cancel) =>
         {
             if (LoadedRules.Load(parse.GetValue(file), parse) is not { } after) return ExitCodes.Usage;
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await DomainRules.ReadAsync(session, parse, cancel) is not { } before) return ExitCodes.Failed;
-            var changes = RuleChanges.Between(before, after);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            var changes = RuleChanges.Between(await RuleOperations.CompileAsync(session, cancel), after);
             Print(parse.InvocationConfiguration.Output, changes);
             return changes.None ? ExitCodes.Ok : ExitCodes.Failed;
         });

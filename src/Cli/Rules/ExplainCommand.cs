@@ -37,7 +37,7 @@ internal static class ExplainCommand
             if (set is null) return ExitCodes.Usage;
             if (LoadedRules.Only(set, parse.GetValue(rule)!, parse) is not { } only) return ExitCodes.Usage;
             var directory = DomainRules.HasDomain(parse, domain) ? parse.GetValue(domain) : null;
-            if (await DomainLists.AddAsync(only, directory, parse, cancel) is not { } withLists) return ExitCodes.Failed;
+            var withLists = await DomainLists.AddAsync(only, directory, parse, cancel);
             var explanation = new RuleExplanation(only.Rules[0].Definition, withLists);
             if (string.Join(", ", only.Rules[0].Definition.CountedRules().Distinct()) is { Length: > 0 } counted)
             {

@@ -17,12 +17,10 @@ internal static class ExportCommand
         {
             domain,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            var present = await RuleOperations.ReadAsync(session, cancel);
             await parse.InvocationConfiguration.Output.WriteAsync(present);
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif rules export --domain /root/massif > rules.yaml");
     }

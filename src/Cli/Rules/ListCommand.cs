@@ -17,7 +17,7 @@ internal static class ListCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainRules.FileOrIncludedAsync(parse, domain, cancel) is not { } text) return ExitCodes.Failed;
+            var text = await DomainRules.FileOrIncludedAsync(parse, domain, FailureKind.NotDone, cancel);
             if (LoadedRules.Parse(text, parse) is not { } rules) return ExitCodes.Failed;
             var table = new TextTable("RULE", "SEVERITY", "ATT&CK", "TITLE");
             foreach (var rule in rules.Rules.Select(rule => rule.Definition))

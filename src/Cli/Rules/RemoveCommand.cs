@@ -12,25 +12,23 @@ internal static class RemoveCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), RuleChange.YesOption());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var ids = new Argument<string[]>("RULE")
         {
             Description = "Rule IDs. A trailing * matches any suffix, as in 'sigma-*'.",
             Arity = ArgumentArity.OneOrMore,
         };
         var command = new Command("rm", "Remove rules from the domain.") { ids, yes, domain };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            var present = await RuleOperations.ReadAsync(session, cancel);
             var errors = new ConfigErrors();
             var rules = RuleFile.Parse("rules", present, errors)?.Rules.Select(rule => rule.Definition.Id).ToList() ?? [];
             var unknown = parse.GetValue(ids)!.Where(name => !rules.Exists(id => IsMeant(name, id))).ToList();
-            foreach (var name in unknown) session.Say($"There is no rule \"{name}\". See: massif rules ls");
-            if (unknown.Count > 0) return ExitCodes.Usage;
+            if (unknown.Count > 0) throw Failure.Invalid(unknown.Select(name => $"There is no rule \"{name}\". See: massif rules ls"));
             var next = RuleFileEdit.Replace(present, id => parse.GetValue(ids)!.Any(name => IsMeant(name, id)), "", errors);
-            if (Report.Errors(errors.Items, parse) is not null) return ExitCodes.Failed;
-            return await RuleChange.MakeAsync(session, present, next!, null, parse.GetValue(yes), cancel);
+            errors.ThrowIfAny(FailureKind.NotDone);
+            await RuleOperations.ReplaceAsync(session, present, next!, null, parse.GetValue(yes), cancel);
         });
         return command.WithExamples("massif rules rm my-rule", "massif rules rm 'sigma-*'");
     }

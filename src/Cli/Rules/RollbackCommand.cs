@@ -3,7 +3,6 @@ using System.Globalization;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.RuleFiles;
 
 namespace Massif.Cli;
@@ -33,48 +32,28 @@ internal static class RollbackCommand
         {
             to, domain,
         };
-        command.SetAction((parse, cancel) => RunAsync(parse, parse.GetValue(domain)!, parse.GetValue(to), cancel));
+        command.Bind((parse, session, cancel) => RunAsync(parse, session, parse.GetValue(to), cancel));
         return command.WithExamples(
             "massif rules rollback", "massif rules rollback --to 3  # restore a version listed by: massif rules history");
     }
 
-    private static async Task<int> RunAsync(ParseResult parse, string directory, long? to, CancellationToken cancel)
+    private static async Task RunAsync(ParseResult parse, DomainSession session, long? to, CancellationToken cancel)
     {
-        if (await OperatorAccess.OpenSessionAsync(parse, directory, cancel) is not { } session) return ExitCodes.Usage;
-        string? present, earlier;
-        using (var client = session.Connect())
-        {
-            if (to is { } wanted && !await IsKeptAsync(client, wanted, cancel))
-            {
-                session.Say($"The cores do not have version {wanted}. See: massif rules history");
-                return ExitCodes.Failed;
-            }
-
-            session.RulesRead = present = await client.GetRulesAsync(cancel);
-            earlier = to is { } number ? await client.GetRuleVersionAsync(number, cancel) : await client.GetEarlierRulesAsync(cancel);
-        }
-
-        if (present is null || earlier is null)
-        {
-            session.Say("f + 1 cores do not report the same rules. See: massif status");
-            return ExitCodes.Failed;
-        }
-
-        if (present.Length == 0)
-        {
-            session.Say("The rules were never changed, so there is nothing to roll back.");
-            return ExitCodes.Failed;
-        }
+        var cores = session.Cores;
+        if (to is { } wanted && !await IsKeptAsync(cores, wanted, cancel))
+            throw Failure.NotDone($"The cores do not have version {wanted}. See: massif rules history");
+        var present = await cores.GetRulesAsync(cancel);
+        var earlier = to is { } number ? await cores.GetRuleVersionAsync(number, cancel) : await cores.GetEarlierRulesAsync(cancel);
+        if (present is null || earlier is null) throw Failure.NotDone(RuleOperations.Unknown);
+        if (present.Length == 0) throw Failure.NotDone("The rules were never changed, so there is nothing to roll back.");
 
         var text = earlier.Length > 0 ? earlier : await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
-        if (LoadedRules.Parse(present, parse) is not { } before) return ExitCodes.Failed;
-        if (LoadedRules.Parse(text, parse) is not { } after) return ExitCodes.Failed;
+        if (LoadedRules.Parse(present, parse) is not { } before || LoadedRules.Parse(text, parse) is not { } after) throw Failure.NotDone();
         DiffCommand.Print(parse.InvocationConfiguration.Output, RuleChanges.Between(before, after));
         text = PackedText.Pack(PackedText.Unpack(text, out _) ?? text); // It may be packed already.
-        if (await Decision.MakeAsync(session, DecisionKind.Rules, text, cancel) is not ExitCodes.Ok and var failure) return failure;
+        await session.ReplaceRulesAsync(present, text, cancel);
         var which = to is null ? "from before the last change" : $"of version {to}";
         parse.InvocationConfiguration.Output.WriteLine($"All cores use the {after.Rules.Length} rules {which}.");
-        return ExitCodes.Ok;
     }
 
     /// <summary>Returns whether there is such a version. If too few cores answer, that is found out with the next question.</summary>

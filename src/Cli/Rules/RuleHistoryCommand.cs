@@ -20,24 +20,12 @@ internal static class RuleHistoryCommand
         {
             domain, json,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var client = session.Connect();
-            if (await client.GetRuleHistoryAsync(cancel) is not { } versions)
-            {
-                session.Say("f + 1 cores do not report the same rules. See: massif status");
-                return ExitCodes.Failed;
-            }
-
-            var output = parse.InvocationConfiguration.Output;
-            if (parse.GetValue(json))
-                foreach (var one in versions) output.WriteLine(Output.Json(parse, ApiJson.Write(one)));
-            else if (versions.Count == 0)
-                output.WriteLine("The rules have not been changed yet.");
-            else
-                Print(parse, versions);
-            return ExitCodes.Ok;
+            var versions = await session.Cores.GetRuleHistoryAsync(cancel) ?? throw Failure.NotDone(RuleOperations.Unknown);
+            if (parse.GetValue(json)) Output.PrintEach(parse, versions);
+            else if (versions.Count == 0) session.Show("The rules have not been changed yet.");
+            else Print(parse, versions);
         });
         return command.WithExamples("massif rules history", "massif rules rollback --to 3");
     }

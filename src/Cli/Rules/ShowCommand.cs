@@ -23,7 +23,7 @@ internal static class ShowCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await DomainRules.FileOrIncludedAsync(parse, domain, cancel) is not { } file) return ExitCodes.Failed;
+            var file = await DomainRules.FileOrIncludedAsync(parse, domain, FailureKind.NotDone, cancel);
             if (LoadedRules.Parse(file, parse) is not { } rules) return ExitCodes.Failed;
             if (LoadedRules.Only(rules, parse.GetValue(id)!, parse) is not { } only) return ExitCodes.Usage;
             var rule = only.Rules[0].Definition;

@@ -12,7 +12,7 @@ internal static class UpgradeCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), RuleChange.YesOption());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var dryRun = new Option<bool>("--dry-run") { Description = "Show the changes without applying them." };
         var command = new Command(
             "upgrade",
@@ -22,15 +22,14 @@ internal static class UpgradeCommand
         {
             yes, dryRun, domain,
         };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            var present = await RuleOperations.ReadAsync(session, cancel);
             if (!await KnownRules.AreInUseAsync(present, session.Client, cancel))
             {
-                session.Say("Nothing was changed: the cores use rules from their own files, and this directory has no matching copy.");
-                session.Say("Deploy the rules.yaml of a core first: massif rules apply FILE");
-                return ExitCodes.Failed;
+                throw Failure.NotDone(
+                    "Nothing was changed: the cores use rules from their own files, and this directory has no matching copy.",
+                    "Deploy the rules.yaml of a core first: massif rules apply FILE");
             }
 
             var upgrade = new RuleUpgrade(present, ShippedRules.At(session.Domain.FeatureLevel));
@@ -41,7 +40,7 @@ internal static class UpgradeCommand
             if (!upgrade.IsAvailable)
             {
                 await output.WriteLineAsync("There are no built-in rules to add or update.");
-                return ExitCodes.Ok;
+                return;
             }
 
             if (upgrade.Updated.Count > 0) await output.WriteLineAsync(StateNote(session.Domain));
@@ -53,9 +52,8 @@ internal static class UpgradeCommand
 
             var errors = new ConfigErrors();
             var next = upgrade.Apply(errors);
-            if (Report.Errors(errors.Items, parse) is not null) return ExitCodes.Failed;
-            if (parse.GetValue(dryRun)) return ExitCodes.Ok;
-            return await RuleChange.MakeAsync(session, present, next!, null, parse.GetValue(yes), cancel);
+            errors.ThrowIfAny(FailureKind.NotDone);
+            if (!parse.GetValue(dryRun)) await RuleOperations.ReplaceAsync(session, present, next!, null, parse.GetValue(yes), cancel);
         });
         return command.WithExamples("massif rules upgrade --dry-run", "massif rules upgrade --yes");
     }

@@ -20,18 +20,20 @@ internal static class ScanCommand
         Remove(),
     }.WithExamples("massif scan import outside.xml --from internet", "massif scan show web-1");
 
-    /// <summary>Runs an action, and turns its errors into messages and exit codes.</summary>
-    public static async Task<int> ReportErrorsAsync(ParseResult parse, Func<Task<int>> run, string? afterInvalid = null)
+    /// <summary>Runs an action, and turns the errors of reports and of the inventory into failures.</summary>
+    public static async Task ReportErrorsAsync(Func<Task> run, string? afterInvalid = null)
     {
         try
         {
-            return await run();
+            await run();
         }
-        catch (Exception failed) when (failed is FormatException or ScansUnavailableException or AssetsUnavailableException)
+        catch (FormatException invalid)
         {
-            var text = failed is FormatException ? $"{failed.Message}.\n{afterInvalid}".TrimEnd() : failed.Message;
-            foreach (var line in text.Split('\n')) await parse.InvocationConfiguration.Error.WriteLineAsync(Output.Printable(line));
-            return failed is FormatException ? ExitCodes.Usage : ExitCodes.Failed;
+            throw Failure.Invalid($"{invalid.Message}.\n{afterInvalid}".TrimEnd().Split('\n'));
+        }
+        catch (Exception failed) when (failed is ScansUnavailableException or AssetsUnavailableException)
+        {
+            throw Failure.NotDone(failed.Message.Split('\n'));
         }
     }
 
@@ -40,7 +42,7 @@ internal static class ScanCommand
         var selection = new ScanSelection(command);
         var json = new Option<bool>("--json") { Description = "Print one JSON object per scan." };
         command.Add(json);
-        return Bind(command, (parse, session, _, inventory, _) =>
+        return Bind(command, (parse, session, inventory, _) =>
         {
             var scans = selection.Apply(parse, inventory.Scans);
             if (inventory.Scans.Count == 0) session.Say("There are no scans. Import one with: massif scan import FILE --from ZONE");
@@ -59,7 +61,7 @@ internal static class ScanCommand
         var command = new Command("rm", "Remove the scans that massif scan ls shows for the same arguments.") { all, kev, epss };
         command.Aliases.Add("remove");
         var selection = new ScanSelection(command);
-        return Bind(command, async (parse, session, cores, inventory, cancel) =>
+        return Bind(command, async (parse, session, inventory, cancel) =>
         {
             var selects = parse.GetValue(all) || selection.IsGiven(parse);
             var lists = new[] { kev, epss }.Where(option => parse.GetValue(option)).Select(option => option.Name.TrimStart('-')).ToList();
@@ -69,22 +71,12 @@ internal static class ScanCommand
             var (plan, scans) = (new ScanPlan(inventory.Table), selects ? selection.Apply(parse, inventory.Scans) : []);
             scans.ForEach(plan.Remove);
             lists.ForEach(plan.Remove);
-            await ScanImport.SubmitAsync(session, cores, plan.ToEdits(), cancel);
-            await session.Output.WriteLineAsync($"Removed scans: {scans.Count:N0}, rating lists: {lists.Count}");
+            await ScanImport.SubmitAsync(session, plan.ToEdits(), cancel);
+            session.Show($"Removed scans: {scans.Count:N0}, rating lists: {lists.Count}");
         }).WithExamples("massif scan rm web-1", "massif scan rm --before 90d");
     }
 
-    private static Command Bind(Command command, Func<ParseResult, DomainSession, VotingClient, ScanInventory, CancellationToken, Task> run)
-    {
-        var domain = OperatorAccess.DomainOption();
-        command.Add(domain);
-        command.SetAction((parse, cancel) => ReportErrorsAsync(parse, async () =>
-        {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            using var cores = session.Connect();
-            await run(parse, session, cores, await ScanClient.ReadAsync(cores, cancel), cancel);
-            return ExitCodes.Ok;
-        }));
-        return command;
-    }
+    private static Command Bind(Command command, Func<ParseResult, DomainSession, ScanInventory, CancellationToken, Task> run) =>
+        command.Bind((parse, session, cancel) =>
+            ReportErrorsAsync(async () => await run(parse, session, await ScanClient.ReadAsync(session.Cores, cancel), cancel)));
 }

@@ -56,7 +56,7 @@ internal sealed class ScanImportCommand
         {
             _file, _from, _kev, _epss, _host, _target, _portsOnly, _dryRun, _json, _domain,
         };
-        command.SetAction((parse, cancel) => ScanCommand.ReportErrorsAsync(parse, () => RunAsync(parse, cancel), "Nothing was changed."));
+        command.SetAction((parse, cancel) => ScanCommand.ReportErrorsAsync(() => RunAsync(parse, cancel), "Nothing was changed."));
         return command.WithExamples(
             "massif scan import outside.xml --from internet",
             "massif scan import trivy.json --from dmz --host web-1",
@@ -96,7 +96,7 @@ internal sealed class ScanImportCommand
         if (summary.DryRun) output.WriteLine("Dry run: nothing was changed.");
     }
 
-    private async Task<int> RunAsync(ParseResult parse, CancellationToken cancel)
+    private async Task RunAsync(ParseResult parse, CancellationToken cancel)
     {
         var (report, lists, isDryRun) = (ReadReport(parse), new List<RatingList>(), parse.GetValue(_dryRun));
         if (parse.GetValue(_kev) is { } kev) lists.Add(RatingFile.Read(kev, RatingList.Kev));
@@ -105,16 +105,15 @@ internal sealed class ScanImportCommand
         ScanOutcomes? outcomes = null;
         if (!isDryRun || parse.GetResult(_domain) is { Implicit: false })
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel) is not { } session) return ExitCodes.Usage;
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
             using var cores = session.Connect();
             if (report?.Scans[0].From is { } zone
-                && ScanImport.CheckZone(zone, await DomainAssets.ReadAsync(cores, session.Home, cancel)) is { } unknown)
+                && ScanImport.CheckZone(zone, await AssetOperations.ReadAsync(cores, session.Home, cancel)) is { } unknown)
                 throw new FormatException(unknown);
             outcomes = await ScanImport.ImportAsync(session, report, lists, isDryRun, cancel);
         }
 
         Print(parse, report, lists, outcomes);
-        return ExitCodes.Ok;
     }
 
     private ScanReport? ReadReport(ParseResult parse)

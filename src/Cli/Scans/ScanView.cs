@@ -30,7 +30,7 @@ internal static class ScanView
             var json = new ScanJson(
                 scan.Address?.ToString(), scan.Names, scan.From, scan.Scanner, scan.Target, scan.Time, scan.IsAssessed, scan.Ports,
                 scan.IsAssessed ? scan.Findings.Count : null, hasDetails && scan.IsAssessed ? findings : null);
-            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, ApiJson.Write(json)));
+            Output.PrintRaw(parse, ApiJson.Write(json));
         }
     }
 

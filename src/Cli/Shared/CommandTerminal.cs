@@ -6,13 +6,12 @@ namespace Massif.Cli;
 /// <summary>The streams of a command, and prompts on standard input.</summary>
 internal sealed class CommandTerminal(ParseResult parse) : ITerminal
 {
-    /// <inheritdoc />
-    public TextWriter Output => parse.InvocationConfiguration.Output;
+    private TextWriter Error => parse.InvocationConfiguration.Error;
 
-    /// <inheritdoc />
-    public TextWriter Error => parse.InvocationConfiguration.Error;
+    public void Say(string line) => Error.WriteLine(Output.Printable(line));
 
-    /// <inheritdoc />
+    public void Show(string line) => parse.InvocationConfiguration.Output.WriteLine(Output.Printable(line));
+
     public bool Confirm()
     {
         if (Console.IsInputRedirected)

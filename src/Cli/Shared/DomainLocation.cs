@@ -9,7 +9,8 @@ internal static class DomainLocation
     /// <summary>The environment variable that provides the default.</summary>
     public const string Variable = "MASSIF_DOMAIN";
 
-    private const string OptionName = "--domain";
+    /// <summary>The name of the option.</summary>
+    public const string OptionName = "--domain";
 
     /// <summary>Gets the directory that the variable names; null if it is unset or empty.</summary>
     public static string? FromEnvironment => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } value ? value : null;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace Massif.Cli;
 
-/// <summary>Attaches examples and headings to commands.</summary>
+/// <summary>Help texts that commands share, and the examples and headings that are attached to them.</summary>
 internal static class Help
 {
     private static readonly ConditionalWeakTable<Command, string[]> Examples = [];
@@ -18,6 +18,9 @@ internal static class Help
 
     /// <summary>Returns that heading.</summary>
     public static string GroupOf(Command command) => Groups.TryGetValue(command, out var title) ? title : "Commands";
+
+    /// <summary>Creates the option <c>--yes</c>.</summary>
+    public static Option<bool> YesOption() => new("--yes", "-y") { Description = "Do not prompt for confirmation." };
 
     /// <summary>Adds examples to a command: each is a command line, optionally followed by two spaces, a hash and a remark.</summary>
     public static Command WithExamples(this Command command, params string[] examples)

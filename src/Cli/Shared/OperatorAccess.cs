@@ -94,7 +94,7 @@ internal static class OperatorAccess
     {
         if (!TryOpen(directory, parse, out var options)) return null;
         if (options.Follower?.Current is not { HasWardens: true } domain) return options;
-        var session = new DomainSession(new CommandTerminal(parse), directory, options, domain);
+        using var session = new DomainSession(new CommandTerminal(parse), directory, options, domain);
         await session.CatchUpAsync(cancel);
         session.WarnIfOverdue();
         return session.Client;
@@ -107,14 +107,19 @@ internal static class OperatorAccess
         ? $"An operator who is restricted to channels cannot read {what}."
         : $"Fewer than f + 1 cores agree on {what}. See: massif status";
 
-    /// <summary>Opens a directory and updates it to the domain's current epoch. Returns null after printing errors.</summary>
-    public static async Task<DomainSession?> OpenSessionAsync(ParseResult parse, string path, CancellationToken cancel)
+    /// <summary>Opens a directory and updates it to the domain's current epoch. If it is invalid, that fails with the given kind.</summary>
+    public static async Task<DomainSession> OpenSessionAsync(
+        ParseResult parse, string path, FailureKind kind, CancellationToken cancel)
     {
-        if (OpenSession(parse, path) is not { } session) return null;
+        var session = OpenSession(parse, path) ?? throw new OperationException(kind);
         await session.CatchUpAsync(cancel);
         session.WarnIfOverdue();
         return session;
     }
+
+    /// <summary>The same, for a directory that is an argument of the command.</summary>
+    public static Task<DomainSession> OpenSessionAsync(ParseResult parse, string path, CancellationToken cancel) =>
+        OpenSessionAsync(parse, path, FailureKind.Invalid, cancel);
 
     /// <summary>Opens a directory without asking the cores. Returns null after printing errors.</summary>
     public static DomainSession? OpenSession(ParseResult parse, string path)

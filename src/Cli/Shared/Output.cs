@@ -54,9 +54,17 @@ internal static class Output
     /// </summary>
     public static string Json(ParseResult parse, string json) => IsTerminal(parse) ? Printable(json) : json;
 
+    /// <summary>Prints a line that a program may read; see <see cref="Json"/>.</summary>
+    public static void PrintRaw(ParseResult parse, string line) => parse.InvocationConfiguration.Output.WriteLine(Json(parse, line));
+
+    /// <summary>Prints each value in one line, as the API writes it.</summary>
+    public static void PrintEach<T>(ParseResult parse, IEnumerable<T> values)
+    {
+        foreach (var value in values) PrintRaw(parse, ApiJson.Write(value));
+    }
+
     /// <summary>Prints a value as JSON in one line. What is null is left out.</summary>
-    public static void PrintJson<T>(ParseResult parse, T value) =>
-        parse.InvocationConfiguration.Output.WriteLine(Json(parse, JsonSerializer.Serialize(value, Readable)));
+    public static void PrintJson<T>(ParseResult parse, T value) => PrintRaw(parse, JsonSerializer.Serialize(value, Readable));
 
     private static bool IsTerminal(ParseResult parse) =>
         ReferenceEquals(parse.InvocationConfiguration.Output, Console.Out) && !Console.IsOutputRedirected;

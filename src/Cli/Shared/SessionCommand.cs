@@ -3,18 +3,35 @@ using Massif.Admin;
 
 namespace Massif.Cli;
 
-/// <summary>Commands that act on a domain as an operator.</summary>
+/// <summary>Commands that act on a domain as an operator. An <see cref="OperationException"/> ends them with its exit code.</summary>
 internal static class SessionCommand
 {
-    /// <summary>Adds <c>--domain</c>, and an action that runs with the opened domain.</summary>
-    public static Command Bind(Command command, Func<ParseResult, DomainSession, CancellationToken, Task<int>> run)
+    /// <summary>Sets an action that runs with the opened domain. Adds <c>--domain</c> unless the command has it.</summary>
+    public static Command Bind(this Command command, Func<ParseResult, DomainSession, CancellationToken, Task<int>> run)
     {
-        var domain = OperatorAccess.DomainOption();
-        command.Add(domain);
+        var domain = command.Options.OfType<Option<string>>().FirstOrDefault(option => option.Name == DomainLocation.OptionName);
+        if (domain is null) command.Add(domain = OperatorAccess.DomainOption());
         command.SetAction(async (parse, cancel) =>
-            await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is { } session
-                ? await run(parse, session, cancel)
-                : ExitCodes.Usage);
+        {
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            return await run(parse, session, cancel);
+        });
         return command;
+    }
+
+    /// <summary>The same, for an action that succeeds unless it throws.</summary>
+    public static Command Bind(this Command command, Func<ParseResult, DomainSession, CancellationToken, Task> run) =>
+        command.Bind(async (parse, session, cancel) =>
+        {
+            await run(parse, session, cancel);
+        });
+
+    /// <summary>The same, for an operation whose result is printed.</summary>
+    public static Command Bind(this Command command, Func<ParseResult, DomainSession, CancellationToken, Task<ChangeResult>> run) =>
+        command.Bind(async (parse, session, cancel) => session.Print(await run(parse, session, cancel)));
+
+    public static void Print(this DomainSession session, ChangeResult result)
+    {
+        foreach (var line in result.Lines) session.Show(line);
     }
 }

@@ -60,18 +60,14 @@ internal sealed class BrokerOptions
             if (parse.GetValue(_keys) is not null && parse.GetValue(_table) is null && !asksCores)
                 errors.Add(_keys.Name, 0, "", "requires --table or --domain");
             if (Report.Errors(errors.Items, parse) is not null || login is null) return ExitCodes.Usage;
-            DomainSession? session = null;
-            if (asksCores)
+            using var session = asksCores ? await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel) : null;
+            try
             {
-                session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
-                if (session is null) return ExitCodes.Usage;
-                if (await TopicSession.ReadAsync(session, cancel) is not { } table)
-                {
-                    session.Say("To work without a quorum of cores, use --table with an earlier output of massif topic show.");
-                    return ExitCodes.Failed;
-                }
-
-                file = new(session.Domain.Name, table);
+                if (session is not null) file = new(session.Domain.Name, await TopicOperations.ReadAsync(session, cancel));
+            }
+            catch (OperationException unknown)
+            {
+                throw unknown.With("To work without a quorum of cores, use --table with an earlier output of massif topic show.");
             }
 
             var keys = parse.GetValue(_keys) is { } pem ? TextEncodings.ReadFile(pem) : "";

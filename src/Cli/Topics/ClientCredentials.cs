@@ -36,7 +36,7 @@ internal sealed class ClientCredentials(TopicAction action)
     private readonly Option<bool> _json = new("--json") { Description = "Print one JSON object per client, with its name and password." };
 
     /// <summary>Creates the command.</summary>
-    public Command Create(string name, string description) => TopicSession.Bind(
+    public Command Create(string name, string description) => SessionCommand.Bind(
         new Command(name, description) { _names, _certificate, _newKeys, _signing, _encryption, _json }
             .Exclusive(_newKeys, _signing).Exclusive(_newKeys, _encryption),
         RunAsync);
@@ -55,29 +55,31 @@ internal sealed class ClientCredentials(TopicAction action)
         }
     }
 
-    private async Task<int> RunAsync(ParseResult parse, TopicSession topics, CancellationToken cancel)
+    private async Task<int> RunAsync(ParseResult parse, DomainSession session, CancellationToken cancel)
     {
+        var table = await TopicOperations.ReadAsync(session, cancel);
         var (names, directory, errors) = (parse.GetValue(_names)!, parse.GetValue(_newKeys), new ConfigErrors());
         var supplied = new ClientEdit(
             action, "", null,
             parse.GetValue(_certificate) is { } certificate ? ReadCertificate(certificate, errors) : null,
             parse.GetValue(_signing) is { } signing ? ClientKeys.ReadPublic(signing, SignatureAlgorithm.Ed25519, errors) : null,
             parse.GetValue(_encryption) is { } encryption ? ClientKeys.ReadPublic(encryption, KeyAgreementAlgorithm.X25519, errors) : null);
-        if (Report.Errors(errors.Items, parse) is { } unreadable) return unreadable;
-        if (directory is "") return topics.Reject("--new-keys is empty");
-        if (names.Length > 1 && supplied != new ClientEdit(action, "")) return topics.Reject("a certificate or key belongs to one client");
+        errors.ThrowIfAny();
+        if (directory is "") throw TopicOperations.Reject("--new-keys is empty");
+        if (names.Length > 1 && supplied != new ClientEdit(action, ""))
+            throw TopicOperations.Reject("a certificate or key belongs to one client");
         var issued = names.Select(name => Issue(supplied with { Name = name }, directory)).ToList();
         var decision = new TopicDecision([.. issued.Select(one => one.Edit)], []);
-        if (topics.Check(decision) is { } invalid) return invalid;
-        if (issued.Find(one => Path.Exists(one.KeyFile)) is { } taken) return topics.Reject($"{taken.KeyFile} already exists");
+        TopicOperations.Plan(session.Domain, table, decision);
+        if (issued.Find(one => Path.Exists(one.KeyFile)) is { } taken) throw TopicOperations.Reject($"{taken.KeyFile} already exists");
 
         // The keys are stored first, so that the table never has a key whose private part is lost.
         if (directory is not null) OwnerOnly.CreateDirectory(directory);
         foreach (var one in issued) one.WriteKeys();
-        topics.Session.PrintsJson = parse.GetValue(_json);
-        var code = await topics.SubmitAsync(decision, cancel);
-        if (code is ExitCodes.Ok or ExitCodes.Proposed) Print(parse, topics, issued);
-        else if (directory is not null) topics.Session.Say($"The new keys remain in {directory}. Delete them before you try again.");
+        var code = await Report.StepAsync(
+            parse, () => session.DecideAsync(TopicTable.DecisionKind, $"{decision}", cancel), parse.GetValue(_json));
+        if (code is ExitCodes.Ok or ExitCodes.Proposed) Print(parse, session, issued);
+        else if (directory is not null) session.Say($"The new keys remain in {directory}. Delete them before you try again.");
         return code;
     }
 
@@ -102,7 +104,7 @@ internal sealed class ClientCredentials(TopicAction action)
         return new(edit, password, Path.Combine(directory, $"{edit.Name}.pem"), signing.Pem + encryption.Pem);
     }
 
-    private void Print(ParseResult parse, TopicSession topics, List<Issued> issued)
+    private void Print(ParseResult parse, DomainSession session, List<Issued> issued)
     {
         if (parse.GetValue(_json))
         {
@@ -113,7 +115,7 @@ internal sealed class ClientCredentials(TopicAction action)
         var table = new TextTable("CLIENT", "PASSWORD", "CERTIFICATE KEY (SHA-256)", "KEYS");
         foreach (var one in issued) table.Row(one.Edit.Name, one.Password ?? "", one.Edit.CertificateKeySha256 ?? "", one.KeyFile ?? "");
         table.Print(parse);
-        if (issued[0].Password is not null) topics.Session.Say("Passwords are not stored and cannot be shown again.");
+        if (issued[0].Password is not null) session.Say("Passwords are not stored and cannot be shown again.");
     }
 
     private sealed record Issued(ClientEdit Edit, string? Password, string? KeyFile, string Pem)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Contracts;
 using static System.FormattableString;
 
@@ -26,14 +27,9 @@ internal static class TopicClientCommand
     private static Command List()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object per client, with the names of its topics." };
-        return TopicSession.BindView(new("ls", "List the clients with their credentials and rights.") { json }, (parse, topics) =>
+        return new Command("ls", "List the clients with their credentials and rights.") { json }.Bind(async (parse, session, cancel) =>
         {
-            var clients = ClientSummary.AllOf(topics.Table);
-            if (parse.GetValue(json))
-            {
-                foreach (var client in clients) topics.Session.Output.WriteLine(Output.Json(parse, ApiJson.Write(client)));
-                return;
-            }
+            var clients = ClientSummary.AllOf(await TopicOperations.ReadAsync(session, cancel));
 
             var table = new TextTable("CLIENT", "CREDENTIALS", "PUBLISHES", "SUBSCRIBES");
             foreach (var client in clients)
@@ -43,16 +39,18 @@ internal static class TopicClientCommand
                     Invariant($"{client.Subscribe.Count}"));
             }
 
-            if (clients.Count > 0) table.Print(parse);
-            else topics.Session.Say("There are no clients. Add one with: massif topic client add");
+            if (parse.GetValue(json)) Output.PrintEach(parse, clients);
+            else if (clients.Count > 0) table.Print(parse);
+            else session.Say("There are no clients. Add one with: massif topic client add");
         }).WithExamples("massif topic client ls");
     }
 
     private static Command Remove()
     {
         var names = new Argument<string[]>("NAME") { Description = "The clients.", Arity = ArgumentArity.OneOrMore };
-        return TopicSession.Bind(new("rm", "Remove clients and all their rights.") { names }, (parse, topics, cancel) =>
-            topics.ChangeAsync(new([.. parse.GetValue(names)!.Select(name => new ClientEdit(TopicAction.Remove, name))], []), cancel))
+        return new Command("rm", "Remove clients and all their rights.") { names }
+            .Bind((parse, session, cancel) => TopicOperations.ChangeAsync(
+                session, _ => new([.. parse.GetValue(names)!.Select(name => new ClientEdit(TopicAction.Remove, name))], []), cancel))
             .WithExamples("massif topic client rm dam-2");
     }
 }

@@ -26,16 +26,12 @@ internal static class TopicCommand
     private static Command List()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object per topic." };
-        return TopicSession.BindView(new("ls", "List the topics with their settings and rights.") { json }, (parse, topics) =>
+        return new Command("ls", "List the topics with their settings and rights.") { json }.Bind(async (parse, session, cancel) =>
         {
-            if (parse.GetValue(json))
-            {
-                foreach (var topic in topics.Table.Topics) topics.Session.Output.WriteLine(Output.Json(parse, ApiJson.Write(topic)));
-                return;
-            }
+            var topics = (await TopicOperations.ReadAsync(session, cancel)).Topics;
 
             var table = new TextTable("TOPIC", "TOLERATE", "ORDER", "PROTECT", "CHANNEL", "KEEP", "QUEUE", "EDGES", "PUBLISH", "SUBSCRIBE");
-            foreach (var topic in topics.Table.Topics)
+            foreach (var topic in topics)
             {
                 table.Row(
                     topic.Name, YamlMap.Word(topic.Tolerate), YamlMap.Word(topic.Order), YamlMap.Word(topic.Protect), topic.Channel,
@@ -43,8 +39,9 @@ internal static class TopicCommand
                     Names(topic.Subscribe, "-"));
             }
 
-            if (topics.Table.Topics.Count > 0) table.Print(parse);
-            else topics.Session.Say("There are no topics. Add one with: massif topic add");
+            if (parse.GetValue(json)) Output.PrintEach(parse, topics);
+            else if (topics.Count > 0) table.Print(parse);
+            else session.Say("There are no topics. Add one with: massif topic add");
         }).WithExamples("massif topic ls", "massif topic ls --json | jq .name");
     }
 
@@ -52,7 +49,7 @@ internal static class TopicCommand
     {
         var command = new Command("add", "Add a topic. A name with + or # stands for all names that it matches. Topics must not overlap.");
         var (read, settings) = (AddRights(command, TopicAction.Add), new TopicSettings(command));
-        return TopicSession.Bind(command, (parse, topics, cancel) => settings.ChangeAsync(parse, topics, read(parse), cancel)).WithExamples(
+        return command.Bind((parse, session, cancel) => settings.ChangeAsync(parse, session, read(parse), cancel)).WithExamples(
             "massif topic add plant/level --publish dam-1 --subscribe hmi",
             "massif topic add 'plant/+/trip' --urgent --tolerate crash --protect signature");
     }
@@ -62,8 +59,8 @@ internal static class TopicCommand
         var name = Name();
         var command = new Command("set", "Change settings of a topic. The others stay as they are.") { name };
         var settings = new TopicSettings(command);
-        return TopicSession.Bind(command, (parse, topics, cancel) =>
-            settings.ChangeAsync(parse, topics, new(TopicAction.Set, parse.GetValue(name)!), cancel))
+        return command.Bind((parse, session, cancel) =>
+                settings.ChangeAsync(parse, session, new(TopicAction.Set, parse.GetValue(name)!), cancel))
             .WithExamples("massif topic set plant/level --keep 1h --queue 10000");
     }
 
@@ -71,23 +68,27 @@ internal static class TopicCommand
     {
         var command = new Command(YamlMap.Word(action), description);
         var read = AddRights(command, action);
-        return TopicSession.Bind(command, async (parse, topics, cancel) => read(parse) is { Publish: null, Subscribe: null }
-            ? topics.Reject("give --publish or --subscribe")
-            : await topics.ChangeAsync(new([], [read(parse)]), cancel));
+        return command.Bind((parse, session, cancel) => TopicOperations.ChangeAsync(
+            session,
+            _ => read(parse) is { Publish: null, Subscribe: null }
+                ? throw TopicOperations.Reject("give --publish or --subscribe")
+                : new([], [read(parse)]),
+            cancel));
     }
 
     private static Command Remove()
     {
         var names = new Argument<string[]>("TOPIC") { Description = "The topics.", Arity = ArgumentArity.OneOrMore };
         var command = new Command("rm", "Remove topics. Their events stay in the archive.") { names };
-        return TopicSession.Bind(command, (parse, topics, cancel) =>
-            topics.ChangeAsync(new([], [.. parse.GetValue(names)!.Select(name => new TopicEdit(TopicAction.Remove, name))]), cancel))
+        return command.Bind((parse, session, cancel) => TopicOperations.ChangeAsync(
+                session, _ => new([], [.. parse.GetValue(names)!.Select(name => new TopicEdit(TopicAction.Remove, name))]), cancel))
             .WithExamples("massif topic rm plant/level");
     }
 
-    private static Command Show() => TopicSession.BindView(
-        new("show", "Print all topics and clients as YAML. The file has no secrets; apply reads it, and so do pub and sub with --table."),
-        (_, topics) => topics.Session.Output.Write(new TopicFile(topics.Session.Domain.Name, topics.Table).ToString()))
+    private static Command Show() => new Command(
+            "show", "Print all topics and clients as YAML. The file has no secrets; apply reads it, and so do pub and sub with --table.")
+        .Bind(async (parse, session, cancel) => parse.InvocationConfiguration.Output.Write(
+            new TopicFile(session.Domain.Name, await TopicOperations.ReadAsync(session, cancel)).ToString()))
         .WithExamples("massif topic show > topics.yaml");
 
     private static Command Apply()
@@ -101,30 +102,30 @@ internal static class TopicCommand
         {
             path, dryRun, yes,
         };
-        return TopicSession.Bind(command, async (parse, topics, cancel) =>
+        return command.Bind(async (parse, session, cancel) =>
         {
-            var (errors, session) = (new ConfigErrors(), topics.Session);
-            if (TopicFile.Load(parse.GetValue(path)!, errors) is not { } file) return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
+            var table = await TopicOperations.ReadAsync(session, cancel);
+            var errors = new ConfigErrors();
+            var file = TopicFile.Load(parse.GetValue(path)!, errors) ?? throw Failure.Of(errors.Items);
             if (file.Domain != session.Domain.Name)
-                return topics.Reject($"the file is for domain {file.Domain}, not {session.Domain.Name}");
-            var edits = file.EditsFrom(topics.Table);
+                throw TopicOperations.Reject($"the file is for domain {file.Domain}, not {session.Domain.Name}");
+            var edits = file.EditsFrom(table);
             if (edits is { Clients: [], Topics: [] })
             {
                 session.Say("The table already matches the file.");
-                return ExitCodes.Ok;
+                return;
             }
 
-            if (topics.Check(edits) is { } invalid) return invalid;
+            var plan = TopicOperations.Plan(session.Domain, table, edits);
             session.Say("The file makes these changes:");
-            topics.Print(edits);
-            if (parse.GetValue(dryRun)) return ExitCodes.Ok;
+            session.Print(plan);
+            if (parse.GetValue(dryRun)) return;
             var removes = edits.Clients.Select(edit => edit.Do).Concat(edits.Topics.Select(edit => edit.Do)).Contains(TopicAction.Remove);
-            if (removes && !parse.GetValue(yes) && !session.Confirm()) return ExitCodes.Failed;
-            if (await topics.SubmitAsync(edits, cancel) is not ExitCodes.Ok and var code) return code;
+            session.Confirm(!removes || parse.GetValue(yes));
+            await session.DecideAsync(TopicTable.DecisionKind, edits.ToString(), cancel);
             session.Say("Applied. Before the next change, export the new version with: massif topic show");
             if (edits.Clients.Any(edit => edit is { Do: TopicAction.Add, CertificateKeySha256: null }))
                 session.Say("New clients have no password yet. Run: massif topic client reset NAME...");
-            return ExitCodes.Ok;
         }).WithExamples("massif topic apply topics.yaml --dry-run", "massif topic apply topics.yaml");
     }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Reb.Protocol;
@@ -51,12 +52,15 @@ internal sealed class TopicSettings
     }
 
     /// <summary>Completes an edit with the options, and submits it.</summary>
-    public async Task<int> ChangeAsync(ParseResult parse, TopicSession topics, TopicEdit edit, CancellationToken cancel)
+    public Task<ChangeResult> ChangeAsync(ParseResult parse, DomainSession session, TopicEdit edit, CancellationToken cancel) =>
+        TopicOperations.ChangeAsync(session, table => new([], [Complete(parse, session, table, edit)]), cancel);
+
+    private TopicEdit Complete(ParseResult parse, DomainSession session, TopicTable table, TopicEdit edit)
     {
-        var urgent = topics.Session.Domain.Channels.FirstOrDefault(channel => channel.Class == StreamClass.Urgent);
-        if (parse.GetValue(_urgent) && urgent is null) return topics.Reject("the domain has no urgent channel");
+        var urgent = session.Domain.Channels.FirstOrDefault(channel => channel.Class == StreamClass.Urgent);
+        if (parse.GetValue(_urgent) && urgent is null) throw TopicOperations.Reject("the domain has no urgent channel");
         var tolerate = ValueOf<TopicTolerance>(parse, _tolerate);
-        var wasCrash = topics.Table.Topics.Any(topic => topic.Name == edit.Name && topic.Tolerate == TopicTolerance.Crash);
+        var wasCrash = table.Topics.Any(topic => topic.Name == edit.Name && topic.Tolerate == TopicTolerance.Crash);
         edit = edit with
         {
             Channel = parse.GetValue(_urgent) ? urgent!.Name : parse.GetValue(_channel),
@@ -72,9 +76,7 @@ internal sealed class TopicSettings
             Queue = parse.GetValue(_queue),
             Edges = parse.GetValue(_allEdges) ? [] : parse.GetValue(_edges) is [_, ..] edges ? edges : null,
         };
-        return edit == new TopicEdit(TopicAction.Set, edit.Name)
-            ? topics.Reject("give at least one setting")
-            : await topics.ChangeAsync(new([], [edit]), cancel);
+        return edit == new TopicEdit(TopicAction.Set, edit.Name) ? throw TopicOperations.Reject("give at least one setting") : edit;
     }
 
     private static Option<string?> Choice<T>(string name, string description)

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
@@ -31,13 +30,11 @@ internal static class PeopleCommand
         var domain = OperatorAccess.DomainOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per user." };
         var command = new Command("ls", "List users and their roles. The list is confirmed by f + 1 cores.") { domain, json };
-        command.SetAction(async (parse, cancel) =>
+        command.Bind(async (parse, session, cancel) =>
         {
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            var present = await UserOperations.ReadAsync(session, cancel);
             if (parse.GetValue(json)) PrintJson(parse, present);
             else PrintTable(parse, present);
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif user ls", "massif user ls --json | jq .role");
     }
@@ -57,15 +54,14 @@ internal static class PeopleCommand
             HelpName = "NAME",
         };
         var command = new Command("set", "Assign or change a user's role.") { name, role, channels, domain };
-        command.SetAction((parse, cancel) => ChangeAsync(parse, domain, (session, present) =>
+        command.Bind((parse, session, cancel) => UserOperations.ChangeAsync(session, present =>
         {
             var person = new Person(parse.GetValue(name)!, Enum.Parse<PersonRole>(parse.GetValue(role)!, ignoreCase: true))
             {
                 Channels = [.. (parse.GetValue(channels) ?? []).Distinct()],
             };
-            if (Person.IsName(person.Name)) return present.With(person);
-            session.Say($"\"{person.Name}\" is not a valid user name. Allowed: {Person.NameForm}.");
-            return null;
+            UserOperations.CheckName(person.Name);
+            return present.With(person);
         }, cancel));
         return command.WithExamples("massif user set alice administrator", "massif user set bob viewer --channel events");
     }
@@ -74,44 +70,17 @@ internal static class PeopleCommand
     {
         var (domain, name) = (OperatorAccess.DomainOption(), Name());
         var command = new Command("rm", "Remove a user's role, which revokes all access.") { name, domain };
-        command.SetAction((parse, cancel) => ChangeAsync(parse, domain, (session, present) =>
+        command.Bind((parse, session, cancel) => UserOperations.ChangeAsync(session, present =>
         {
             var id = parse.GetValue(name)!;
-            if (present.Find(id) is not null) return present.Without(id);
-            session.Say($"\"{id}\" has no role in this domain. See: massif user ls");
-            return null;
+            return present.Find(id) is null
+                ? throw Failure.Invalid($"\"{id}\" has no role in this domain. See: massif user ls")
+                : present.Without(id);
         }, cancel));
         return command.WithExamples("massif user rm bob");
     }
 
     private static Argument<string> Name() => new("NAME") { Description = "The user's name in the consoles." };
-
-    private static async Task<PeopleList?> PresentAsync(DomainSession session, CancellationToken cancel)
-    {
-        using var client = session.Connect();
-        if (await client.GetPeopleAsync(cancel) is { } present) return present;
-        session.Say(client.Options.WhyUnknown("the list of users"));
-        return null;
-    }
-
-    private static async Task<int> ChangeAsync(
-        ParseResult parse, Option<string> domain, Func<DomainSession, PeopleList, string?> change, CancellationToken cancel)
-    {
-        if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-        if (await PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
-        if (change(session, present) is not { } text) return ExitCodes.Usage;
-        var errors = new ConfigErrors();
-        if (PeopleList.Parse("people", text, errors) is not { } next) return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
-        if (ChangeWording.Lines(present.ChangesTo(next)) is not { Count: > 0 } changes)
-        {
-            parse.InvocationConfiguration.Output.WriteLine("Nothing would change.");
-            return ExitCodes.Ok;
-        }
-
-        if (await Decision.MakeAsync(session, DecisionKind.People, text, cancel) is not ExitCodes.Ok and var failure) return failure;
-        foreach (var line in changes) parse.InvocationConfiguration.Output.WriteLine($"{line}.");
-        return ExitCodes.Ok;
-    }
 
     private static void PrintTable(ParseResult parse, PeopleList present)
     {
@@ -130,20 +99,6 @@ internal static class PeopleCommand
     private static void PrintJson(ParseResult parse, PeopleList present)
     {
         foreach (var person in present.People)
-        {
-            using var bytes = new MemoryStream();
-            using (var json = new Utf8JsonWriter(bytes))
-            {
-                json.WriteStartObject();
-                json.WriteString("name", person.Name);
-                json.WriteString("role", YamlMap.Word(person.Role));
-                json.WriteStartArray("channels");
-                foreach (var channel in person.Channels) json.WriteStringValue(channel);
-                json.WriteEndArray();
-                json.WriteEndObject();
-            }
-
-            parse.InvocationConfiguration.Output.WriteLine(System.Text.Encoding.UTF8.GetString(bytes.ToArray()));
-        }
+            Output.PrintJson(parse, new { name = person.Name, role = YamlMap.Word(person.Role), channels = person.Channels });
     }
 }

@@ -8,9 +8,6 @@ namespace Massif.Cli;
 /// <summary><c>massif warden renew</c>: requests the renewal of a core.</summary>
 internal static class WardenRenewCommand
 {
-    /// <summary>The error on a domain at feature level 1.</summary>
-    public static string NeedsUpgrade => Feature.Renewals.UpgradeMessage("Wardens require");
-
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
@@ -20,11 +17,8 @@ internal static class WardenRenewCommand
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
             var (core, quorums) = (parse.GetValue(id)!, session.Domain.Quorums);
-            if (Validate(session.Domain, core) is { } error)
-            {
-                session.Say(Output.Printable(error));
-                return ExitCodes.Failed;
-            }
+            session.Require(Feature.Renewals, "Wardens require");
+            if (Validate(session.Domain, core) is { } error) throw Failure.NotDone(error);
 
             if (quorums is { Recovering: 0, Faults: > 0 })
             {
@@ -32,15 +26,13 @@ internal static class WardenRenewCommand
                 session.Say($"WARNING: with k = 0, the domain tolerates {tolerated} while {core} is being renewed.");
             }
 
-            var code = await Decision.MakeAsync(session, DecisionKind.Renewal, core, cancel);
-            if (code == ExitCodes.Ok) await session.Output.WriteLineAsync($"Renewal of {core} requested. See: massif warden status");
-            return code;
+            await session.DecideAsync(DecisionKind.Renewal, core, cancel);
+            session.Show($"Renewal of {core} requested. See: massif warden status");
         }).WithExamples("massif warden renew core3");
     }
 
     private static string? Validate(DomainDescription domain, string id) => domain.Find(id) switch
     {
-        _ when !domain.Has(Feature.Renewals) => NeedsUpgrade,
         not { Role: NodeRole.Core } => $"\"{id}\" is not a core. The cores are: {string.Join(", ", domain.Replicas)}",
         { Warden: null } => $"{id} has no warden. To give it new keys yourself, run: massif domain replace {id}",
         _ => null,

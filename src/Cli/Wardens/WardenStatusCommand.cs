@@ -19,25 +19,18 @@ internal static class WardenStatusCommand
         command.Add(json);
         return SessionCommand.Bind(command, async (parse, session, cancel) =>
         {
-            if (await ReadAsync(session, cancel) is not { } nodes) return ExitCodes.Failed;
+            var nodes = await ReadAsync(session, cancel);
             if (nodes.Count == 0) session.Say("No node has a warden. See docs/operate/wardens.md");
             else if (!parse.GetValue(json)) Print(parse, session.Domain, nodes);
-            else nodes.ForEach(node => session.Output.WriteLine(Output.Json(parse, ApiJson.Write(node))));
-            return ExitCodes.Ok;
+            else Output.PrintEach(parse, nodes);
         }).WithExamples("massif warden status", "massif warden status --json | jq .next_slot");
     }
 
-    /// <summary>Returns the nodes that have a warden; null after printing an error.</summary>
-    private static async Task<List<NodeStatus>?> ReadAsync(DomainSession session, CancellationToken cancel)
+    private static async Task<List<NodeStatus>> ReadAsync(DomainSession session, CancellationToken cancel)
     {
-        var isSupported = session.Domain.Has(Feature.Renewals);
-        using var cores = session.Connect();
-        if (!isSupported || await cores.QueryAsync(RenewalApi.State, Empty.Value, cancel) is not { } state
-            || await AttestClient.ReadAsync(cores, cancel) is not { } attestations)
-        {
-            session.Say(isSupported ? session.Client.WhyUnknown("the renewals") : WardenRenewCommand.NeedsUpgrade);
-            return null;
-        }
+        session.Require(Feature.Renewals, "Wardens require");
+        var state = await session.Cores.QueryAsync(RenewalApi.State, Empty.Value, cancel) ?? throw session.Unknown("the renewals");
+        var attestations = await AttestClient.ReadAsync(session.Cores, cancel) ?? throw session.Unknown("the renewals");
 
         var (rules, now) = (new RenewalRules(session.Domain, state), TimeProvider.System.GetUtcNow());
         return [.. session.Domain.Members.Where(node => node.Warden is not null).Select(StatusOf)];

@@ -14,22 +14,19 @@ namespace Massif.WebConsole.Access;
 internal sealed record LedgerRow(long Index, Leaf Leaf, string Summary, string? Alarm = null);
 
 /// <summary>What a visitor may read of the ledger. The methods throw <see cref="LedgerGapException"/> with the reason.</summary>
-/// <param name="client">The cores.</param>
-/// <param name="visitor">The visitor.</param>
-/// <param name="domain">The domain; null if the console does not know it.</param>
-internal sealed class VisitorLedger(VotingClient client, Visitor visitor, DomainDescription? domain)
+internal sealed class VisitorLedger(ConsoleContext context, Visitor visitor)
 {
     private const int PageSize = 50;
 
     /// <summary>Gets whether the domain has a ledger.</summary>
-    public bool Exists => domain?.Has(Feature.Ledger) is true;
+    public bool Exists => context.Domain?.Has(Feature.Ledger) is true;
 
     /// <summary>Gets whether the visitor may see what others did, which requires an administrator without a restriction.</summary>
     public bool MayReadAudit => visitor.Channels is null && visitor.MayDecide(DecisionKind.People);
 
     private LedgerClient Ledger => visitor.Channels is []
         ? throw new LedgerGapException("you are signed out")
-        : new(visitor.Name is { } name ? client.For(name) : client, domain ?? throw new LedgerGapException(LedgerApi.NeedsUpgrade));
+        : new(context.Cores, context.Domain ?? throw new LedgerGapException(LedgerApi.NeedsUpgrade));
 
     /// <inheritdoc cref="LedgerClient.GetCheckpointAsync"/>
     public Task<Checkpoint> GetCheckpointAsync(CancellationToken cancel) => Ledger.GetCheckpointAsync(cancel);
@@ -42,7 +39,7 @@ internal sealed class VisitorLedger(VotingClient client, Visitor visitor, Domain
 
     /// <summary>Returns the text of the policy.</summary>
     public async Task<string> GetPolicyAsync(CancellationToken cancel) =>
-        DomainPolicy.TextOf(domain!, (await GetCheckpointAsync(cancel)).Head.Origin);
+        DomainPolicy.TextOf(context.Domain!, (await GetCheckpointAsync(cancel)).Head.Origin);
 
     /// <summary>Returns the verified proof of an alarm. The cores apply the visitor's restriction.</summary>
     public async Task<Proof> ProveAsync(Cep.AlarmId alarm, CancellationToken cancel) =>

@@ -1,3 +1,4 @@
+using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
@@ -6,11 +7,8 @@ namespace Massif.WebConsole.Shared;
 
 /// <summary>What a visitor may see of the commands to edges, and order.</summary>
 /// <remarks>A command names an address of events, of whatever channel. So who is limited to channels sees none.</remarks>
-internal sealed class VisitorCommands(KnownCommands known, Decisions decisions, Visitor visitor, DomainWatch watch)
+internal sealed class VisitorCommands(KnownCommands known, ConsoleContext context, Visitor visitor, DomainWatch watch)
 {
-    private const int LooksMax = 20;
-    private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
-
     /// <summary>Gets whether the visitor may see commands.</summary>
     public bool MaySee => visitor.Channels is null;
 
@@ -19,7 +17,7 @@ internal sealed class VisitorCommands(KnownCommands known, Decisions decisions, 
         MaySee ? known.Now?.Commands.Values.OrderByDescending(one => one.From).ThenBy(one => one.Target, StringComparer.Ordinal) : null;
 
     /// <summary>Gets the ids of all edges.</summary>
-    public IEnumerable<string> Edges => decisions.Domain?.Edges.Select(edge => edge.Id) ?? [];
+    public IEnumerable<string> Edges => context.Domain?.Edges.Select(edge => edge.Id) ?? [];
 
     /// <summary>Returns a command; null if it is not known, or the visitor may not see it.</summary>
     public CommandRecord? Find(string id) => MaySee ? known.Now?.Commands.GetValueOrDefault(id) : null;
@@ -45,7 +43,7 @@ internal sealed class VisitorCommands(KnownCommands known, Decisions decisions, 
 
     /// <summary>Returns why an address can be blocked nowhere in the domain; null if it can. The replicas check more.</summary>
     public string? RefusalOf(AddressRange range) =>
-        (decisions.Domain is { } domain ? CommandLimits.RefusalOf(range, domain) : null)
+        (context.Domain is { } domain ? CommandLimits.RefusalOf(range, domain) : null)
         ?? (MaySee && known.Now is { } now ? EdgeAddress.RefusalOf(range, now.Addresses) : null);
 
     /// <summary>Returns what the visitor should know before ordering a block.</summary>
@@ -58,15 +56,15 @@ internal sealed class VisitorCommands(KnownCommands known, Decisions decisions, 
     /// <summary>Orders something. Returns why it was not done; null if the replicas have taken it.</summary>
     public async Task<string?> OrderAsync(CommandRequest request)
     {
-        var trouble = await decisions.OrderAsync(visitor, request);
+        if (!MayOrder(request.Deed)) return ConsoleContext.Forbidden;
+        var error = await context.TryAsync(_ => CommandOperations.OrderAsync(context, request, default));
         await known.AskAsync(isUrgent: true);
-        // f + 1 replicas may not be so far yet. The page would show the earlier policy as that which holds.
-        for (var look = 0; look < LooksMax && trouble is null && request.Policy is { } next && !next.Equals(Policy); look++)
+        if (error is not null || request.Policy is not { } next || next.Equals(Policy)) return error;
+        await context.AwaitVisibleAsync(async () =>
         {
-            await Task.Delay(Again);
             await known.AskAsync(isUrgent: true);
-        }
-
-        return trouble;
+            return next.Equals(Policy);
+        });
+        return null;
     }
 }

@@ -6,11 +6,11 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Shared;
 
 /// <summary>A visitor's access to the attack graph, which draws on all channels.</summary>
-internal sealed class VisitorExposure(KnownExposure known, Decisions decisions, Visitor visitor)
+internal sealed class VisitorExposure(KnownExposure known, ConsoleContext context, Visitor visitor)
 {
     /// <summary>Gets why this visitor gets no attack graph; null if it is available.</summary>
     public string? Refusal => visitor.Channels is not null ? "Attack paths require access to all channels."
-        : decisions.Domain?.Has(Feature.Scans) is false ? ExposureLoader.NeedsUpgrade : null;
+        : context.Domain?.Has(Feature.Scans) is false ? ExposureLoader.NeedsUpgrade : null;
 
     /// <inheritdoc cref="KnownExposure.ReadAsync"/>
     public Task<ExposureSnapshot?> ReadAsync(CancellationToken cancel) =>

@@ -1,3 +1,4 @@
+using Massif.Admin;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
@@ -5,12 +6,10 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Shared;
 
 /// <summary>A visitor's access to the response policy. Contexts name addresses and accounts from all channels.</summary>
-internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands, Decisions decisions, Visitor visitor)
+internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands, ConsoleContext context, Visitor visitor)
 {
     /// <summary>Gets why the visitor cannot use policies at all; null if they can.</summary>
-    public string? Unavailable => visitor.Channels is not null ? "Viewing the response policy requires access to all channels."
-        : decisions.Domain?.Has(Feature.Policies) is false ? PolicyApi.NeedsUpgrade
-        : null;
+    public string? Unavailable => PolicyOperations.WhyUnavailable(context);
 
     public PolicySnapshot? Current => Unavailable is null ? known.Last : null;
 
@@ -25,7 +24,7 @@ internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands,
     /// <summary>Starts or ends a context. Returns the error; null once the cores have applied it.</summary>
     public async Task<string?> SwitchAsync(ContextSwitch request)
     {
-        var error = request.Check() ?? await decisions.SubmitAsync(visitor, DecisionKind.Contexts, request.ToString());
+        var error = await context.TryAsync(_ => PolicyOperations.SwitchAsync(context, Current?.Policy, request, default));
         await RefreshAsync();
         return error;
     }

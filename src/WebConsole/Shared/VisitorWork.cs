@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Contracts;
@@ -8,7 +9,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Shared;
 
 /// <summary>What a visitor may see of the work on alarms, and do with them.</summary>
-internal sealed class VisitorWork(AlarmWorkWatch watch, Decisions decisions, Visitor visitor, TimeProvider time)
+internal sealed class VisitorWork(AlarmWorkWatch watch, ConsoleContext context, Visitor visitor, TimeProvider time)
 {
     /// <summary>Gets whether the replicas have answered once.</summary>
     public bool IsKnown => watch.Now != AlarmWork.None;
@@ -20,7 +21,7 @@ internal sealed class VisitorWork(AlarmWorkWatch watch, Decisions decisions, Vis
     public bool MayWork => visitor.MayDecide(DecisionKind.Alarms);
 
     /// <summary>Gets whether the domain records verdicts.</summary>
-    public bool HasVerdicts => decisions.Domain?.Has(Feature.Triage) is true;
+    public bool HasVerdicts => context.Domain?.Has(Feature.Triage) is true;
 
     /// <summary>Gets the exceptions; null for who is limited to channels, because their keys are values of events.</summary>
     public ImmutableArray<AlarmExceptionReport>? Exceptions => visitor.Channels is null ? watch.Now.Exceptions : null;
@@ -42,26 +43,17 @@ internal sealed class VisitorWork(AlarmWorkWatch watch, Decisions decisions, Vis
         DoAsync(action, IncidentInfo.AlarmsFor(action.Deed, incident, watch.Now, time.GetUtcNow()));
 
     /// <summary>Does something with many alarms. Returns why it was not done, or not with all; null if it was.</summary>
-    public async Task<string?> DoAsync(AlarmAction action, IReadOnlyCollection<string> alarms)
-    {
-        if (action.TooMany(alarms.Count) is { } reason) return reason;
-        var done = 0;
-        foreach (var some in alarms.Chunk(AlarmAction.AlarmsMax))
-        {
-            if (await DoAsync(action with { Alarms = some }) is { } error)
-                return done == 0 ? error : $"Only {Text.Count(done)} of {Text.Count(alarms.Count)} alarms were changed. {error}";
-            done += some.Length;
-        }
-
-        return null;
-    }
+    public Task<string?> DoAsync(AlarmAction action, IReadOnlyCollection<string> alarms) =>
+        RunAsync(action, _ => AlarmOperations.ApplyAsync(context, action, alarms, null, default));
 
     /// <summary>Does something with alarms. Returns why it was not done; null if it was.</summary>
-    public async Task<string?> DoAsync(AlarmAction action)
+    public Task<string?> DoAsync(AlarmAction action) => RunAsync(action, _ => AlarmOperations.ApplyAsync(context, action, default));
+
+    private async Task<string?> RunAsync(AlarmAction action, Func<OperationContext, Task> operation)
     {
         if (HasVerdicts && action is { Deed: AlarmDeed.Close, Verdict: null }) return "Choose a verdict before closing.";
-        var trouble = await decisions.WorkAsync(visitor, action);
+        var error = await context.TryAsync(operation);
         await watch.AskAsync(default);
-        return trouble;
+        return error;
     }
 }

@@ -1,5 +1,8 @@
 using System.Security.Cryptography;
+using Massif.Admin;
+using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Accounts;
 
@@ -7,7 +10,7 @@ namespace Massif.WebConsole.SignIn;
 
 /// <summary>Gives a person who has a one-time link a way to sign in.</summary>
 internal sealed class Newcomers(
-    OneTimeLinks links, AccountStore accounts, Sessions sessions, PeopleWatch people, Decisions decisions)
+    OneTimeLinks links, AccountStore accounts, Sessions sessions, PeopleWatch people, VotingClient client, SigningKey key)
 {
     private const string Over = "This link has already been used or has expired. Ask an administrator for a new one.";
 
@@ -22,12 +25,30 @@ internal sealed class Newcomers(
         if (link is null) return (null, Over);
         var person = link.Person ?? name ?? "";
         if (!Person.IsName(person)) return (null, $"A user name must have {Person.NameForm}.");
-        if (link.Person is null && await decisions.MakeFirstAdministratorAsync(person) is { } trouble) return (null, trouble);
+        if (link.Person is null && await MakeFirstAdministratorAsync(person) is { } trouble) return (null, trouble);
         await people.AskAsync(default);
         if (people.Find(person) is null) return (null, Over);
         accounts.Change(person, _ => way(new(person, RandomNumberGenerator.GetHexString(32, lowercase: true))));
         link.Use();
         sessions.EndAll(person);
         return (person, null);
+    }
+
+    private Task<string?> MakeFirstAdministratorAsync(string name) =>
+        new ConsoleContext(client, key, new FirstAdministrator($"{key.Id}/{name}")).TryAsync(context => UserOperations.ChangeAsync(
+            context,
+            users => users.HasAdministrator
+                ? throw Failure.NotDone("The domain already has an administrator. Ask them to add you.")
+                : users.With(new(name, PersonRole.Administrator)),
+            default));
+
+    /// <summary>A user without a role, from whom the cores accept one decision while the domain has no administrator.</summary>
+    private sealed class FirstAdministrator(string signer) : Visitor
+    {
+        public override IReadOnlyList<string>? Channels => null;
+
+        public override string Signer => signer;
+
+        public override bool MayDecide(string kind) => kind == DecisionKind.People;
     }
 }

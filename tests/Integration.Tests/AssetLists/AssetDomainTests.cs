@@ -19,10 +19,10 @@ public sealed class AssetDomainTests
         await File.WriteAllTextAsync(Path.Combine(it.Home, AssetFile.Name), local);
         await File.WriteAllTextAsync(it.At("new.yaml"), Text);
         await RunAsync("asset", "apply", it.At("new.yaml"), "--dry-run");
-        Assert.Equal("Local", (await Massif.Cli.DomainAssets.ReadAsync(it.Client, it.Home, default)).All[0].Name);
+        Assert.Equal("Local", (await Admin.AssetOperations.ReadAsync(it.Client, it.Home, default)).All[0].Name);
         Assert.Contains("asset Agreed added", await RunAsync("asset", "apply", it.At("new.yaml")), StringComparison.Ordinal);
         Assert.Equal(Text, await RunAsync("asset", "show"));
-        var asset = (await Massif.Cli.DomainAssets.ReadAsync(it.Client, it.Home, default)).All[0];
+        var asset = (await Admin.AssetOperations.ReadAsync(it.Client, it.Home, default)).All[0];
         Assert.Equal("Agreed", asset.Name);
 
         await Senders.SendAsync(it.Listener("syslog-tcp"),

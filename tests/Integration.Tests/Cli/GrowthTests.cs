@@ -67,9 +67,9 @@ public sealed class GrowthTests : IDisposable
         try
         {
             var session = OperatorAccess.OpenSession(parse, Home)!;
-            var code = await Membership.AddAsync(
+            var code = await Operation.RunAsync(said, () => Membership.AddAsync(
                 session, role, ids, [host], new Dictionary<PortKind, int>(), organization: null, new([], []), yes: true,
-                new(canceled: true));
+                new(canceled: true)));
             return (code, said.ToString());
         }
         catch (OperationCanceledException)

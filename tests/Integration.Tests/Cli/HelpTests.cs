@@ -44,7 +44,7 @@ public sealed class HelpTests
         Assert.All(factories, create =>
         {
             var page = new CommandPage((Command)create!.Invoke(null, null)!);
-            Assert.True(known.Contains((page.Name, page.Summary)), $"Add {create.DeclaringType!.Name} to TopLevelCommands or to its parent.");
+            Assert.True(known.Contains((page.Name, page.Summary)), $"Add {create.DeclaringType!.Name} to TopLevelCommands.");
         });
     }
 

@@ -80,7 +80,8 @@ public sealed class MemberChangeTests : IDisposable
     {
         await InitAsync();
         foreach (var node in new[] { "edge1", "core1", "core4" })
-            Assert.Equal(0, MemberChange.Add(Session(), [node, $"{node}-a", $"{node}-b"], ["10.0.0.1"], isSpare: node == "core4"));
+            Assert.Equal(0, Operation.Run(_output, () =>
+                MemberChange.Add(Session(), [node, $"{node}-a", $"{node}-b"], ["10.0.0.1"], isSpare: node == "core4")));
         var lists = new MemberFiles(Session()).Lists().Select(owner => owner.List).ToList();
         Assert.Equal(9, lists.SelectMany(list => list.Members.Select(member => member.Address).Append(list.Listen)).Distinct().Count());
         Assert.Equal(["core4-a", "core4-b"], lists.SelectMany(list => list.Members).Where(one => one.IsSpare).Select(one => one.Id));
@@ -97,11 +98,11 @@ public sealed class MemberChangeTests : IDisposable
         File.WriteAllText(file, File.ReadAllText(file).Replace("10.0.0.1:", "0.0.0.0:", StringComparison.Ordinal));
         var description = Path.Combine(Home, "domain.yaml");
         File.WriteAllText(description, File.ReadAllText(description).Replace("10.0.0.1:7400", "10.0.0.2:7400", StringComparison.Ordinal));
-        Assert.Equal(2, MemberChange.Add(Session(), ["edge1", "p1"], ["10.0.1.1"]));
+        Assert.Equal(2, Operation.Run(_output, () => MemberChange.Add(Session(), ["edge1", "p1"], ["10.0.1.1"])));
         Assert.Contains("add --address edge1=HOST", _output.ToString(), StringComparison.Ordinal);
-        Assert.Equal(0, MemberChange.Add(Session(), ["edge1", "p1"], ["edge1=10.0.0.7:9000", "10.0.1.1"]));
+        Assert.Equal(0, Operation.Run(_output, () => MemberChange.Add(Session(), ["edge1", "p1"], ["edge1=10.0.0.7:9000", "10.0.1.1"])));
         Assert.Equal(("10.0.1.1:7950", "10.0.0.7:9000"), (Options("p1").Listen.ToString(), Options("p1").Node.Address.ToString()));
-        Assert.Equal(2, MemberChange.Add(Session(), ["edge1", "p2"], ["edge1=10.0.0.8", "10.0.1.1"]));
+        Assert.Equal(2, Operation.Run(_output, () => MemberChange.Add(Session(), ["edge1", "p2"], ["edge1=10.0.0.8", "10.0.1.1"])));
         Assert.Contains("edge1 already listens for members on 10.0.0.7:9000", _output.ToString(), StringComparison.Ordinal);
     }
 
@@ -109,8 +110,8 @@ public sealed class MemberChangeTests : IDisposable
     public async Task The_members_of_a_paired_edge_belong_to_machine_1()
     {
         await InitAsync();
-        Assert.Equal(0, MemberChange.Add(Session(), ["edge1", "p1"], ["10.0.1.1"]));
-        Assert.Equal(0, PartnerChange.Add(Session(), ["edge1"], ["1=10.0.0.1", "2=10.0.0.2"]));
+        Assert.Equal(0, Operation.Run(_output, () => MemberChange.Add(Session(), ["edge1", "p1"], ["10.0.1.1"])));
+        Assert.Equal(0, Operation.Run(_output, () => PartnerChange.Add(Session(), ["edge1"], ["1=10.0.0.1", "2=10.0.0.2"])));
         Assert.True(File.Exists(Path.Combine(Home, "nodes", "edge1", MemberList.FileName)));
         Assert.False(File.Exists(Path.Combine(Home, "partners", "edge1", MemberList.FileName)));
     }
@@ -127,7 +128,8 @@ public sealed class MemberChangeTests : IDisposable
 
     private async Task InitAsync() => Assert.Equal(0, (await CommandLineTests.Run("init", Home, "--address", "10.0.0.1")).Code);
 
-    private int Add(string[] ids, params string[] addresses) => MemberChange.Add(Session(), ["core1", .. ids], addresses);
+    private int Add(string[] ids, params string[] addresses) =>
+        Operation.Run(_output, () => MemberChange.Add(Session(), ["core1", .. ids], addresses));
 
     private MemberOptions Options(string id) => MemberOptions.Load(Path.Combine(Home, "members", id, MemberOptions.FileName), new())!;
 

@@ -22,7 +22,7 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
         var parse = new RootCommand().Parse("");
         (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error) = (_output, _output);
         _session = OperatorAccess.OpenSession(parse, _directory["domain"])!;
-        Assert.Equal(0, MemberChange.Add(_session, ["core1", "m1"], ["127.0.0.1"]));
+        Assert.Equal(0, Operation.Run(_output, () => MemberChange.Add(_session, ["core1", "m1"], ["127.0.0.1"])));
         await File.WriteAllTextAsync(Block, "events");
     }
 
@@ -45,7 +45,7 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
             if (--left == 0) File.Delete(Block);
             return Report("draining", left);
         });
-        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, drain, force: false, default));
+        Assert.Equal(0, await Operation.RunAsync(_output, () => MemberRemoval.RemoveAsync(_session, drain, force: false, default)));
         Assert.Equal((0, null, false), (left, Files.Find("m1"), Directory.Exists(Files.HomeOf("m1"))));
         Assert.Contains("Draining m1: 2 bytes left", _output.ToString(), StringComparison.Ordinal);
     }
@@ -53,21 +53,24 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Files_that_the_core_does_not_know_survive_the_removal()
     {
-        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, Drain(() => Report("draining", 0)), force: false, default));
+        Assert.Equal(0, await Operation.RunAsync(_output, () =>
+            MemberRemoval.RemoveAsync(_session, Drain(() => Report("draining", 0)), force: false, default)));
         Assert.Equal((null, true), (Files.Find("m1"), File.Exists(Block)));
     }
 
     [Fact]
     public async Task An_empty_member_stays_until_its_core_has_stopped_sending_it_blocks()
     {
-        Assert.Equal(1, await MemberRemoval.RemoveAsync(_session, Drain(() => Report("active", 0)), force: false, default));
+        Assert.Equal(1, await Operation.RunAsync(_output, () =>
+            MemberRemoval.RemoveAsync(_session, Drain(() => Report("active", 0)), force: false, default)));
         Assert.NotNull(Files.Find("m1"));
     }
 
     [Fact]
     public async Task A_drain_that_stalls_on_lost_files_names_them()
     {
-        Assert.Equal(1, await Drain(() => Report("draining", 5) with { LostFiles = 2 }).RunAsync(undo: false, wait: true, default));
+        Assert.Equal(1, await Operation.RunAsync(_output, () =>
+            Drain(() => Report("draining", 5) with { LostFiles = 2 }).RunAsync(undo: false, wait: true, default)));
         Assert.Contains("m1 has lost 2 of its archive files", _output.ToString(), StringComparison.Ordinal);
     }
 
@@ -79,10 +82,10 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
     public async Task A_member_that_cannot_be_drained_is_removed_only_by_force(string? mode, string? trouble, string reason)
     {
         var drain = Drain(() => mode is null ? null : Report(mode, 5) with { Trouble = trouble });
-        Assert.Equal(1, await MemberRemoval.RemoveAsync(_session, drain, force: false, default));
+        Assert.Equal(1, await Operation.RunAsync(_output, () => MemberRemoval.RemoveAsync(_session, drain, force: false, default)));
         Assert.Contains(reason, _output.ToString(), StringComparison.Ordinal);
         Assert.NotNull(Files.Find("m1"));
-        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, drain, force: true, default));
+        Assert.Equal(0, await Operation.RunAsync(_output, () => MemberRemoval.RemoveAsync(_session, drain, force: true, default)));
         Assert.Contains("core1 will abstain", _output.ToString(), StringComparison.Ordinal);
         Assert.Null(Files.Find("m1"));
         Assert.Equal([Block], Directory.GetFiles(Files.HomeOf("m1"), "*", SearchOption.AllDirectories));
@@ -93,9 +96,11 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
     {
         File.Delete(Block);
         var drain = Drain(() => null);
-        Assert.Equal((0, true), (await drain.RunAsync(undo: false, wait: false, default), Files.Find("m1")!.Entry.IsDraining));
-        Assert.Equal((0, false), (await drain.RunAsync(undo: true, wait: true, default), Files.Find("m1")!.Entry.IsDraining));
-        Assert.Equal(0, await MemberRemoval.RemoveAsync(_session, drain, force: false, default));
+        await drain.RunAsync(undo: false, wait: false, default);
+        Assert.True(Files.Find("m1")!.Entry.IsDraining);
+        await drain.RunAsync(undo: true, wait: true, default);
+        Assert.False(Files.Find("m1")!.Entry.IsDraining);
+        Assert.Equal(0, await Operation.RunAsync(_output, () => MemberRemoval.RemoveAsync(_session, drain, force: false, default)));
         Assert.False(Directory.Exists(Files.HomeOf("m1")));
     }
 

@@ -81,7 +81,8 @@ public sealed class PartnerChangeTests : IDisposable
     {
         await InitAsync();
         var parse = Parse();
-        Assert.Equal(0, MemberChange.Add(OperatorAccess.OpenSession(parse, Home)!, ["core1", "m1"], ["10.0.1.1"]));
+        Assert.Equal(0, Operation.Run(_output, () =>
+            MemberChange.Add(OperatorAccess.OpenSession(parse, Home)!, ["core1", "m1"], ["10.0.1.1"])));
         var (member, list) = (Path.Combine(Home, "members", "m1", "member.yaml"), Path.Combine(Home, "nodes", "core1", "members.yaml"));
         Assert.Equal((0, ""), await CheckAsync(member, list));
         await File.AppendAllTextAsync(member, "color: blue\n");
@@ -115,6 +116,6 @@ public sealed class PartnerChangeTests : IDisposable
     private int Add(string edge, params string[] addresses)
     {
         var parse = Parse();
-        return PartnerChange.Add(OperatorAccess.OpenSession(parse, Home)!, [edge], addresses);
+        return Operation.Run(_output, () => PartnerChange.Add(OperatorAccess.OpenSession(parse, Home)!, [edge], addresses));
     }
 }

@@ -54,10 +54,10 @@ public sealed class PortTests : IDisposable
     {
         var (session, parse) = await InitAsync("--edges 1");
         var chosen = new Dictionary<PortKind, int> { [PortKind.Member] = 9950, [PortKind.Core] = 9949 };
-        Assert.Equal(0, MemberChange.Add(session, ["core1", "m1", "m2"], ["127.0.0.1"], chosen));
-        Assert.Equal(0, MemberChange.Add(session, ["core2", "m3"], ["127.0.0.1"]));
+        Assert.Equal(0, Operation.Run(_output, () => MemberChange.Add(session, ["core1", "m1", "m2"], ["127.0.0.1"], chosen)));
+        Assert.Equal(0, Operation.Run(_output, () => MemberChange.Add(session, ["core2", "m3"], ["127.0.0.1"])));
         Assert.Equal([9949, 9950, 9951, 9948, 9952], PortsOf(session, PortKind.Core, PortKind.Member));
-        Assert.Equal(2, MemberChange.Add(session, ["core2", "m4"], ["127.0.0.2"], chosen));
+        Assert.Equal(2, Operation.Run(_output, () => MemberChange.Add(session, ["core2", "m4"], ["127.0.0.2"], chosen)));
         Assert.Contains("core2 already listens for members on 127.0.0.1:9948", _output.ToString(), StringComparison.Ordinal);
     }
 
@@ -67,9 +67,9 @@ public sealed class PortTests : IDisposable
         var (session, parse) = await InitAsync("--edges 2");
         string[] machines = ["1=127.0.0.1", "2=127.0.0.2"];
         var chosen = new Dictionary<PortKind, int> { [PortKind.Pair] = 9960 };
-        Assert.Equal(0, PartnerChange.Add(session, ["edge1"], machines, chosen));
-        Assert.Equal(2, PartnerChange.Add(session, ["edge2"], machines, chosen));
-        Assert.Equal(0, PartnerChange.Add(session, ["edge2"], machines));
+        Assert.Equal(0, Operation.Run(_output, () => PartnerChange.Add(session, ["edge1"], machines, chosen)));
+        Assert.Equal(2, Operation.Run(_output, () => PartnerChange.Add(session, ["edge2"], machines, chosen)));
+        Assert.Equal(0, Operation.Run(_output, () => PartnerChange.Add(session, ["edge2"], machines)));
         Assert.Equal([9960, 9960, 9961, 9961], PortsOf(session, PortKind.Pair));
     }
 

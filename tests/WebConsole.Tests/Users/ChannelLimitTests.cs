@@ -138,7 +138,7 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         Assert.DoesNotContain(files, file => Unlimited().IsMatch(File.ReadAllText(file)));
     }
 
-    [GeneratedRegex(@"\b(VotingClient|DomainWatch)\b")]
+    [GeneratedRegex(@"\b(VotingClient|DomainWatch|[cC]ontext\.Cores)\b")]
     private static partial Regex Unlimited();
 
     private async Task<IEnumerable<string>> HostsOfAsync(RecentHosts sources, Visitor visitor) =>

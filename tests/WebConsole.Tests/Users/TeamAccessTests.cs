@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -148,15 +149,16 @@ public sealed class TeamAccessTests : IAsyncLifetime
         await _team.AddAsync("victor", PersonRole.Viewer);
         await _team.AddAsync("olga", PersonRole.Operator);
         using var client = new VotingClient(_team.Replicas.Options);
-        var decisions = new Decisions(client, _team.Key);
+        Task<string?> PauseAsync(Visitor user) => new ConsoleContext(client, _team.Key, user).TryAsync(context =>
+            OutputOperations.ChangeAsync(context, list => OutputOperations.Pause(list, list.Outputs[0]), default));
 
-        var refusal = await decisions.PauseAsync(new TestVisitor("victor", isLetThrough: false), "archive");
+        var refusal = await PauseAsync(new TestVisitor("victor", isLetThrough: false));
         Assert.Equal("Your role does not allow this.", refusal);
-        var trouble = await decisions.PauseAsync(new TestVisitor("victor", isLetThrough: true), "archive");
+        var trouble = await PauseAsync(new TestVisitor("victor", isLetThrough: true));
         Assert.Equal("core1, core2, core3, core4: \"victor\" has viewer permissions: this requires the role operator", trouble);
         Assert.Equal(outputs, _team.Order.Outputs);
 
-        Assert.Null(await decisions.PauseAsync(new TestVisitor("olga", isLetThrough: true), "archive"));
+        Assert.Null(await PauseAsync(new TestVisitor("olga", isLetThrough: true)));
         Assert.Contains("paused: true", _team.Order.Outputs, StringComparison.Ordinal);
         Assert.Equal("console1/olga", _team.Order.History[^1].Operator);
     }

@@ -12,7 +12,7 @@ internal static class AddRulesCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), RuleChange.YesOption());
+        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var files = new Argument<string[]>("FILE")
         {
             Description = "Rule files in Massif's rule language. See docs/detect/rules.md.",
@@ -43,18 +43,18 @@ internal static class AddRulesCommand
                 added += RuleFileEdit.ItemsOf(file, text, errors);
             }
 
-            if (Report.Errors(errors.Items, parse) is { } code) return code;
-            if (await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel) is not { } session) return ExitCodes.Usage;
-            if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+            errors.ThrowIfAny();
+            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            var present = await RuleOperations.ReadAsync(session, cancel);
             var next = RuleFileEdit.Replace(present, ids.Contains, added, errors);
-            if (Report.Errors(errors.Items, parse) is not null) return ExitCodes.Failed;
+            errors.ThrowIfAny(FailureKind.NotDone);
             if (partial.Count > 0 && RuleFile.Parse("rules", next!, new()) is { } all)
             {
                 foreach (var (file, rules) in partial) ExampleTest.Check(rules, file, errors, LoadedRules.DefinitionsOf(all));
-                if (Report.Errors(errors.Items, parse) is { } failure) return failure;
+                errors.ThrowIfAny();
             }
 
-            return await RuleChange.MakeAsync(session, present, next!, null, parse.GetValue(yes), cancel);
+            await RuleOperations.ReplaceAsync(session, present, next!, null, parse.GetValue(yes), cancel);
         });
         return command.WithExamples("massif rules add my-rules.yaml", "massif rules add sigma ./sigma/rules/linux ./sigma/rules/web");
     }

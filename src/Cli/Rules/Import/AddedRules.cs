@@ -2,7 +2,6 @@ using System.Globalization;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Configuration;
-using Massif.Domain;
 using Massif.RuleFiles;
 using Massif.RuleLanguages;
 
@@ -19,9 +18,9 @@ internal sealed class AddedRules(string prefix, IReadOnlyList<RuleDefinition> ru
     public void Write(string file) => File.WriteAllText(file, $"rules:\n  # {Note}\n{RuleFileWriter.Items(rules)}");
 
     /// <summary>Shows what changes, asks, signs the rules and sends them. Returns the exit code.</summary>
-    public async Task<int> ApplyAsync(DomainSession session, bool yes, CancellationToken cancel)
+    public async Task ApplyAsync(DomainSession session, bool yes, CancellationToken cancel)
     {
-        if (await RuleChange.PresentAsync(session, cancel) is not { } present) return ExitCodes.Failed;
+        var present = await RuleOperations.ReadAsync(session, cancel);
         var errors = new ConfigErrors();
         var before = RuleFile.Parse("rules", present, errors);
         var next = PackedWith(present, rules, errors);
@@ -31,18 +30,14 @@ internal sealed class AddedRules(string prefix, IReadOnlyList<RuleDefinition> ru
             next = PackedWith(present, rules.Select(rule => rule with { Description = "" }), errors);
         }
 
-        if (next is not null && !RuleChange.Fits(session, next)) return ExitCodes.Failed;
+        if (next is not null && RulePlan.CheckSize(next) is { } tooLarge) throw Failure.NotDone(tooLarge);
         if (before is null || next is null || RuleFile.Parse("rules", next, errors) is null)
-        {
-            foreach (var error in errors.Items) session.Say(error.Explain());
-            return ExitCodes.Failed;
-        }
+            throw Failure.NotDone(errors.Items.Select(error => error.Explain()));
 
         Explain(session, before);
-        if (!yes && !session.Confirm()) return ExitCodes.Failed;
-        if (await Decision.MakeAsync(session, DecisionKind.Rules, next, cancel) is not ExitCodes.Ok and var failure) return failure;
+        session.Confirm(yes);
+        await session.ReplaceRulesAsync(session.RulesRead!, next, cancel);
         session.Say("All cores use these rules now.");
-        return ExitCodes.Ok;
     }
 
     /// <summary>Returns the present rules with these in place of the earlier ones, as they are signed; null after a mistake.</summary>

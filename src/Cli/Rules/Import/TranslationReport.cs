@@ -93,7 +93,7 @@ internal static class TranslationReport
         });
 
         void Write(object value) =>
-            parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, JsonSerializer.Serialize(value, Readable)));
+            Output.PrintRaw(parse, JsonSerializer.Serialize(value, Readable));
     }
 
     private static void Row(TextTable table, string name, IReadOnlyList<TranslatedRule> rules) => table.Row(

@@ -16,7 +16,7 @@ internal static class TranslationResult
 
     private static readonly Option<bool> All = new("--all") { Description = "List every rule, with the reason if it is inactive." };
     private static readonly Option<bool> Json = new("--json") { Description = "Print the counts and errors as one JSON object." };
-    private static readonly Option<bool> Yes = RuleChange.YesOption();
+    private static readonly Option<bool> Yes = Help.YesOption();
 
     /// <summary>Adds the options for it to the command of a language.</summary>
     public static void AddOptions(Command command)
@@ -34,7 +34,8 @@ internal static class TranslationResult
         ParseResult parse, Option<string> domain, string prefix, IReadOnlyList<TranslatedRule> rules, CancellationToken cancel)
     {
         if (!parse.GetValue(Json)) TranslationReport.Print(parse, rules, parse.GetValue(All));
-        var result = await UseAsync(parse, domain, prefix, [.. rules.SelectMany(rule => rule.Definitions)], cancel);
+        var result = await Report.StepAsync(
+            parse, () => UseAsync(parse, domain, prefix, [.. rules.SelectMany(rule => rule.Definitions)], cancel));
         if (parse.GetValue(Json)) TranslationReport.PrintJson(parse, rules, parse.GetValue(All));
         return result;
     }
@@ -59,9 +60,9 @@ internal static class TranslationResult
 
         if (file is null)
         {
-            return await OperatorAccess.OpenSessionAsync(parse, home, cancel) is { } session
-                ? await rules.ApplyAsync(session, parse.GetValue(Yes), cancel)
-                : ExitCodes.Usage;
+            using var session = await OperatorAccess.OpenSessionAsync(parse, home, cancel);
+            await rules.ApplyAsync(session, parse.GetValue(Yes), cancel);
+            return ExitCodes.Ok;
         }
 
         try

@@ -76,7 +76,7 @@ internal sealed class TestRuns(TimeProvider time) : IDisposable
         {
             return (default, cancel.IsCancellationRequested ? "Canceled." : $"Timed out after {MinutesMax} minutes. Test fewer events.");
         }
-        catch (Exception error) when (error is IOException or InvalidDataException)
+        catch (Exception error) when (error is IOException or InvalidDataException or OperationException)
         {
             return (default, error.Message);
         }

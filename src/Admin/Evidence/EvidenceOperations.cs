@@ -7,31 +7,29 @@ using Massif.Vault.Signing;
 namespace Massif.Admin;
 
 /// <summary>An operator's access to resilient storage. The methods throw <see cref="EvidenceException"/>.</summary>
-internal sealed class EvidenceSession(DomainSession session) : IDisposable
+internal sealed class EvidenceOperations(DomainSession session)
 {
     public DomainSession Session => session;
 
-    public VotingClient Cores { get; } = session.Connect();
+    public VotingClient Cores => session.Cores;
 
     public EvidenceClient Store => new(Cores);
 
-    /// <summary>Gets this operator; null if the directory has no signing key of the domain.</summary>
-    public DomainOperator? Operator
-    {
-        get
-        {
-            using var key = session.FindKey();
-            return session.Domain.Operators.FirstOrDefault(one => one.Key.Equals(key?.PublicKey));
-        }
-    }
+    /// <summary>Returns why the user cannot use the store; null if they can.</summary>
+    public static string? WhyUnavailable(OperationContext context) =>
+        context.Has(Feature.Evidence) ? context.WhyRestricted("evidence") : EvidenceApi.NeedsUpgrade;
 
-    /// <summary>Makes a decision, and waits until it is applied.</summary>
-    public async Task DecideAsync(string kind, string text, CancellationToken cancel)
+    /// <summary>Makes a decision without proposing it, and waits until it is applied.</summary>
+    public static async Task DecideAsync(OperationContext context, string kind, string text, CancellationToken cancel)
     {
-        var (id, key) = session.ReadKey() ?? throw new EvidenceException("Keeping and reading evidence require a signed decision.");
-        using var owned = key;
-        if (await DecisionMaker.MakeAsync(Cores, session.Domain, kind, id, key, text, cancel) is [_, ..] errors)
-            throw new EvidenceException(string.Join('\n', errors));
+        try
+        {
+            if (await context.SubmitAsync(kind, text, cancel) is [_, ..] errors) throw new EvidenceException(string.Join('\n', errors));
+        }
+        catch (OperationException unsigned)
+        {
+            throw new EvidenceException($"{unsigned.Message}\nKeeping and reading evidence require a signed decision.");
+        }
     }
 
     /// <summary>Generates a signing key for the current custodians.</summary>
@@ -46,11 +44,11 @@ internal sealed class EvidenceSession(DomainSession session) : IDisposable
     {
         var (key, error) = (await Store.GetKeyAsync(cancel), (string?)null);
         if (key.Dealing?.IsCurrent(session.Domain) != true
-            && Operator is { Role: OperatorRole.Admin } admin && !session.NeedsApproval(DecisionKind.Signing, admin.Id))
+            && session.FindOperator() is { Role: OperatorRole.Admin } admin && !session.NeedsApproval(DecisionKind.Signing, admin.Id))
         {
             try
             {
-                await DecideAsync(DecisionKind.Signing, ApiJson.Write(Deal(key, cancel)) + "\n", cancel);
+                await DecideAsync(session, DecisionKind.Signing, ApiJson.Write(Deal(key, cancel)) + "\n", cancel);
                 session.Say("The signing key is ready.");
             }
             catch (EvidenceException rejected)
@@ -70,6 +68,4 @@ internal sealed class EvidenceSession(DomainSession session) : IDisposable
             session.Say($"That writes a proposal for {rule}: massif proposal sign FILE, then massif proposal submit FILE");
         return isUsable ? key : null;
     }
-
-    public void Dispose() => Cores.Dispose();
 }

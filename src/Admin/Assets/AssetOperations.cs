@@ -1,0 +1,35 @@
+using Massif.Analysis;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Reads and replaces the assets. The methods throw <see cref="AssetsUnavailableException"/> if too few cores agree.</summary>
+internal static class AssetOperations
+{
+    /// <summary>Returns the agreed assets, or those of the local file if none were applied.</summary>
+    public static async Task<Assets> ReadAsync(VotingClient cores, string home, CancellationToken cancel)
+    {
+        var errors = new ConfigErrors();
+        return await AssetClient.ReadAsync(cores, cancel) ?? AssetFile.LoadIn(home, errors)
+            ?? throw new AssetsUnavailableException(string.Join(Environment.NewLine, errors.Items));
+    }
+
+    /// <summary>Replaces the assets with those of a file. Returns null if the domain has that text already.</summary>
+    public static async Task<ChangeResult?> ApplyAsync(OperationContext context, string path, bool isDryRun, CancellationToken cancel)
+    {
+        var errors = new ConfigErrors();
+        if (YamlDocument.ReadText(path, errors) is not { } text || AssetReader.Parse(path, text, errors) is not { } assets)
+            throw Failure.Of(errors.Items);
+        context.Require(Feature.Assets, "Applying assets requires");
+        var current = await AssetClient.ReadTextAsync(context.Cores, cancel);
+        var packed = PackedText.Pack(text.ReplaceLineEndings("\n").TrimEnd() + "\n");
+        if (packed == current.Text) return null;
+        var decision = new RulesDecision(packed, RulesDecision.HashOf(current.Text));
+        if (!isDryRun) await context.DecideAsync(DecisionKind.Assets, decision.ToString(), cancel);
+        return new([.. AssetChanges.Between(AssetClient.Parse(current) ?? Assets.None, assets).Select(ChangeWording.Of)]);
+    }
+}

@@ -1,0 +1,77 @@
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using NSec.Cryptography;
+
+namespace Massif.Admin;
+
+/// <summary>Who runs an operation, and on which domain: an operator at the command line, or a user of a console.</summary>
+/// <remarks>Operations return their result, and throw <see cref="OperationException"/> if there is none.</remarks>
+internal abstract class OperationContext
+{
+    /// <summary>Gets the current description; null in a console that does not know it.</summary>
+    public abstract DomainDescription? Domain { get; }
+
+    /// <summary>Gets the cores, which apply the user's read limits.</summary>
+    public abstract VotingClient Cores { get; }
+
+    /// <summary>Gets whether the user may read only some channels.</summary>
+    public abstract bool IsRestricted { get; }
+
+    /// <summary>Gets the sentence that names where the user sees the health of the cores.</summary>
+    protected abstract string StatusAdvice { get; }
+
+    public bool Has(Feature feature) => Domain?.Has(feature) is not false;
+
+    /// <summary>Returns whether the user may try a kind of decision. The cores check it again.</summary>
+    public virtual bool MayDecide(string kind) => true;
+
+    /// <summary>Fails below the level of a feature. The subject is that of <see cref="Features.UpgradeMessage"/>.</summary>
+    public void Require(Feature feature, string subject, FailureKind kind = FailureKind.NotDone)
+    {
+        if (!Has(feature)) throw new OperationException(kind, feature.UpgradeMessage(subject));
+    }
+
+    /// <summary>Returns why a restricted user cannot read data that belongs to no single channel; null for other users.</summary>
+    public string? WhyRestricted(string what) => IsRestricted ? DescribeRestriction(what) : null;
+
+    /// <summary>Returns the failure for data on which the cores gave no agreed response, such as "the list of users".</summary>
+    public OperationException Unknown(string what) =>
+        Failure.NotDone(WhyRestricted(what) ?? $"Fewer than f + 1 cores agree on {what}. {StatusAdvice}");
+
+    /// <summary>Signs a decision, and waits until f + 1 cores have applied it.</summary>
+    public async Task DecideAsync(string kind, string text, CancellationToken cancel)
+    {
+        ProposeIfRequired(kind, text);
+        if (await SubmitAsync(kind, text, cancel) is [_, ..] errors) throw Failure.NotDone(errors);
+    }
+
+    /// <summary>Like <see cref="DecideAsync"/>, but never proposes, and returns why the decision is not confirmed.</summary>
+    public Task<IReadOnlyList<string>> SubmitAsync(string kind, string text, CancellationToken cancel)
+    {
+        var (id, key) = SignerOf(kind);
+        return DecisionMaker.MakeAsync(Cores, Domain!, kind, id, key, text, cancel);
+    }
+
+    /// <summary>Replaces the decided rules, unless they are no longer <paramref name="before"/>.</summary>
+    public async Task ReplaceRulesAsync(string before, string after, CancellationToken cancel)
+    {
+        ProposeIfRequired(DecisionKind.Rules, new RulesDecision(after, RulesDecision.HashOf(before)).ToString());
+        var (id, key) = SignerOf(DecisionKind.Rules);
+        if (await DecisionMaker.ReplaceRulesAsync(Cores, Domain!, id, key, (before, after), cancel) is [_, ..] errors)
+            throw Failure.NotDone(errors);
+    }
+
+    /// <summary>Waits until reads show a decision, if the user reads again at once. They may reach other cores than the receipt.</summary>
+    public virtual Task AwaitVisibleAsync(Func<Task<bool>> isVisible) => Task.CompletedTask;
+
+    protected abstract string DescribeRestriction(string what);
+
+    /// <summary>Returns who signs a kind of decision, and fails if the user may not. The context owns the key.</summary>
+    protected abstract (string Id, Key Key) SignerOf(string kind);
+
+    /// <summary>Writes a proposal and fails with <see cref="FailureKind.NeedsApproval"/>, if this context can and must.</summary>
+    protected virtual void ProposeIfRequired(string kind, string text)
+    {
+    }
+}

@@ -1,0 +1,30 @@
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Reads and changes the users of team consoles.</summary>
+internal static class UserOperations
+{
+    public static async Task<PeopleList> ReadAsync(OperationContext context, CancellationToken cancel) =>
+        await context.Cores.GetPeopleAsync(cancel) ?? throw context.Unknown("the list of users");
+
+    /// <summary>Replaces the list with the text that <paramref name="change"/> returns for it, unless that changes nothing.</summary>
+    public static async Task<ChangeResult> ChangeAsync(OperationContext context, Func<PeopleList, string> change, CancellationToken cancel)
+    {
+        var present = await ReadAsync(context, cancel);
+        var text = change(present);
+        var errors = new ConfigErrors();
+        var next = PeopleList.Parse("people", text, errors) ?? throw Failure.Of(errors.Items);
+        if (ChangeWording.Lines(present.ChangesTo(next)) is not { Count: > 0 } changes) return new("Nothing would change.");
+        await context.DecideAsync(DecisionKind.People, text, cancel);
+        await context.AwaitVisibleAsync(async () => (await context.Cores.GetPeopleAsync(cancel))?.Text.TrimEnd() == text.TrimEnd());
+        return new([.. changes.Select(line => $"{line}.")]);
+    }
+
+    public static void CheckName(string name)
+    {
+        if (!Person.IsName(name)) throw Failure.Invalid($"\"{name}\" is not a valid user name. Allowed: {Person.NameForm}.");
+    }
+}

@@ -1,0 +1,55 @@
+using Massif.Admin;
+using Massif.Client;
+using Massif.Domain;
+using NSec.Cryptography;
+
+namespace Massif.WebConsole.Access;
+
+/// <summary>Runs operations for the user of a page. The key is null in a console that decides nothing.</summary>
+internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Visitor user, DomainDescription? domain = null)
+    : OperationContext
+{
+    public const string Forbidden = "Your role does not allow this.";
+    private const int MaxReads = 20;
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
+    public override DomainDescription? Domain => key?.Domain ?? domain;
+
+    // A user who has been signed out has no name either, so the name is read first.
+    public override VotingClient Cores => (user.Name, user.Channels) switch
+    {
+        (_, []) => throw Failure.NotDone("You are signed out."),
+        ({ } name, _) => client.For(name),
+        _ => client,
+    };
+
+    public override bool IsRestricted => user.Channels is not null;
+
+    protected override string StatusAdvice => "Check the Topology page and try again.";
+
+    /// <summary>Runs an operation. Returns its error; null if it succeeded.</summary>
+    public async Task<string?> TryAsync(Func<OperationContext, Task> operation)
+    {
+        try
+        {
+            await operation(this);
+            return null;
+        }
+        catch (OperationException failure)
+        {
+            return failure.Message;
+        }
+    }
+
+    public override bool MayDecide(string kind) => user.MayDecide(kind);
+
+    public override async Task AwaitVisibleAsync(Func<Task<bool>> isVisible)
+    {
+        for (var read = 0; read < MaxReads && user.Channels is null && !await isVisible(); read++) await Task.Delay(RetryDelay);
+    }
+
+    protected override string DescribeRestriction(string what) => $"Viewing {what} requires access to all channels.";
+
+    protected override (string Id, Key Key) SignerOf(string kind) =>
+        key is not null && user.MayDecide(kind) ? (user.Signer, key.Key) : throw Failure.NotDone(Forbidden);
+}
