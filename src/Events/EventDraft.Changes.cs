@@ -5,10 +5,42 @@ namespace Massif.Events;
 /// <content>Changes values that are already there.</content>
 public sealed partial class EventDraft
 {
+    private DraftRewriter? _rewriter;
+
+    /// <summary>
+    /// Replaces values in the raw line, in texts and attributes, and in the address fields that are named. Other fields keep their values.
+    /// A line that becomes too long is cut and flagged.
+    /// </summary>
+    /// <remarks>
+    /// A sender can choose a value so that it erases the signs of an attack elsewhere. So the event says which other fields have changed.
+    /// A line is withheld if a value that was read from it is not found in it, because it has the value in an unknown form. So is
+    /// a text that is too costly to search.
+    /// </remarks>
+    public void Replace(Replacements replacements)
+    {
+        ArgumentNullException.ThrowIfNull(replacements);
+        (_rewriter ??= new(this)).Replace(replacements);
+    }
+
+    /// <summary>Sets another raw line, and removes the fields of the table other than numbers.</summary>
+    internal void ResetValues(ReadOnlySpan<byte> line)
+    {
+        var raw = line[..Math.Min(line.Length, RawBytesMax)];
+        if (raw.Length < line.Length) Flags |= EventFlags.Truncated;
+        MakeRoom(raw.Length);
+        raw.CopyTo(_area);
+        _rawLength = _areaLength = raw.Length;
+        _mask &= EventFormat.NumberFields;
+        _fieldBytes = _tagsLength + _channel.Length;
+    }
+
+    /// <summary>Removes the attributes, which <see cref="ResetValues"/> has stopped counting.</summary>
+    internal void ResetAttributes() => _attributesLength = 0;
+
     /// <summary>
     /// Leaves out the longest texts while the fields share too many bytes. An event that became shorter may have fewer of them.
     /// </summary>
-    private void KeepFieldLimit()
+    internal void KeepFieldLimit()
     {
         while (_fieldBytes > EventFormat.FieldBytesMax(AreaLength))
         {

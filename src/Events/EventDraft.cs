@@ -211,7 +211,7 @@ public sealed partial class EventDraft
     private int FieldBytesWith(EventField field, int length) =>
         _fieldBytes + length - (Has(field) ? (int)_second[(int)field] : 0);
 
-    private void SetBytes(EventField field, int offset, int length)
+    internal void SetBytes(EventField field, int offset, int length)
     {
         _fieldBytes = FieldBytesWith(field, length);
         SetEntry(field, (uint)offset, (uint)length);
@@ -240,7 +240,7 @@ public sealed partial class EventDraft
         Append(field, text);
     }
 
-    private void Append(EventField field, ReadOnlySpan<byte> bytes)
+    internal void Append(EventField field, ReadOnlySpan<byte> bytes)
     {
         if (_areaLength - _rawLength + bytes.Length > ExtraBytesMax)
         {

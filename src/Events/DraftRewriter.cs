@@ -4,8 +4,8 @@ using System.Text;
 
 namespace Massif.Events;
 
-/// <content>Replaces values everywhere in the event.</content>
-public sealed partial class EventDraft
+/// <summary>Implements <see cref="EventDraft.Replace"/>: encodes a draft, and fills it again with other values.</summary>
+internal sealed class DraftRewriter(EventDraft draft)
 {
     private const string LabelPrefix = "labels.";
     private const int MarkBytesMax = 1024;
@@ -13,33 +13,20 @@ public sealed partial class EventDraft
     // Each label is searched for in each value that the line does not have, and a sender can choose many labels and a long value.
     private const int SearchedBytesMax = 1024 * 1024;
 
-    private EncodedEvent? _before;
+    private readonly EncodedEvent _before = new();
 
     /// <summary>The attribute that names the other fields that a replacement has changed, with spaces between them.</summary>
     private static ReadOnlySpan<byte> MarkName => "anonymised_in"u8;
 
-    /// <summary>
-    /// Replaces values in the raw line, in texts and attributes, and in the address fields that are named. Other fields keep their values.
-    /// A line that becomes too long is cut and flagged.
-    /// </summary>
-    /// <remarks>
-    /// A sender can choose a value so that it erases the signs of an attack elsewhere. So the event says which other fields have changed.
-    /// A line is withheld if a value that was read from it is not found in it, because it has the value in an unknown form. So is
-    /// a text that is too costly to search.
-    /// </remarks>
     public void Replace(Replacements replacements)
     {
-        ArgumentNullException.ThrowIfNull(replacements);
-        _before ??= new();
-        _before.Set(this);
+        _before.Set(draft);
         var view = _before.View;
         var line = FindInRaw(replacements, view);
         var missing = replacements.MissingIn(line);
         var isWithheld = missing.Count > 0 || line.CountOf(Replacements.Withheld) > 0;
-        SetRaw(isWithheld ? Replacements.Withheld : line.Bytes);
+        draft.ResetValues(isWithheld ? Replacements.Withheld : line.Bytes);
         List<string> changed = isWithheld || replacements.IsRepeatedIn(line) ? [FieldNames.NameOf(EventField.Original)] : [];
-        _mask = view.Mask & EventFormat.NumberFields;
-        _fieldBytes = _tagsLength + _channel.Length;
         var fields = view.Mask & ~(EventFormat.NumberFields | EventFormat.LastFields);
         ReplaceAddresses(fields, replacements, view); // First, so that long texts cannot take their room.
         for (var rest = fields; rest != 0; rest &= rest - 1)
@@ -48,13 +35,13 @@ public sealed partial class EventDraft
             if (FieldNames.KindOf(field) != FieldKind.Text) continue;
             var isOfLine = field is EventField.Message or EventField.StructuredData;
             if (!isWithheld || !isOfLine) ReplaceText(field, replacements, isWithheld ? null : line, view);
-            else if (field == EventField.Message) SetBytes(field, 0, _rawLength);
-            if (!isOfLine && !replacements.Named.Has(field) && !Text(field).SequenceEqual(view.Text(field)))
+            else if (field == EventField.Message) draft.SetBytes(field, 0, draft.Raw.Length);
+            if (!isOfLine && !replacements.Named.Has(field) && !draft.Text(field).SequenceEqual(view.Text(field)))
                 changed.Add(FieldNames.NameOf(field));
         }
 
         ReplaceAttributes(replacements, missing, changed, view);
-        KeepFieldLimit();
+        draft.KeepFieldLimit();
     }
 
     private static ReplacedText FindInRaw(Replacements replacements, in EventView view)
@@ -72,15 +59,6 @@ public sealed partial class EventDraft
         return replacements.Replace(view.Raw, ends[..count]);
     }
 
-    private void SetRaw(ReadOnlySpan<byte> line)
-    {
-        var raw = line[..Math.Min(line.Length, RawBytesMax)];
-        if (raw.Length < line.Length) Flags |= EventFlags.Truncated;
-        MakeRoom(raw.Length);
-        raw.CopyTo(_area);
-        (_rawLength, _areaLength) = (raw.Length, raw.Length);
-    }
-
     /// <summary>Sets the fields that are not texts. Rules block addresses, so the value of another field never changes one.</summary>
     private void ReplaceAddresses(ulong fields, Replacements replacements, in EventView view)
     {
@@ -90,9 +68,9 @@ public sealed partial class EventDraft
             if (FieldNames.KindOf(field) == FieldKind.Text) continue;
             var isNamed = replacements.Named.Has(field);
             if (!isNamed || !view.TryGetAddress(field, out var address) || !replacements.TryGet(address, out var next))
-                Append(field, view.BytesAt(view.EntryOf(field)));
+                draft.Append(field, view.BytesAt(view.EntryOf(field)));
             else if (next is { } other)
-                SetAddress(field, other);
+                draft.SetAddress(field, other);
         }
     }
 
@@ -102,14 +80,14 @@ public sealed partial class EventDraft
         var whole = replacements.Excepted.Has(field) ? text.ToArray() : replacements.Find(text);
         if (line is null || !view.Raw.Overlaps(text, out var at))
         {
-            SetText(field, whole ?? ReplaceIn(text, replacements, view));
+            draft.SetText(field, whole ?? ReplaceIn(text, replacements, view));
             return;
         }
 
         var (start, end) = line.Map(at, at + text.Length);
-        (start, end) = (Math.Min(start, _rawLength), Math.Min(end, _rawLength));
-        if (whole is null || Raw[start..end].SequenceEqual(whole)) SetBytes(field, start, end - start);
-        else SetText(field, whole);
+        (start, end) = (Math.Min(start, draft.Raw.Length), Math.Min(end, draft.Raw.Length));
+        if (whole is null || draft.Raw[start..end].SequenceEqual(whole)) draft.SetBytes(field, start, end - start);
+        else draft.SetText(field, whole);
     }
 
     private void ReplaceAttributes(Replacements replacements, List<byte[]> missing, List<string> changed, in EventView view)
@@ -131,28 +109,28 @@ public sealed partial class EventDraft
             texts.Enqueue(text);
         }
 
-        _attributesLength = 0;
+        draft.ResetAttributes();
         if (changed.Count + labels.Count > 0)
         {
             var mark = Encoding.UTF8.GetBytes(string.Join(' ', changed.Concat(labels).Distinct()));
-            CopyAttribute(AttributeReader.TextKind, MarkName, CutText.Of(mark, MarkBytesMax));
+            draft.CopyAttribute(AttributeReader.TextKind, MarkName, CutText.Of(mark, MarkBytesMax));
         }
 
         // Texts that grow must not take the room of later attributes, which can be those of the edge.
-        var free = Math.Max(0, AttributeBytesMax - view.AttributeBytes.Length);
+        var free = Math.Max(0, EventDraft.AttributeBytesMax - view.AttributeBytes.Length);
         for (var one = view.Attributes; one.MoveNext();)
         {
             if (one.Name.SequenceEqual(MarkName)) continue;
             if (texts.Dequeue() is not { } text)
             {
-                CopyAttribute(one.IsNumber ? AttributeReader.NumberKind : AttributeReader.TextKind, one.Name, one.Value);
+                draft.CopyAttribute(one.IsNumber ? AttributeReader.NumberKind : AttributeReader.TextKind, one.Name, one.Value);
                 continue;
             }
 
             var fitting = CutText.Of(text, one.Value.Length + free);
-            if (fitting.Length < text.Length) Flags |= EventFlags.FieldOverLimit;
+            if (fitting.Length < text.Length) draft.Flags |= EventFlags.FieldOverLimit;
             free -= fitting.Length - one.Value.Length;
-            CopyAttribute(AttributeReader.TextKind, one.Name, fitting);
+            draft.CopyAttribute(AttributeReader.TextKind, one.Name, fitting);
         }
     }
 
