@@ -1,14 +1,15 @@
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
-using Massif.Get.Audit;
+using Massif.Get.Framing.Relp;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Inputs.Sockets;
-using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Pipeline;
-using Massif.Mis.Edge.Probes;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
@@ -24,32 +25,21 @@ namespace Massif.Mis.Edge;
 /// <see cref="SourceParts"/>. A batch is closed at its size limits, or <see cref="EdgeOptions.BatchDelayMilliseconds"/> after its
 /// first event. While <see cref="Accepts"/> is false, TCP senders must wait, except as <see cref="AcceptsUrgent"/> allows.
 /// </remarks>
-public sealed partial class EdgeHost : IInputHost
+public sealed class EdgeHost : IInputHost
 {
     private const int LookForRoomMilliseconds = 250;
 
     private readonly EdgeOptions _options;
     private readonly EdgeStreams _streams;
-    private readonly EventDraft _draft = new();
-    private readonly EventPipeline? _pipeline; // Null if it has no steps.
-    private readonly EdgeProbes? _probes; // Null if there are none.
     private readonly PairHost? _pair; // Null if the edge has one machine.
     private readonly CommandHost _commands;
-    private SourceParts _parts;
-    private readonly SenderConnections _connections;
-    private readonly Queue<(ulong Bulk, ulong Urgent, long Question)> _questions = []; // The batches never go down.
-    private readonly List<(PipelineMark Mark, long Question)> _positions = []; // They wait for the pipeline; one for each input.
-    private readonly Queue<(long Bundle, EdgeInput Question)> _deferred = []; // They came after messages that members are parsing.
-    private readonly InputState[] _inputs;
-    private readonly TrustedClock _clock;
-    private readonly InternalEvents _internal;
     private readonly SourceWatch _sources;
-    private readonly PublishedEvents _published;
-    private readonly Counters.Counter _events;
-    private readonly Counters.Counter _internalEvents;
+    private readonly EventPath _path;
+    private readonly EdgeReports _reports;
+    private readonly DurabilityRequests _durability;
+    private readonly SenderConnections _connections;
     private readonly Counters.Counter _holding;
     private Instant? _lookForRoom;
-    private TrustedTime _trusted;
 
     /// <summary>Opens the spool and continues where the last run ended.</summary>
     /// <exception cref="StorageFormatException">The spool has another format version.</exception>
@@ -79,32 +69,23 @@ public sealed partial class EdgeHost : IInputHost
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(parts);
         _options = options;
-        _parts = parts = parts with { Machine = pair?.Machine };
-        _connections = new(options.PartialFrameBytesMax, parts.Counters, ReadMessages);
+        parts = parts with { Machine = pair?.Machine };
         _streams = new(options, parts, now);
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters);
         Agents = new(parts.Counters);
         _commands = CommandHost.OfEdge(options.Commands, new(options.Inputs, options.Pipeline), parts, Source, _sources, enforcement, now);
-        _clock = new(Source.LastWallNanoseconds); // The edge's own events go there, so the last one before a stop too.
-        _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, parts.Counters))];
-        if (options.Pipeline.Count > 0) _pipeline = new(options.Pipeline, parts.Counters) { IsDetailOn = _commands.Demands.IsOn };
-        var name = parts.Domain[parts.Self].Id;
-        if (options.Probes.Count > 0) _probes = new(options.Probes, options.Pipeline, name, parts.Counters);
-        _internal = new(name);
-        _published = new(_streams, _sources, _probes, AddAlerts);
-        _events = parts.Counters.Of("massif_events_received_total");
-        _internalEvents = parts.Counters.Of("massif_internal_events_total");
+        _path = new(options, parts, _streams, _sources, _commands, accessPoints, members);
+        _connections = new(options.PartialFrameBytesMax, parts.Counters, _path.ReadMessages);
+        _reports = new(_path, _streams, _sources, _commands, _pair);
+        _durability = new(_path, _streams, _connections, _pair);
         _holding = parts.Counters.Of("massif_edge_holding_back");
-        _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
-        if (accessPoints is not null) _waiting = new(accessPoints, PassBundle);
-        if (members is not null) _routed = new(members, options.Parsers, parts.Counters, PassBundle);
-        _trusted = Read(now);
-        Report(EventActions.Started, "edge started", now);
+        _path.Read(now);
+        _reports.Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
-            Report(EventActions.Loss, $"the spool is corrupt ({damage}): events not yet delivered to the cores were lost", now);
+            _reports.Report(EventActions.Loss, $"the spool is corrupt ({damage}): events not yet delivered to the cores were lost", now);
         if (_commands.Damage is { } damaged)
-            Report(EventActions.Loss, $"the stored commands are corrupt ({damaged}): the cores will resend them", now);
+            _reports.Report(EventActions.Loss, $"the stored commands are corrupt ({damaged}): the cores will resend them", now);
         EndTurn(now);
     }
 
@@ -118,14 +99,14 @@ public sealed partial class EdgeHost : IInputHost
     public SourceWatch Sources => _sources;
 
     /// <summary>Gets whether the host accepts more input: the spool has room and the disk keeps up.</summary>
-    public bool Accepts { get; private set; }
+    public bool Accepts => _path.Accepts;
 
     /// <inheritdoc />
     /// <remarks>The channel depends on the content of an event, so a sender counts as urgent until it sends a bulk event.</remarks>
     public bool AcceptsUrgent { get; private set; }
 
     /// <inheritdoc />
-    public bool Overflowed { get; private set; }
+    public bool Overflowed => _path.Overflowed;
 
     /// <summary>Gets the commands of the cores that this edge accepted last.</summary>
     public CommandState AcceptedCommands => _commands.State;
@@ -148,19 +129,32 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Gets how the clock of this edge differs from the time of the cores; null unless it is skewed.</summary>
     public string? ClockWarning => _commands.Clock.Warning;
 
+    /// <summary>Gets why the members cannot be given the parsers; null if they can.</summary>
+    public string? MemberWarning => _path.Routed?.Warning;
+
+    /// <summary>Gets the agents that this edge expects to hear from, which may be read between turns.</summary>
+    public AgentWatch Agents { get; }
+
+    /// <summary>Gets or sets the source of the members' states, which the edge reports to the cores; null if it has no members.</summary>
+    public Func<IReadOnlyList<MemberReport>>? MemberReports { get; set; }
+
+    /// <summary>Gets or sets the source of the current GeoIP error, which the edge reports along with its members.</summary>
+    public Func<string?> GeoIpError { get; set; } = () => null;
+
+    /// <summary>Gets the commands, whose link to the inputs and whose relay other threads may use.</summary>
+    internal CommandHost CommandHost => _commands;
+
     /// <summary>Gets the memory for incomplete frames of all connections, in bytes.</summary>
     public long PartialFrameBytes => _connections.Bytes;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => Instant.Earlier(
-        Instant.Earlier(
-            Instant.Earlier(_lookForRoom, _sources.NextCheck),
-            _routed?.NextDeadline ?? Instant.Earlier(_pipeline?.NextRelease, _probes?.NextDeadline)), // These wait for the messages.
+        Instant.Earlier(Instant.Earlier(_lookForRoom, _sources.NextCheck), _path.NextDeadline),
         Instant.Earlier(
             Instant.Earlier(_streams.Bulk.NextDeadline, _streams.Urgent?.NextDeadline),
             Instant.Earlier(
                 Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline),
-                Instant.Earlier(Agents.NextCheck, _status.NextCheck))));
+                Instant.Earlier(Agents.NextCheck, _reports.Status.NextCheck))));
 
     /// <summary>Adds the memory that senders and the bus can make the edge use.</summary>
     public void AddTo(MemoryBound bound)
@@ -170,41 +164,33 @@ public sealed partial class EdgeHost : IInputHost
         var partial = _options.PartialFrameBytesMax + (4L * (largest + TcpConnection.ChunkBytes));
         bound.Add("incomplete messages (partial_frames_mib)", partial);
         foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
-        if (_waiting is not null) bound.Add("messages queued for parser workers", WaitingMessages.MemoryBytes);
-        if (_routed is { HasMembers: true }) bound.Add("messages sent to members", RoutedMessages.MemoryBytes);
-        bound.Add("sources", SourceWatch.MemoryBytes);
-        bound.Add("watched agents", AgentWatch.MemoryBytes);
-        bound.Add("audit records", AuditRecords.MemoryBytes);
-        var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
-        if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
-        if (_pipeline is not null) bound.Add("pipeline windows", _pipeline.MemoryBytes);
-        if (_probes is not null) bound.Add("probe state", _probes.MemoryBytes);
+        _path.AddTo(bound);
         foreach (var stream in _streams.All) stream.AddTo(bound);
     }
 
     /// <summary>Processes one input.</summary>
     public void Step(in EdgeInput input, in ClockReading now)
     {
-        if (!input.IsOfSender) _waiting?.PassAll();
-        if (!Accepts && AcceptsUrgent) PassWaiting();
-        Overflowed = false;
+        if (!input.IsOfSender) _path.PassLocal();
+        if (!Accepts && AcceptsUrgent) _path.PassWaiting();
+        _path.Overflowed = false;
         switch (input.Kind)
         {
             case EdgeInputKind.Bus: OnBus(input.Bus, now); break;
             case EdgeInputKind.Opened: Open(input); break;
             case EdgeInputKind.Chunk: OnChunk(input, now); break;
             case EdgeInputKind.Closed: _connections.Close(input.Connection, now); break;
-            case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
+            case EdgeInputKind.Datagram or EdgeInputKind.Message: _path.TakeMessage(input, now); break;
             case EdgeInputKind.Published: TakePublished(input, now); break;
-            case EdgeInputKind.Lost: OnLost(input, now); break;
-            case EdgeInputKind.Gap: ReportGap(input, now); break;
-            case EdgeInputKind.Durable: AskOrDefer(input, now); break;
+            case EdgeInputKind.Lost: _reports.OnLost(input, now); break;
+            case EdgeInputKind.Gap: _reports.ReportGap(input, now); break;
+            case EdgeInputKind.Durable: _durability.AskOrDefer(input, now); break;
             case EdgeInputKind.Partner when input.InputNumber == (int)PairMessageKind.Agent: OnAgentAtPartner(input, now); break;
             case EdgeInputKind.Partner: _pair?.Take((PairMessageKind)input.InputNumber, (ulong)input.Count, input.Bytes, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
 
-        if (!Accepts && AcceptsUrgent) PassWaiting(); // Overflowed must refer to this sender.
+        if (!Accepts && AcceptsUrgent) _path.PassWaiting(); // Overflowed must refer to this sender.
     }
 
     /// <summary>
@@ -212,13 +198,13 @@ public sealed partial class EdgeHost : IInputHost
     /// </summary>
     public void OnDeadline(in ClockReading now)
     {
-        _waiting?.PassAll();
-        Release(now);
-        if (_sources.NextCheck <= now.Now) ReportSources(now);
-        if (Agents.NextCheck <= now.Now) ReportSilentAgents(now);
+        _path.PassLocal();
+        _path.Release(now);
+        if (_sources.NextCheck <= now.Now) _reports.ReportSources(now);
+        if (Agents.NextCheck <= now.Now) _reports.ReportSilentAgents(Agents, now);
         foreach (var stream in _streams.All)
         {
-            stream.CloseIfDue(_trusted.Nanoseconds, now);
+            stream.CloseIfDue(_path.Trusted.Nanoseconds, now);
             stream.Source.OnDeadline(now);
         }
 
@@ -231,31 +217,29 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Ends a turn: everything published in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
-        _now = now;
-        _waiting?.PassAll();
-        _routed?.EndTurn(now.Now);
-        AskDeferred(now);
-        Release(now);
-        PassPositions();
+        _path.EndTurn(now);
+        _durability.AskDeferred(now);
+        _path.Release(now);
+        _durability.PassPositions();
         _commands.EndTurn(now);
-        ReportCommands(now);
-        ReportClock(now);
-        Accepts = true;
+        _reports.ReportCommands(now);
+        _reports.ReportClock(now);
+        _path.Accepts = true;
         foreach (var stream in _streams.All)
         {
-            stream.CloseIfDue(_trusted.Nanoseconds, now);
+            stream.CloseIfDue(_path.Trusted.Nanoseconds, now);
             stream.Source.EndTurn(now);
-            Accepts &= !stream.Source.IsFull;
-            if (stream.Source.Lost is { } lost) ReportLost(stream.Source, lost, now);
-            if (stream.Source.Repeated > 0) ReportRepeated(stream.Source, now);
-            while (stream.Source.TakePathEvent() is { } news) Report(news, now);
+            _path.Accepts &= !stream.Source.IsFull;
+            if (stream.Source.Lost is { } lost) _reports.ReportLost(stream.Source, lost, now);
+            if (stream.Source.Repeated > 0) _reports.ReportRepeated(stream.Source, now);
+            while (stream.Source.TakePathEvent() is { } news) _reports.Report(news, now);
         }
 
         AcceptsUrgent = Accepts || (_streams.HasUrgentEvents && UrgentSource is { IsFull: false } && Source.HasReserve);
         foreach (var source in Copies) source.EndTurn(now);
         _pair?.EndTurn(now);
-        while (_pair?.TakeNews() is { } news) Report(EventActions.PairChanged, news, now);
-        ReportStatus(now);
+        while (_pair?.TakeNews() is { } news) _reports.Report(EventActions.PairChanged, news, now);
+        _reports.ReportStatus(MemberReports, GeoIpError, now);
         _holding.Value = Source.IsHoldingBack ? 1 : 0;
         _sources.Listen(Accepts, now.Now);
         // Room on the disk comes without an input, and while senders wait there may be no other.
@@ -265,10 +249,11 @@ public sealed partial class EdgeHost : IInputHost
     /// <summary>Continues in the next epoch. Senders and their connections notice nothing.</summary>
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
-        PassWaiting();
+        _path.PassWaiting();
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
-        _commands.ChangeDomain((_parts = parts).Domain, now.Now);
+        _path.Parts = parts;
+        _commands.ChangeDomain(parts.Domain, now.Now);
         _pair?.ChangeDomain(parts);
     }
 
@@ -276,17 +261,17 @@ public sealed partial class EdgeHost : IInputHost
     public void ChangeParsers(ParserChange change, in ClockReading now)
     {
         ArgumentNullException.ThrowIfNull(change);
-        _trusted = Read(now);
+        _path.Read(now);
         _sources.ChangeParsers(change);
-        _routed?.ChangeParsers(change.Parsers);
-        Report(EventActions.ConfigurationChanged, change.Text, now);
+        _path.Routed?.ChangeParsers(change.Parsers);
+        _reports.Report(EventActions.ConfigurationChanged, change.Text, now);
     }
 
     /// <summary>Reports that new parsers were refused, so that the ones before go on.</summary>
     public void RefuseParsers(string reason, in ClockReading now)
     {
-        _trusted = Read(now);
-        Report(EventActions.Refused, reason, now);
+        _path.Read(now);
+        _reports.Report(EventActions.Refused, reason, now);
     }
 
     /// <inheritdoc />
@@ -296,24 +281,17 @@ public sealed partial class EdgeHost : IInputHost
     /// Returns the number of an <see cref="EdgeInputKind.Durable"/> whose answer is yes: a sync of the spool covers every event that was
     /// made before it. Call it at the end of each turn.
     /// </summary>
-    public bool TryTakeDurable(out long question)
-    {
-        var isDurable = _questions.TryPeek(out var oldest)
-            && oldest.Bulk <= Source.LastDurableBatch && oldest.Urgent <= (UrgentSource?.LastDurableBatch ?? 0)
-            && _pair?.Has(oldest.Bulk, oldest.Urgent) != false;
-        question = isDurable ? _questions.Dequeue().Question : 0;
-        return isDurable;
-    }
+    public bool TryTakeDurable(out long question) => _durability.TryTakeDurable(out question);
 
     /// <summary>Closes the open batch, so that no event is left behind when the node stops.</summary>
     public void Flush(in ClockReading now)
     {
         _connections.CloseAll(now);
-        PassWaiting();
-        AskDeferred(now);
-        Release(now, KeptEvents.All);
-        Report(EventActions.Stopped, "edge stopped", now);
-        foreach (var stream in _streams.All) stream.Close(_trusted.Nanoseconds, now);
+        _path.PassWaiting();
+        _durability.AskDeferred(now);
+        _path.Release(now, KeptEvents.All);
+        _reports.Report(EventActions.Stopped, "edge stopped", now);
+        foreach (var stream in _streams.All) stream.Close(_path.Trusted.Nanoseconds, now);
         EndTurn(now);
     }
 
@@ -334,7 +312,7 @@ public sealed partial class EdgeHost : IInputHost
         }
 
         if (input.Kind == HostInputKind.LinkUp) _commands.OnLinkChange(now.Now);
-        if (input.Kind == HostInputKind.LinkUp) _status.OnLinkUp();
+        if (input.Kind == HostInputKind.LinkUp) _reports.Status.OnLinkUp();
         foreach (var source in _streams.All.Select(stream => stream.Source).Concat(Copies))
         {
             switch (input.Kind)
@@ -349,110 +327,33 @@ public sealed partial class EdgeHost : IInputHost
 
     private void Open(in EdgeInput input)
     {
-        var state = _inputs[input.InputNumber];
+        var state = _path.Inputs[input.InputNumber];
         var context = state.ContextOf(input.Peer, input.Subject) with { Years = state.Options.Messages.NewYears() };
         _connections.Open(new(input.Connection, state, state.Options.NewFraming(), context));
     }
 
-    /// <summary>A question covers the messages before it, so it waits until these have become events.</summary>
-    private void AskOrDefer(in EdgeInput question, in ClockReading now)
+    /// <summary>Any bytes show that an agent is running, because its heartbeats may be queued behind a backlog.</summary>
+    private void OnChunk(in EdgeInput chunk, in ClockReading now)
     {
-        if (_routed is null || (_routed.IsEmpty && _deferred.Count == 0)) Ask(question, now);
-        else _deferred.Enqueue((_routed.Await(), question));
+        var session = _path.Parts.Domain.Has(Feature.Outages) ? _connections.FramingOf(chunk.Connection) as RelpFraming : null;
+        var heartbeats = session?.Heartbeats;
+        _connections.Take(chunk.Connection, chunk.Bytes.Span, now);
+        if (session?.AgentName is not { } agent) return;
+        Agents.OnHeard(agent, now.Now);
+        if (session.Heartbeats != heartbeats) _pair?.OnAgent(agent, isDown: false);
     }
 
-    private void AskDeferred(in ClockReading now)
+    /// <summary>The other machine of this edge has heard from an agent, or has reported it as down.</summary>
+    private void OnAgentAtPartner(in EdgeInput message, in ClockReading now)
     {
-        while (_deferred.TryPeek(out var oldest) && _routed!.HasPassed(oldest.Bundle)) Ask(_deferred.Dequeue().Question, now);
+        var agent = Encoding.UTF8.GetString(message.Bytes.Span);
+        if (message.Count == 0) Agents.OnHeard(agent, now.Now, isAtPartner: true);
+        else Agents.Forget(agent);
     }
 
-    private void Ask(in EdgeInput question, in ClockReading now)
+    private void TakePublished(in EdgeInput bundle, in ClockReading now)
     {
-        if (question.CanWait)
-        {
-            _inputs[question.InputNumber].IsAwaited = false; // Its first position did not wait.
-            _positions.Add((new(question.InputNumber), question.Count));
-            PassPositions();
-            return;
-        }
-
-        if (question.InputNumber != EdgeInput.NoInput) ReleaseFor(question, now);
-        _streams.Bulk.OnAwaited();
-        AnswerAfterSync(question.Count);
-    }
-
-    private void AnswerAfterSync(long question) => _questions.Enqueue((_streams.Bulk.LastBatch, _streams.Urgent?.LastBatch ?? 0, question));
-
-    private void PassPositions()
-    {
-        for (var i = _positions.Count - 1; i >= 0; i--)
-        {
-            if (_pipeline?.HasPassed(_positions[i].Mark) == false) continue;
-            AnswerAfterSync(_positions[i].Question);
-            _positions.RemoveAt(i);
-        }
-    }
-
-    private void ReleaseFor(in EdgeInput question, in ClockReading now)
-    {
-        // What is acknowledged must not be only in memory. Before an input has asked, the pipeline does not know that a sender waits.
-        var asker = question.Connection == 0 ? _inputs[question.InputNumber] : _connections.InputOf(question.Connection);
-        Release(now, asker is { IsAwaited: true } ? KeptEvents.Awaited : KeptEvents.All);
-        if (asker is not null) asker.IsAwaited = true;
-    }
-
-    /// <summary>Adds the events that the pipeline has kept until now, and the alerts of probes whose time has passed.</summary>
-    private void Release(in ClockReading now, KeptEvents which = KeptEvents.Due)
-    {
-        // For probes and pipeline, time stops at the oldest message that they have not seen.
-        var oldest = _routed?.Oldest;
-        var until = oldest?.Arrived ?? now.Now;
-        if (_probes?.NextDeadline <= until)
-        {
-            var alerted = oldest?.Trusted ?? Read(now);
-            _probes.Advance(until);
-            AddAlerts(alerted, _trusted.Nanoseconds, now);
-        }
-
-        if (_pipeline?.NextRelease is not { } next || (next > until && which == KeptEvents.Due)) return;
-        var trusted = oldest?.Trusted ?? Read(now);
-        while (_pipeline.TryRelease(_draft, until, which))
-        {
-            // They were made now; their first and last time are those of the messages.
-            (_draft.TimeObserved, _draft.Quality, _draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
-            Add(_trusted.Nanoseconds, now);
-        }
-    }
-
-    /// <summary>Adds an event that is not that of a waiting message, and so must not overtake one.</summary>
-    private void Add(in ClockReading now)
-    {
-        Invariant.Holds(_waiting?.IsEmpty != false && _routed?.IsEmpty != false);
-        Add(_trusted.Nanoseconds, now);
-    }
-
-    private void Add(long batchTime, in ClockReading now)
-    {
-        var stream = _streams.Of(_draft.Channel);
-        Overflowed |= !Accepts && stream == _streams.Bulk;
-        stream.Add(_draft, batchTime, now);
-    }
-
-    /// <summary>Returns the time for an event of the edge itself. The waiting messages are earlier, so they are passed on first.</summary>
-    private TrustedTime Read(in ClockReading now)
-    {
-        PassWaiting();
-        return ReadClock(now);
-    }
-
-    private TrustedTime ReadClock(in ClockReading now)
-    {
-        _now = now;
-        _trusted = _clock.Read(now.WallNanoseconds, now.Now.Nanoseconds, (TimeQuality)now.Quality, now.ErrorMicroseconds);
-        _trusted = _commands.Clock.Mark(_trusted);
-        if (_clock.StepNanoseconds == 0) return _trusted;
-        _routed?.PassAll();
-        ReportStep(_clock.StepNanoseconds, now);
-        return _trusted;
+        _path.TakePublished(bundle, now);
+        _durability.AnswerAfterSync(bundle.Count);
     }
 }

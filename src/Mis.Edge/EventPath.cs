@@ -1,0 +1,399 @@
+using System.Globalization;
+using Massif.Events;
+using Massif.Get.Audit;
+using Massif.Get.Framing;
+using Massif.Get.Parsers;
+using Massif.Get.Recognition;
+using Massif.Get.Records;
+using Massif.Hosting.Members;
+using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Members;
+using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Sources;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Source;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Edge;
+
+/// <summary>
+/// The way of a message to its batch: parsers, sources, probes and pipeline. With access points, messages wait until the host does
+/// anything else, at most until the end of the turn. With members, they wait across turns, until the reply comes or the edge makes an event
+/// of its own. The events and their order are the same in all cases.
+/// </summary>
+internal sealed class EventPath
+{
+    private readonly EdgeOptions _options;
+    private readonly EdgeStreams _streams;
+    private readonly SourceWatch _sources;
+    private readonly CommandHost _commands;
+    private readonly InputState[] _inputs;
+    private readonly EventPipeline? _pipeline; // Null if it has no steps.
+    private readonly EdgeProbes? _probes; // Null if there are none.
+    private readonly TrustedClock _clock;
+    private readonly InternalEvents _internal;
+    private readonly PublishedEvents _published;
+    private readonly EventDraft _draft = new();
+    private readonly EncodedEvent _event = new(); // The event of the draft.
+    private readonly AuditRecords _audit = new();
+    private readonly WaitingMessages? _waiting; // Null without access points.
+    private readonly RoutedMessages? _routed; // Null if the edge cannot have members. At most one of the two has messages.
+    private readonly Counters.Counter _events, _internalEvents, _parsedAhead;
+    private TrustedTime _trusted;
+    private ClockReading _now; // The latest reading.
+
+    public EventPath(
+        EdgeOptions options,
+        SourceParts parts,
+        EdgeStreams streams,
+        SourceWatch sources,
+        CommandHost commands,
+        IAccessPoints? accessPoints,
+        IMembers? members)
+    {
+        _options = options;
+        _streams = streams;
+        _sources = sources;
+        _commands = commands;
+        Parts = parts;
+        _clock = new(streams.Bulk.Source.LastWallNanoseconds); // The edge's own events go there, so the last one before a stop too.
+        _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, parts.Counters))];
+        if (options.Pipeline.Count > 0) _pipeline = new(options.Pipeline, parts.Counters) { IsDetailOn = _commands.Demands.IsOn };
+        var name = parts.Domain[parts.Self].Id;
+        if (options.Probes.Count > 0) _probes = new(options.Probes, options.Pipeline, name, parts.Counters);
+        _internal = new(name);
+        _published = new(_streams, _sources, _probes, AddAlerts);
+        _events = parts.Counters.Of("massif_events_received_total");
+        _internalEvents = parts.Counters.Of("massif_internal_events_total");
+        _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
+        if (accessPoints is not null) _waiting = new(accessPoints, PassBundle);
+        if (members is not null) _routed = new(members, options.Parsers, parts.Counters, PassBundle);
+    }
+
+    public SourceParts Parts { get; set; }
+
+    /// <summary>Gets or sets whether the spool has room for bulk events.</summary>
+    public bool Accepts { get; set; }
+
+    /// <summary>Gets or sets whether a bulk event was added although there was no room.</summary>
+    public bool Overflowed { get; set; }
+
+    public IReadOnlyList<InputState> Inputs => _inputs;
+
+    public EventPipeline? Pipeline => _pipeline;
+
+    public RoutedMessages? Routed => _routed;
+
+    /// <summary>Gets the latest trusted time.</summary>
+    public TrustedTime Trusted => _trusted;
+
+    // The pipeline and the probes wait for the messages that members are parsing.
+    public Instant? NextDeadline => _routed?.NextDeadline ?? Instant.Earlier(_pipeline?.NextRelease, _probes?.NextDeadline);
+
+    public void AddTo(MemoryBound bound)
+    {
+        if (_waiting is not null) bound.Add("messages queued for parser workers", WaitingMessages.MemoryBytes);
+        if (_routed is { HasMembers: true }) bound.Add("messages sent to members", RoutedMessages.MemoryBytes);
+        bound.Add("sources", SourceWatch.MemoryBytes);
+        bound.Add("watched agents", AgentWatch.MemoryBytes);
+        bound.Add("audit records", AuditRecords.MemoryBytes);
+        var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
+        if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
+        if (_pipeline is not null) bound.Add("pipeline windows", _pipeline.MemoryBytes);
+        if (_probes is not null) bound.Add("probe state", _probes.MemoryBytes);
+    }
+
+    /// <summary>Begins an event of the edge itself, after all waiting messages, and returns its draft.</summary>
+    public EventDraft BeginInternal(EventWord action, string message, in ClockReading now) => BeginInternal(action, message, Read(now));
+
+    /// <summary>Begins an event of the edge itself at a time that was read already.</summary>
+    public EventDraft BeginInternal(EventWord action, string message, in TrustedTime trusted)
+    {
+        _internal.Fill(_draft, action, message, trusted);
+        return _draft;
+    }
+
+    /// <summary>Adds the event that was begun to the stream of its channel.</summary>
+    public void AddInternal(in ClockReading now)
+    {
+        _internalEvents.Add();
+        Add(now);
+    }
+
+    /// <summary>Adds the event that was begun to the stream in which the cores see it first.</summary>
+    public void AddCommandReport(in ClockReading now)
+    {
+        _internalEvents.Add();
+        _streams.ForReports(now).Add(_draft, _trusted.Nanoseconds, now);
+    }
+
+    /// <summary>Passes on the messages that wait for access points, but not those that members have.</summary>
+    public void PassLocal() => _waiting?.PassAll();
+
+    public void EndTurn(in ClockReading now)
+    {
+        _now = now;
+        _waiting?.PassAll();
+        _routed?.EndTurn(now.Now);
+    }
+
+    public void ReadMessages(SenderConnection connection, in ClockReading now)
+    {
+        var receipt = ReceiptOf(connection.Input, connection.Context, now);
+        for (var isSame = false; connection.Framing.TryRead(out var frame);)
+        {
+            var isOfAgent = frame.IsOfAgent && TryTakeOfAgent(frame, receipt);
+            if (!isOfAgent) Take(frame.Bytes, frame.Flags, (frame.Flags & EventFlags.Truncated) != 0, receipt, isSame);
+            isSame = !isOfAgent;
+        }
+    }
+
+    public void TakeMessage(in EdgeInput input, in ClockReading now)
+    {
+        var state = _inputs[input.InputNumber];
+        if (input.Known is { RecordChannel.IsEmpty: false } record)
+        {
+            PassRecord(state, input.Bytes.Span, record, now);
+            return;
+        }
+
+        var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years }, now);
+        var text = state.Limit(input, out var isCut);
+        Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
+    }
+
+    public void TakePublished(in EdgeInput bundle, in ClockReading now)
+    {
+        PassWaiting();
+        var input = _inputs[bundle.InputNumber];
+        _events.Add(_published.Add(bundle, input, ReceiptOf(input, input.ContextOfMessage(null), now).Context, now));
+    }
+
+    /// <summary>No step drops or changes a signed record. A step can move it, but only to another ledger channel.</summary>
+    private void PassRecord(InputState input, ReadOnlySpan<byte> record, MessageFacts known, in ClockReading now)
+    {
+        _internal.FillRecord(_draft, record, known, Read(now));
+        _pipeline?.ChooseChannel(_draft, now.Now);
+        if (!Parts.Domain.Channels.Any(one => one.Ledger && EventChannel.Encode(one.Name).Span.SequenceEqual(_draft.Channel.Span)))
+            _draft.Channel = known.RecordChannel;
+        input.Count(isCut: false);
+        _events.Add();
+        Add(now);
+    }
+
+    private Receipt ReceiptOf(InputState input, in ReceiveContext sender, in ClockReading now) => new()
+    {
+        Input = input.Number,
+        Now = now,
+        Context = sender with
+        {
+            Trusted = ReadClock(now),
+            ReceivedWallNanoseconds = now.WallNanoseconds,
+            Failures = _sources.Failures,
+            Audit = _audit,
+        },
+    };
+
+    private void Take(ReadOnlySpan<byte> message, EventFlags flags, bool isCut, in Receipt receipt, bool isSameReceipt)
+    {
+        // The year of a line of an old log depends on the line before it.
+        if (receipt.Context.Years is not null || _sources.Failures.LeavesOutAny)
+        {
+            PassWaiting();
+        }
+        else if (_routed is { IsUsed: true }
+            ? _routed.TryAdd(message, flags, isCut, receipt, isSameReceipt)
+            : _waiting?.TryAdd(message, flags, isCut, receipt, isSameReceipt, _sources.Parsers.Translator) == true)
+        {
+            return;
+        }
+
+        PassEvent(Translate(message, flags, receipt), isCut, receipt, receipt.Context.Trusted.Nanoseconds, receipt.Now);
+    }
+
+    public void PassWaiting()
+    {
+        _waiting?.PassAll();
+        _routed?.PassAll();
+    }
+
+    /// <summary>Takes the events that an access point or a member has made by now, and makes the others.</summary>
+    private void PassBundle(MessageBundle bundle)
+    {
+        for (var (number, read) = (0, 0); number < bundle.Count; number++)
+        {
+            if (number == read && (read = bundle.ParsedCount) == number) bundle.TakeBack();
+            ref readonly var message = ref bundle[number];
+            ref readonly var receipt = ref bundle.ReceiptOf(message);
+            var parsed = number < read && !_sources.Failures.LeavesOutAny ? bundle.EventOf(number) : null;
+            if (parsed is not null) _parsedAhead.Add();
+            var adjustsTime = bundle.IsRouted && ParseRequest.DefersTime(receipt);
+            var one = parsed is null ? Translate(bundle.BytesOf(message), message.Flags, receipt)
+                : adjustsTime || AuditRecords.Completes(parsed.Dataset) ? Complete(parsed, receipt, adjustsTime)
+                : parsed;
+            // Batches were closed while the bundle was away, and their times must not go back.
+            if (bundle.IsRouted) PassEvent(one, message.IsCut, receipt, _trusted.Nanoseconds, _now);
+            else PassEvent(one, message.IsCut, receipt, receipt.Context.Trusted.Nanoseconds, receipt.Now);
+        }
+    }
+
+    private EncodedEvent Translate(ReadOnlySpan<byte> message, EventFlags flags, in Receipt receipt)
+    {
+        _sources.Translate(message, receipt.Context, _draft, flags);
+        _draft.Time ??= receipt.DefaultTime;
+        _event.Set(_draft);
+        return _event;
+    }
+
+    private EncodedEvent Complete(EncodedEvent parsed, in Receipt receipt, bool adjustsTime)
+    {
+        parsed.CopyTo(_draft);
+        _audit.Complete(_draft, receipt.Context.PeerAddress);
+        if (adjustsTime) EventTranslator.AdjustTime(_draft, receipt.Context);
+        _draft.Time ??= receipt.DefaultTime;
+        _event.Set(_draft);
+        return _event;
+    }
+
+    /// <summary>Passes on an event. It needs a draft only if there are steps, which can change it.</summary>
+    /// <param name="one">The event.</param>
+    /// <param name="isCut">Whether the input has cut its message.</param>
+    /// <param name="receipt">How the message arrived. Sources, probes and pipeline use this time.</param>
+    /// <param name="batchTime">The trusted time for a batch that gets full, nanoseconds since 1970 UTC.</param>
+    /// <param name="now">The time for the batch.</param>
+    private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
+    {
+        var arrived = receipt.Now.Now;
+        var input = _inputs[receipt.Input];
+        input.Count(isCut);
+        _events.Add();
+        var view = one.View;
+        var source = _sources.Take(one, view, input.Number, receipt.Context, arrived);
+        _probes?.Take(one, view, arrived);
+        if (_pipeline is null && _commands.Settings.Pipeline is null)
+        {
+            _streams.Bulk.Add(view, batchTime, now);
+        }
+        else
+        {
+            if (one != _event) one.CopyTo(_draft);
+            var arrival = new Arrival(arrived, input.IsAwaited) { Source = source, Input = input.Number };
+            var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
+            if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
+            if (result.GoesOn) Add(batchTime, now);
+            else if (result.Result == StepResult.Dropped) source.Dropped++;
+        }
+
+        AddAlerts(receipt.Context.Trusted, batchTime, now);
+    }
+
+    private void AddAlerts(in TrustedTime trusted, long batchTime, in ClockReading now)
+    {
+        while (_probes?.TryRead(_draft, trusted) == true)
+        {
+            _internalEvents.Add();
+            Add(batchTime, now);
+        }
+    }
+
+    /// <summary>Makes the event that an input of this edge would have made. False if the message has another form.</summary>
+    private bool TryTakeOfAgent(in MessageFrame frame, in Receipt connection)
+    {
+        if (!AgentMessage.TryRead(frame.Bytes, out var text, out var known)) return false;
+        var isCut = (frame.Flags & EventFlags.Truncated) != 0;
+        if (known.Report is not null)
+        {
+            PassWaiting();
+            // The steps see only the fields of an alert, so they cannot tell what they would hide of its lines.
+            if (AgentReport.TryFill(text, known, connection.Context, withLines: _pipeline?.Hides != true, _draft))
+            {
+                _draft.Flags |= frame.Flags;
+                PassReport(_inputs[connection.Input], isCut, connection.Now);
+                return true;
+            }
+        }
+
+        // The message may have waited for days.
+        var receipt = connection with { Context = known.ContextAt(connection.Context), DefaultTime = known.ReadAt };
+        Take(text, known.IsCut ? frame.Flags | EventFlags.Truncated : frame.Flags, isCut, receipt, isSameReceipt: false);
+        return true;
+    }
+
+    /// <summary>No step drops a report, as with those of the edge. It is no source, because it has no rhythm.</summary>
+    private void PassReport(InputState input, bool isCut, in ClockReading now)
+    {
+        input.Count(isCut);
+        _events.Add();
+        if (_draft.Dataset != Datasets.Massif) _pipeline?.ChooseChannel(_draft, now.Now); // A loss stays with those of the edge.
+        _pipeline?.Anonymise(_draft);
+        Add(now);
+    }
+
+    /// <summary>Adds the events that the pipeline has kept until now, and the alerts of probes whose time has passed.</summary>
+    public void Release(in ClockReading now, KeptEvents which = KeptEvents.Due)
+    {
+        // For probes and pipeline, time stops at the oldest message that they have not seen.
+        var oldest = _routed?.Oldest;
+        var until = oldest?.Arrived ?? now.Now;
+        if (_probes?.NextDeadline <= until)
+        {
+            var alerted = oldest?.Trusted ?? Read(now);
+            _probes.Advance(until);
+            AddAlerts(alerted, _trusted.Nanoseconds, now);
+        }
+
+        if (_pipeline?.NextRelease is not { } next || (next > until && which == KeptEvents.Due)) return;
+        var trusted = oldest?.Trusted ?? Read(now);
+        while (_pipeline.TryRelease(_draft, until, which))
+        {
+            // They were made now; their first and last time are those of the messages.
+            (_draft.TimeObserved, _draft.Quality, _draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
+            Add(_trusted.Nanoseconds, now);
+        }
+    }
+
+    /// <summary>Adds an event that is not that of a waiting message, and so must not overtake one.</summary>
+    private void Add(in ClockReading now)
+    {
+        Invariant.Holds(_waiting?.IsEmpty != false && _routed?.IsEmpty != false);
+        Add(_trusted.Nanoseconds, now);
+    }
+
+    private void Add(long batchTime, in ClockReading now)
+    {
+        var stream = _streams.Of(_draft.Channel);
+        Overflowed |= !Accepts && stream == _streams.Bulk;
+        stream.Add(_draft, batchTime, now);
+    }
+
+    /// <summary>Returns the time for an event of the edge itself. The waiting messages are earlier, so they are passed on first.</summary>
+    public TrustedTime Read(in ClockReading now)
+    {
+        PassWaiting();
+        return ReadClock(now);
+    }
+
+    private TrustedTime ReadClock(in ClockReading now)
+    {
+        _now = now;
+        _trusted = _clock.Read(now.WallNanoseconds, now.Now.Nanoseconds, (TimeQuality)now.Quality, now.ErrorMicroseconds);
+        _trusted = _commands.Clock.Mark(_trusted);
+        if (_clock.StepNanoseconds == 0) return _trusted;
+        _routed?.PassAll();
+        ReportStep(_clock.StepNanoseconds, now);
+        return _trusted;
+    }
+
+    private void ReportStep(long nanoseconds, in ClockReading now)
+    {
+        _waiting?.PassAll(); // They arrived before the step.
+        var seconds = Math.Abs(nanoseconds / 1e9).ToString("0.000", CultureInfo.InvariantCulture);
+        var where = nanoseconds < 0 ? "back" : "forward";
+        _internal.Fill(_draft, EventActions.ClockStepped, $"the system clock was stepped {where} by {seconds} s", _trusted);
+        _draft.AddAttribute("step_ms"u8, nanoseconds / 1_000_000);
+        AddInternal(now);
+    }
+}
