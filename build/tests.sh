@@ -6,11 +6,12 @@ passed=0 failed=0 skipped=0
 
 usage() {
   cat <<'TEXT'
-Usage: ./massif test [--system | --deep] [FILTER]
+Usage: ./massif test [--system | --deep [--restart]] [FILTER]
 
   (no option)   the fast tier: everything that needs only the .NET SDK
   --system      real processes, a browser, servers and packages; .ci/install installs what they need
-  --deep        mutants, seed sweeps and random faults
+  --deep        mutants, seed sweeps and random faults; skips those that have passed on the same files
+  --restart     with --deep: run those again too
   --build-only  build the tests and run none
   FILTER        part of the name of a test project, class or method
 TEXT
@@ -18,13 +19,16 @@ TEXT
 
 # These projects only compute. The others have tests with real timeouts, which never run beside CPU-bound ones.
 cpu_bound=" Analysis Architecture Cep Conformance Domain Events Get Ledger Reb.Protocol RuleLanguages Simulation Storage Vault "
-# These start first, so that no lane is left alone with one of them at the end.
-longest=" Client Compatibility Integration Mis.Edge "
+# These start first, in this order, so that no lane is left alone with one of them at the end.
+longest=(Simulation Integration Mis.Edge Archive WebConsole Packaging Compatibility Ledger Client)
 
 run_project() { # log name, project, filter expression
-  local directory=tests/$2/bin/Release/net10.0
+  local directory=tests/$2/bin/Release/net10.0 record=
+  [[ $tier != Deep || -z $passes ]] || record=$passes/$1
+  # Optimizing the processes of VSTest would take longer than their work. The tests get their own threshold from tests.runsettings.
   # Not into a pipe, which a leftover process would keep open.
-  MASSIF_TEST_TIER=$tier DOTNET_EnableWriteXorExecute=0 "$dotnet" test "$directory/Massif.$2.dll" --nologo --settings tests/tests.runsettings \
+  MASSIF_TEST_TIER=$tier MASSIF_TEST_PASSED=$record DOTNET_TC_CallCountThreshold=FFFF DOTNET_EnableWriteXorExecute=0 \
+    "$dotnet" test "$directory/Massif.$2.dll" --nologo --settings tests/tests.runsettings \
     --results-directory "$results" --logger "trx;LogFileName=$1.trx" --filter "$3" -- "xUnit.FailSkips=$fail_skips" >"$results/$1.log" 2>&1 ||
     echo "exit code $?" >>"$results/$1.log"
   grep -vE '^($|No test matches|Starting test execution|A total of|VSTest version|Test run for|Results File|Data collector .* All tests finished)' \
@@ -65,23 +69,34 @@ run_phase() { # phase, lanes, filter expression, projects...
     rmdir "$results/$project.$phase.claimed"
     count "$project.$phase"
   done
-  check_leftovers "$*"
+  check_leftovers "$*" && return
+  failed=$((failed + 1))
+  # Any of these tests may have left the process, so a resumed run must not skip them.
+  [[ -z $passes ]] || for project; do rm -f "$passes/$project.$phase"; done
+}
+
+# Sets $passes to the directory in which the tests record what has passed on the present files. See tests/Support/ResumingFramework.cs.
+find_passes() { # whether to restart
+  local tree records=$root/.build/passed
+  tree=$(cd "$root" && find . \( -name .git -o -name .build -o -name bin -o -name obj -o -name TestResults \) -prune \
+    -o -type f -perm -u+x -print -exec sha256sum {} + -o -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
+  passes=$records/${tree%% *}
+  if [[ -d $passes ]] && (( !$1 )); then
+    say "resuming: tests that have passed on these files are counted, but not run again (--restart runs them)"
+  else
+    rm -rf "$records"
+    mkdir -p "$passes"
+  fi
 }
 
 # Nodes start several times faster from the program that the packages ship, so the process tests start that.
-publish_program() {
-  local published=$root/.build/published
-  rm -rf "$published"
-  packaging/publish "$published" 2>"$results/publish.log" || { cat "$results/publish.log"; return 1; }
-  export MASSIF_TEST_PROGRAM=$published
-}
-
-# Building the packages is CPU-bound, so it happens before the timed phase. Without rpmbuild the package tests are skipped.
-build_packages() {
-  [[ -z ${MASSIF_TEST_PACKAGES:-} ]] && command -v rpmbuild >/dev/null || return 0
-  export MASSIF_TEST_PACKAGES="$root/.build/the packages"
+publish_program() { # whether to build the packages too
+  rm -rf "$MASSIF_TEST_PROGRAM"
+  packaging/publish "$MASSIF_TEST_PROGRAM" 2>"$results/publish.log" || { cat "$results/publish.log"; return 1; }
+  (( $1 )) || return 0
   rm -rf "$MASSIF_TEST_PACKAGES"
-  packaging/build "$MASSIF_TEST_PACKAGES" >"$results/packages.log" 2>&1 || { cat "$results/packages.log"; return 1; }
+  PUBLISHED=$MASSIF_TEST_PROGRAM COMPRESSION=1 packaging/build "$MASSIF_TEST_PACKAGES" >"$results/packages.log" 2>&1 ||
+    { cat "$results/packages.log"; return 1; }
 }
 
 check_leftovers() { # projects
@@ -92,17 +107,26 @@ check_leftovers() { # projects
   done
   for process in $(tracked_processes); do echo "process $process is left from $1: $(tr '\0' ' ' <"/proc/$process/cmdline")"; done
   stop_tracked_processes
-  failed=$((failed + 1))
+  return 1
 }
 
 mentions() { grep -rqE --include='*.cs' --exclude-dir={bin,obj} "$2" "tests/$1"; } # project, pattern
 
+longest_first() { # project files; prints the names of the projects
+  local name file
+  for name in "${longest[@]}"; do [[ " $* " != *"/$name.Tests.csproj "* ]] || echo "$name.Tests"; done
+  for file; do
+    name=$(basename "$file" .csproj)
+    [[ " ${longest[*]} " == *" ${name%.Tests} "* ]] || echo "$name"
+  done
+}
+
 run_tier() { # tier, filter
-  local tier=$1 filter=$2 expression project projects=() cpu=() timed=() lanes=1 fail_skips=false
+  local tier=$1 filter=$2 expression project projects=() cpu=() timed=() lanes=1 fail_skips=false packs=0
   local results=$root/.build/test-results/$1
   case $tier in
     Fast) expression='Tier!=System&Tier!=Deep' lanes=2 fail_skips=true ;;
-    System) expression='Tier=System&Tier!=Deep' ;;
+    System) expression='Tier=System&Tier!=Deep' lanes=2 ;;
     Deep) expression='(Tier=Deep|Tier=FastAndDeep)' ;;
   esac
   if [[ ${CI:-} == true ]]; then fail_skips=true; fi
@@ -112,29 +136,36 @@ run_tier() { # tier, filter
     projects=(tests/*/*.csproj)
     expression+="&FullyQualifiedName~$filter"
   fi
-  for project in "${projects[@]}"; do
-    project=$(basename "$project" .csproj)
+  for project in $(longest_first "${projects[@]}"); do
     [[ $tier == Fast ]] || mentions "$project" "Tier\.(FastAnd)?$tier\)" || continue
     if [[ $cpu_bound == *" ${project%.Tests} "* ]]; then cpu+=("$project"); continue; fi
-    if [[ $longest == *" ${project%.Tests} "* ]]; then timed=("$project" ${timed[@]+"${timed[@]}"}); else timed+=("$project"); fi
+    timed+=("$project")
     if [[ $tier != System ]] && mentions "$project" 'TestLoad\.Cpu\)'; then cpu+=("$project"); fi
   done
   rm -rf "$results"
   mkdir -p "$results"
-  if [[ $tier != Fast && " ${timed[*]:-} " == *" Integration.Tests "* ]] && ! publish_program; then failed=$((failed + 1)); return; fi
-  if [[ $tier == System && -z $filter ]] && ! build_packages; then failed=$((failed + 1)); return; fi
+  if [[ $tier != Fast && " ${timed[*]:-} " == *" Integration.Tests "* ]]; then
+    export MASSIF_TEST_PROGRAM=$root/.build/published
+    # Packing is CPU-bound, so it happens before the timed phase. Without rpmbuild the package tests are skipped.
+    if [[ $tier == System && -z $filter && -z ${MASSIF_TEST_PACKAGES:-} ]] && command -v rpmbuild >/dev/null; then
+      export MASSIF_TEST_PACKAGES="$root/.build/the packages"
+      packs=1
+    fi
+    publish_program "$packs" || { failed=$((failed + 1)); return; }
+  fi
   run_phase cpu "$lanes" "$expression" ${cpu[@]+"${cpu[@]}"}
   [[ $tier == System ]] || expression+='&Load!=Cpu'
-  case $tier in Fast) lanes=3 ;; System) lanes=2 ;; esac # These tests wait for much of their time.
+  [[ $tier != Fast ]] || lanes=3 # These tests wait for much of their time.
   run_phase timed "$lanes" "$expression" ${timed[@]+"${timed[@]}"}
 }
 
 run_tests() {
-  local tiers=() filter='' build_only=0 argument tier
+  local tiers=() filter='' build_only=0 restart=0 passes='' argument tier
   for argument; do
     case $argument in
       --system) tiers+=(System) ;;
       --deep) tiers+=(Deep) ;;
+      --restart) restart=1 ;;
       --build-only) build_only=1 ;;
       -h | --help) usage; exit 0 ;;
       -*) say "unknown option $argument"; usage >&2; exit 2 ;;
@@ -144,6 +175,7 @@ run_tests() {
   track_processes
   trap 'jobs -p | xargs -r kill 2>/dev/null || true; stop_tracked_processes' EXIT
   use_writable_home
+  if [[ ${tiers[*]:-} == *Deep* ]]; then find_passes "$restart"; fi
   build tests Massif.sln "${program[@]}" tests Massif.sln || { echo "0 passed, 0 failed"; exit 1; }
   stop_tracked_processes # The compiler server.
   (( !build_only )) || return 0

@@ -4,7 +4,8 @@ namespace Massif.Integration.Tests.Launcher;
 internal sealed class FakeCheckout : IDisposable
 {
     // build: creates the program, or fails on request; if there is a file "hold", it waits for a line in a pipe. X.dll: prints its
-    // arguments. test X.dll: prints the prepared text for the project, and leaves a process behind on request.
+    // arguments. test X.dll: prints the prepared text for the project, adds a line to the record of passes, and leaves a process behind
+    // on request.
     private const string Dotnet = """
         #!/usr/bin/env bash
         echo "$*" >> "$FAKE/calls"
@@ -19,6 +20,7 @@ internal sealed class FakeCheckout : IDisposable
             echo "  Cli -> $PWD/src/Cli/bin/Release/net10.0/massif.dll" ;;
           test)
             name=$(basename "$2" .dll) && name=${name#Massif.}
+            if [[ -n $MASSIF_TEST_PASSED ]]; then echo "$name" >> "$MASSIF_TEST_PASSED"; cp "$MASSIF_TEST_PASSED" "$FAKE/record"; fi
             if [[ -f $FAKE/$name.leaks ]]; then setsid sleep 1000 >/dev/null 2>&1 & echo $! > "$FAKE/leaked"; fi
             if [[ ! -f $FAKE/only || $* == *"$(< "$FAKE/only")"* ]]; then cat "$FAKE/$name.out"; fi
             [[ ! -f $FAKE/$name.fails ]] ;;
