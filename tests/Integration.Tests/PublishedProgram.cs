@@ -4,7 +4,7 @@ using Massif.Provisioning;
 
 namespace Massif.Integration.Tests;
 
-/// <summary>Makes tests start the published program in <c>MASSIF_TEST_PROGRAM</c>, if that is set. It starts much faster.</summary>
+/// <summary>Prepares this process, and makes tests start the much faster program in <c>MASSIF_TEST_PROGRAM</c> if that is set.</summary>
 internal static class PublishedProgram
 {
     /// <summary>Gets the assembly that <c>dotnet</c> runs as the program.</summary>
@@ -17,5 +17,13 @@ internal static class PublishedProgram
     {
         SelfCommand.Line = [SelfCommand.Line[0], Assembly];
         ReleaseSigner.RunningDirectory = Path.GetDirectoryName(Assembly)!;
+
+        // A command that computes holds a thread of the pool, which the replicas of a parallel test need.
+        ThreadPool.SetMinThreads(4 * Environment.ProcessorCount, 1);
+
+        // .NET parses all CAs of the system at its first handshake, which is a third of the start of a node. Only deep tests download.
+        if (Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") is not ("Fast" or "System")) return;
+        Environment.SetEnvironmentVariable("SSL_CERT_FILE", "/dev/null");
+        Environment.SetEnvironmentVariable("SSL_CERT_DIR", "/nonexistent");
     }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Massif.Tests.Support;
 
 /// <summary>The entry point of every test assembly. An archive in a test starts that assembly as its SQL worker.</summary>
@@ -7,4 +9,12 @@ internal static class TestProgram
     private static int Main(string[] arguments) => arguments is ["--sql-worker"]
         ? (int)Type.GetType("Massif.Archive.Sql.SqlWorker, Massif.Archive", throwOnError: true)!.GetMethod("Run")!.Invoke(null, null)!
         : 0;
+
+    /// <summary>The settings of tests.runsettings suit this process. The programs that it starts get the defaults.</summary>
+    [ModuleInitializer]
+    internal static void ResetJitSettings()
+    {
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", null);
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", null);
+    }
 }
