@@ -1,8 +1,5 @@
 using System.Diagnostics;
 
-// Whole domains run here and use all processors, so the tests do not run in parallel.
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
-
 namespace Massif.Integration.Tests;
 
 /// <summary>Runs programs as from a shell.</summary>

@@ -130,10 +130,3 @@ public sealed class StartTests : IAsyncLifetime
         return (code, error);
     }
 }
-
-/// <summary>These tests run one after another, because each of them uses two processors.</summary>
-[CollectionDefinition(Name)]
-public sealed class BadDaysCollection
-{
-    public const string Name = "bad days";
-}

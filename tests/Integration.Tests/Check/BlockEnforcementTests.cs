@@ -8,6 +8,7 @@ using Massif.Reb.Protocol;
 namespace Massif.Integration.Tests.Check;
 
 /// <summary>What <c>massif check</c> and <c>massif command</c> show as the reports of an edge reach the cores' command book.</summary>
+[Collection(BadDays.BadDaysCollection.Name)]
 public sealed class BlockEnforcementTests : IAsyncLifetime
 {
     private const string Address = "198.51.100.7";

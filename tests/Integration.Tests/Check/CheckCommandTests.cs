@@ -7,6 +7,7 @@ using Massif.Provisioning;
 namespace Massif.Integration.Tests.Check;
 
 /// <summary><c>massif check</c> with replicas that report whatever a test wants.</summary>
+[Collection(BadDays.BadDaysCollection.Name)]
 public sealed class CheckCommandTests : IAsyncLifetime
 {
     private CheckedReplicas It { get; set; } = null!;

@@ -6,6 +6,7 @@ using Massif.Cli;
 namespace Massif.Integration.Tests.Cli;
 
 [Trait(Tier.Name, Tier.Deep)]
+[Collection(BadDays.BadDaysCollection.Name)]
 public sealed class BenchCommandTests
 {
     [Fact]

@@ -4,6 +4,7 @@ namespace Massif.Integration.Tests.Cli;
 
 /// <summary><c>massif search</c> when only some cores have the older events. Position n has two events, of second 10 n.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Collection(BadDays.BadDaysCollection.Name)]
 public sealed class IncompleteSearchTests : OperatorCommands
 {
     private const string TooFew = "Events before 1970-01-01 00:00:20Z were not searched: too few cores can confirm them";

@@ -14,6 +14,7 @@ namespace Massif.Integration.Tests.Demo;
 
 /// <summary>The demonstration as used by people and scripts: real processes, real sockets, real disks, kill -9.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Collection(BadDays.BadDaysCollection.Name)]
 public sealed partial class DemoCommandTests : IDisposable
 {
     private const int Nodes = 8;

@@ -1,0 +1,2 @@
+// These tests build the program or run whole domains, and each of them uses all processors.
+[assembly: CollectionBehavior(DisableTestParallelization = true)]
