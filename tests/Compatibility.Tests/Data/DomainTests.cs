@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Net;
 using System.Net.Http.Json;
@@ -80,16 +81,19 @@ public sealed partial class DomainTests
         return differences;
     }
 
-    private static async Task<List<string>> CompareCommandsAsync(string release)
+    // Several at a time: in a domain with wardens, each request waits 5 s for the stopped cores, which might be restarting.
+    private static async Task<IEnumerable<string>> CompareCommandsAsync(string release)
     {
-        var differences = new List<string>();
-        foreach (var row in Corpus.Lines(release, "cli.tsv").Select(line => line.Split('\t')))
+        var differences = new ConcurrentQueue<string>();
+        var rows = Corpus.Lines(release, "cli.tsv").Select(line => line.Split('\t'));
+        await Parallel.ForEachAsync(rows, new ParallelOptions { MaxDegreeOfParallelism = 6 }, async (row, cancel) =>
         {
-            var released = await File.ReadAllTextAsync(Corpus.PathOf(release, "responses", row[0]));
+            var released = await File.ReadAllTextAsync(Corpus.PathOf(release, "responses", row[0]), cancel);
             var (code, output, error) = await RecordedDomain.RunAsync(row[2].Split(' '));
-            if ($"{code}" != row[1]) differences.Add($"massif {row[2]}: exit code {code}, not {row[1]}: {error}");
-            else differences.AddRange(JsonFields.Missing(released, output).Select(field => $"massif {row[2]}: missing {field}"));
-        }
+            if ($"{code}" != row[1]) differences.Enqueue($"massif {row[2]}: exit code {code}, not {row[1]}: {error}");
+            else
+                foreach (var field in JsonFields.Missing(released, output)) differences.Enqueue($"massif {row[2]}: missing {field}");
+        });
 
         return differences;
     }
