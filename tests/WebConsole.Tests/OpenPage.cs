@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Deque.AxeCore.Playwright;
+using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;
@@ -7,6 +7,8 @@ namespace Massif.WebConsole.Tests;
 /// <summary>A page in a browser, and what the browser complained about.</summary>
 internal sealed class OpenPage : IAsyncDisposable
 {
+    private static readonly string Axe = new BundledAxeScriptProvider().GetScript();
+
     private readonly IBrowserContext _context;
 
     public OpenPage(IBrowserContext context, IPage page)
@@ -33,14 +35,23 @@ internal sealed class OpenPage : IAsyncDisposable
     {
         // Scripts have no time limit of their own.
         await ColoursSettleAsync().WaitAsync(Wait.Hang);
-        var found = (await Page.RunAxe().WaitAsync(Wait.Hang)).Violations
-            .Select(rule => $"{what}: {rule.Id}: {rule.Help}: {string.Join(" | ", rule.Nodes.Take(3).Select(node => node.Html))}")
-            .ToList();
-        Assert.True(found.Count == 0, string.Join('\n', found)); // Assert.Empty would cut off the elements.
+        var found = await FindViolationsAsync().WaitAsync(Wait.Hang);
+        Assert.True(found.Length == 0, $"{what}: {string.Join('\n', found)}"); // Assert.Empty would cut off the elements.
         Assert.False(
             await Page.EvaluateAsync<bool>("document.documentElement.scrollWidth > document.documentElement.clientWidth"),
             $"{what} is wider than the screen");
         Assert.True(Complaints.IsEmpty, $"{what}: {string.Join("; ", Complaints)}");
+    }
+
+    /// <summary>Runs all default rules of axe. Its adapter for Playwright would open a second page for each run.</summary>
+    private async Task<string[]> FindViolationsAsync()
+    {
+        if (!await Page.EvaluateAsync<bool>("'axe' in window")) await Page.EvaluateAsync(Axe);
+        return await Page.EvaluateAsync<string[]>(
+            """
+            async () => (await axe.run({ resultTypes: ["violations"] })).violations
+              .map(rule => `${rule.id}: ${rule.help}: ${rule.nodes.slice(0, 3).map(node => node.html).join(" | ")}`)
+            """);
     }
 
     /// <summary>

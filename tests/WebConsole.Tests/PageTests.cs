@@ -7,6 +7,16 @@ namespace Massif.WebConsole.Tests;
 public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFixture>
 {
     [ToolFact("chromium")]
+    public async Task The_check_of_these_tests_finds_an_inaccessible_element()
+    {
+        await using var open = await console.OpenAsync("/sources");
+        await open.CheckAsync("intact");
+        await open.Page.EvaluateAsync("document.querySelector('h1').after(document.createElement('button'))");
+        var failure = await Assert.ThrowsAsync<Xunit.Sdk.TrueException>(() => open.CheckAsync("changed"));
+        Assert.Contains("button-name", failure.Message, StringComparison.Ordinal);
+    }
+
+    [ToolFact("chromium")]
     public async Task Overview_says_that_all_is_well_and_shows_events_and_alarms() => await EachScreenAsync("/", async page =>
     {
         await page.GetByRole(AriaRole.Heading, new() { Name = "The domain is healthy" }).WaitForAsync();

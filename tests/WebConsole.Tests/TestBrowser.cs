@@ -6,9 +6,14 @@ namespace Massif.WebConsole.Tests;
 /// <summary>The pages of one test in Debian's chromium.</summary>
 internal sealed class TestBrowser : IAsyncDisposable
 {
+    private const string HeadlessShell = "/usr/bin/chromium-headless-shell";
+
+    // The full browser also builds a window with its own pages for each context, which takes a second.
+    private static readonly string Program = File.Exists(HeadlessShell) ? HeadlessShell : "/usr/bin/chromium";
+
     // A start takes seconds, so all tests share one browser. Playwright closes it when this process ends.
     private static readonly Lazy<Task<IBrowser>> Shared = new(() => Task.Run(async () =>
-        await (await Playwright.CreateAsync()).Chromium.LaunchAsync(new() { ExecutablePath = "/usr/bin/chromium" })));
+        await (await Playwright.CreateAsync()).Chromium.LaunchAsync(new() { ExecutablePath = Program, Args = ["--disable-gpu"] })));
 
     private readonly ConcurrentQueue<IBrowserContext> _contexts = new();
     private readonly IBrowser _browser;
