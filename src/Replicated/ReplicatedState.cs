@@ -56,6 +56,10 @@ public sealed class ReplicatedState
         Audit = Ledger is null ? null : new(domain, Ledger, counters);
         feed.Topics = Topics = Ledger is null ? null : new(domain, counters);
         Custody = new(domain);
+        Assets = new(domain);
+        Signing = new(domain);
+        Workspace = new(domain);
+        EarlierRules = new(domain);
         Evidence = Ledger is null ? null : new(domain, Ledger, Custody);
         _keeper = Evidence is null ? null : new(Evidence);
         var authorizer = new Authorizer(domain, People);
@@ -64,7 +68,7 @@ public sealed class ReplicatedState
         Commands = new(domain, authorizer, History, counters);
         Policy = new(domain, Assets, Cases, Commands, new(History, counters));
         Correlation = new(domain, rules, counters, Cases, Raise);
-        Intel = new(Correlation.ReplaceLists);
+        Intel = new(domain, Correlation.ReplaceLists);
         feed.Unpacked = Correlation.MatchEarly;
         EdgeTroubles = new(domain);
         Outages = domain.FeatureLevel >= FeatureLevels.Level2 ? new(domain, Correlation) : null;
@@ -161,19 +165,19 @@ public sealed class ReplicatedState
     public DecisionHistory History { get; }
 
     /// <summary>Gets the current and earlier versions of the rules.</summary>
-    public EarlierRules EarlierRules { get; } = new();
+    public EarlierRules EarlierRules { get; }
 
     /// <summary>Gets the console users and their roles.</summary>
     public AgreedPeople People { get; } = new();
 
     /// <summary>Gets the team's dashboards and saved searches; empty at feature level 1.</summary>
-    public AgreedWorkspace Workspace { get; } = new();
+    public AgreedWorkspace Workspace { get; }
 
     /// <summary>Gets the key that signs evidence; there is none at feature level 1.</summary>
-    public AgreedSigning Signing { get; } = new();
+    public AgreedSigning Signing { get; }
 
     /// <summary>Gets the assets and zones; empty at feature level 1.</summary>
-    public AgreedAssets Assets { get; } = new();
+    public AgreedAssets Assets { get; }
 
     /// <summary>Gets the image pool and its draws; empty at feature level 1.</summary>
     public AgreedDiversity Diversity { get; }

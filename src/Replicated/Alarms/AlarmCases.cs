@@ -1,12 +1,12 @@
 using System.Buffers;
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Alarms;
@@ -25,7 +25,7 @@ public sealed record AlarmCasesPage(
 public readonly record struct KeptException(AlarmException Exception, long Held, DateTimeOffset? LastHeld);
 
 /// <summary>The work of people on alarms, in the one order of all replicas: who did what with which alarm, and exceptions.</summary>
-public sealed class AlarmCases : IOrderedApplication
+public sealed class AlarmCases : StoredState, IOrderedApplication
 {
     /// <summary>Most alarms whose cases are kept: as many as there are alarms.</summary>
     public const int CasesMax = AlarmStore.CapacityDefault;
@@ -37,6 +37,16 @@ public sealed class AlarmCases : IOrderedApplication
     public const int ExceptionsMax = 500;
 
     private const string WithdrawnCause = "cause.prediction_withdrawn";
+
+    private static readonly StateFormat Format = new StateFormat(Level2Json.AsciiApi)
+        .With<StoredCases>("time change exception_next -signed cases exceptions")
+        .With<AlarmCase>("alarm change state since closed_until verdict assignee snoozed_until notes notes_omitted")
+        .With<AlarmState>("open acknowledged closed snoozed")
+        .With<AlarmVerdict>("true_positive false_positive benign")
+        .With<AlarmNote>("time by did text action cause")
+        .With<StoredException>("exception held last_held")
+        .With<AlarmException>("number rule key since until by reason alarm exact ended_by")
+        .With<ExceptionField>("field value");
 
     private readonly Counters.Counter _dropped, _held;
     private readonly Dictionary<string, KeptCase> _cases = new(StringComparer.Ordinal);
@@ -54,6 +64,7 @@ public sealed class AlarmCases : IOrderedApplication
     /// <param name="domain">The domain, whose feature level decides whether notes are stored as codes or as sentences.</param>
     /// <param name="alarmsKept">The capacity of <see cref="Store"/>.</param>
     public AlarmCases(Counters counters, DomainDescription? domain = null, int alarmsKept = AlarmStore.CapacityDefault)
+        : base("alarm-cases", Format, domain?.FeatureLevel)
     {
         ArgumentNullException.ThrowIfNull(counters);
         (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
@@ -71,29 +82,13 @@ public sealed class AlarmCases : IOrderedApplication
     internal SortedDictionary<string, long> Level1Signed { get; } = new(StringComparer.Ordinal);
 
     /// <inheritdoc />
-    public string Name => "alarm-cases";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
+    public override bool IsStoredWhenEmpty => true;
 
     /// <inheritdoc />
     public void BeginCut(long time)
     {
         _now = TimeOf(time);
         if (_exceptions.Count > 0) _exceptions.RemoveAll(one => one.Exception.Until + AlarmException.KeptAfterEnd <= _now);
-    }
-
-    /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
     }
 
     /// <summary>Returns the case of an alarm; null if nobody did anything with it.</summary>
@@ -176,50 +171,24 @@ public sealed class AlarmCases : IOrderedApplication
 
     /// <inheritdoc />
     /// <remarks>Nothing until somebody did something.</remarks>
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (_change == 0) return;
-        using var json = new Utf8JsonWriter(destination);
-        json.WriteStartObject();
-        json.WriteString("time", _now);
-        json.WriteNumber("change", _change);
-        json.WriteNumber("exception_next", _exceptionNext);
-        json.WriteStartObject("signed");
-        foreach (var (signer, seconds) in Level1Signed) json.WriteNumber(signer, seconds);
-        json.WriteEndObject();
-        json.WriteStartArray("cases");
-        foreach (var one in _byChange.Values) json.WriteRawValue(one.Stored.Span, skipInputValidation: true);
-        json.WriteEndArray();
-        json.WriteStartArray("exceptions");
-        foreach (var one in _exceptions)
-        {
-            json.WriteStartObject();
-            json.WritePropertyName("exception");
-            json.WriteRawValue(one.Exception.ToJson(), skipInputValidation: true);
-            json.WriteNumber("held", one.Held);
-            if (one.LastHeld is { } last) json.WriteString("last_held", last);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
+        var exceptions = _exceptions.ConvertAll(one => new StoredException(new(Json.Parts.ToBytes(one.Exception)), one.Held, one.LastHeld));
+        Json.Write(destination, new StoredCases(
+            _now, _change, _exceptionNext, Level1Signed, [.. _byChange.Values.Select(one => one.Stored)], exceptions));
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
+        var stored = state.IsEmpty ? new(default, 0, 1, null, [], []) : json.Read<StoredCases>(state);
         Clear();
-        if (state.IsEmpty) return;
-        try
-        {
-            using var document = JsonDocument.Parse(state.ToArray());
-            Read(document.RootElement);
-        }
-        catch (Exception wrong) when (wrong is JsonException or KeyNotFoundException or InvalidOperationException)
-        {
-            throw new FormatException("The work on alarms cannot be read.", wrong);
-        }
+        (_now, _change, _exceptionNext) = (stored.Time, stored.Change, stored.ExceptionNext);
+        foreach (var (signer, seconds) in stored.Signed ?? []) Level1Signed.Add(signer, seconds);
+        foreach (var one in stored.Cases) Put(json.Parts.Read<AlarmCase>(one.Utf8.Span));
+        foreach (var (exception, held, last) in stored.Exceptions)
+            _exceptions.Add(new(json.Parts.Read<AlarmException>(exception.Utf8.Span), held, last));
     }
 
     private static AlarmCase Next(AlarmCase before, AlarmAction action, string who)
@@ -300,9 +269,9 @@ public sealed class AlarmCases : IOrderedApplication
     {
         if (_cases.TryGetValue(next.Alarm, out var before)) Remove(before);
         next = next with { Notes = [.. next.Notes.Select(note => note.Rendered())] };
-        var json = next.ToJson();
-        var stored = _hasCodes ? (next with { Notes = [.. next.Notes.Select(note => note.Stored())] }).ToJson() : json;
-        var kept = new KeptCase(next, json, stored);
+        var json = Json.Parts.ToBytes(next); // Its length decides what is dropped, so it must be equal on all cores.
+        var stored = _hasCodes ? Json.Parts.ToBytes(next with { Notes = [.. next.Notes.Select(note => note.Stored())] }) : json;
+        var kept = new KeptCase(next, json, new(stored));
         _cases.Add(next.Alarm, kept);
         _byChange.Add(next.Change, kept);
         if (next.Notes is [{ Cause.Code: WithdrawnCause }]) _withdrawn.Add(next.Change);
@@ -332,25 +301,14 @@ public sealed class AlarmCases : IOrderedApplication
         foreach (var one in before) Tell(one);
         Level1Signed.Clear();
         _exceptions.Clear();
-        (_now, _change, _exceptionNext, _bytes) = (default, 0, 1, 0);
+        _bytes = 0;
     }
 
-    private void Read(JsonElement state)
-    {
-        _now = state.GetProperty("time").GetDateTimeOffset();
-        _change = state.GetProperty("change").GetInt64();
-        _exceptionNext = state.GetProperty("exception_next").GetInt64();
-        foreach (var one in state.GetProperty("signed").EnumerateObject()) Level1Signed.Add(one.Name, one.Value.GetInt64());
-        foreach (var one in state.GetProperty("cases").EnumerateArray())
-            Put(AlarmCase.FromJson(one.GetRawText()) ?? throw new JsonException("This is no case of an alarm."));
-        foreach (var one in state.GetProperty("exceptions").EnumerateArray())
-        {
-            _exceptions.Add(new(
-                AlarmException.FromJson(one.GetProperty("exception").GetRawText()) ?? throw new JsonException("This is no exception."),
-                one.GetProperty("held").GetInt64(),
-                one.TryGetProperty("last_held", out var last) ? last.GetDateTimeOffset() : null));
-        }
-    }
+    private sealed record KeptCase(AlarmCase Case, ReadOnlyMemory<byte> Json, RawJson<AlarmCase> Stored);
 
-    private sealed record KeptCase(AlarmCase Case, ReadOnlyMemory<byte> Json, ReadOnlyMemory<byte> Stored);
+    private sealed record StoredCases(
+        DateTimeOffset Time, long Change, long ExceptionNext, SortedDictionary<string, long>? Signed,
+        IReadOnlyList<RawJson<AlarmCase>> Cases, IReadOnlyList<StoredException> Exceptions);
+
+    private sealed record StoredException(RawJson<AlarmException> Exception, long Held, DateTimeOffset? LastHeld);
 }

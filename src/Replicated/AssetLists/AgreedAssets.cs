@@ -1,17 +1,18 @@
 using System.Buffers;
-using System.Text;
 using Massif.Analysis;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 
 namespace Massif.Replicated.AssetLists;
 
 /// <summary>The assets, zones and trust relationships of the domain.</summary>
-public sealed class AgreedAssets : IOrderedApplication
+public sealed class AgreedAssets(DomainDescription domain) : StoredState("assets", Format, domain.FeatureLevel), IOrderedApplication
 {
-    private byte[] _snapshot = [];
+    private static readonly StateFormat Format = new StateFormat(Level2Json.Api).With<AssetsResponse>("revision text");
 
     /// <summary>Gets the assets. A change replaces this object.</summary>
     public Assets Current { get; private set; } = Assets.None;
@@ -23,44 +24,15 @@ public sealed class AgreedAssets : IOrderedApplication
     public long Revision => Source.Revision;
 
     /// <inheritdoc />
-    public string Name => "assets";
+    public override void Snapshot(IBufferWriter<byte> destination) => destination.Write(Revision == 0 ? [] : Json.ToCachedBytes(Source));
 
     /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
-
-    /// <inheritdoc />
-    public void BeginCut(long time)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
+        var source = state.IsEmpty ? new(0, "") : json.ReadCached<AssetsResponse>(state);
+        var assets = state.IsEmpty ? Assets.None : AssetReader.ParsePacked(source.Text, new());
+        Replace(source, assets ?? throw new FormatException("This version cannot read the assets."));
     }
 
-    /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination) => destination.Write(_snapshot);
-
-    /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
-    {
-        if (state.IsEmpty) (Source, Current, _snapshot) = (new(0, ""), Assets.None, []);
-        else if (ApiJson.TryRead<AssetsResponse>(state) is { } source && AssetReader.ParsePacked(source.Text, new()) is { } assets)
-            Replace(source, assets);
-        else throw new FormatException("The assets cannot be read.");
-    }
-
-    internal void Replace(AssetsResponse source, Assets assets) =>
-        (Source, Current, _snapshot) = (source, assets, Encoding.UTF8.GetBytes(ApiJson.Write(source)));
+    internal void Replace(AssetsResponse source, Assets assets) => (Source, Current) = (source, assets);
 }

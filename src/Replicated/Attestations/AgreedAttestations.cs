@@ -1,22 +1,30 @@
 using System.Buffers;
-using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
 using Massif.Replicated.Ledgers;
+using Massif.Replicated.Level2;
 using Massif.Replicated.Posts;
 
 namespace Massif.Replicated.Attestations;
 
 /// <summary>Records what wardens start. The rules are in docs/internals/protocols/attestation.md.</summary>
-public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger ledger) : IOrderedApplication, IPostHandler
+public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger ledger)
+    : StoredState("attestations", Format, domain.FeatureLevel), IOrderedApplication, IPostHandler
 {
     /// <summary>How many entries an idle warden can add at once. It gains one more each minute.</summary>
     public const int Burst = 60;
 
     private const long Cost = 60_000_000_000;
+
+    private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
+        .With<State>("revision accounts")
+        .With<Account>("latest warden full_at")
+        .With<NodeAttestation>("node time attestation")
+        .With<Attestation>("key_epoch started image note")
+        .With<AttestedStart>("version serial release signer configuration");
 
     private State _state = new(0, []);
 
@@ -25,18 +33,6 @@ public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger le
 
     /// <inheritdoc />
     public string Topic => Attestation.Topic;
-
-    /// <inheritdoc />
-    public string Name => "attestations";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
 
     // AT5
     private IEnumerable<Account> Warded => _state.Accounts.Where(
@@ -60,34 +56,18 @@ public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger le
         var account = new Account(latest, WardenOf(post.Node)!, Math.Max(before?.FullAt ?? 0, time) + Cost);
         _state = new(_state.Revision + 1, [.. Warded.Where(other => other != before), account]);
         string[] outcome = attestation.Started is { } start ? ["started", start.Version, start.Release] : ["rejected"];
-        ledger.Add(LeafKind.Attest, [post.Node.Id, .. outcome], Encoding.ASCII.GetBytes(ApiJson.Write(attestation)));
+        ledger.Add(LeafKind.Attest, [post.Node.Id, .. outcome], Json.ToBytes(attestation));
     }
 
     /// <inheritdoc />
-    public void BeginCut(long time)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
+        if (_state.Revision > 0) Json.Write(destination, _state);
     }
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
-    {
-        if (_state.Revision > 0) destination.Write(Encoding.ASCII.GetBytes(ApiJson.Write(_state)));
-    }
-
-    /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state) => _state = state.IsEmpty
-        ? new(0, [])
-        : ApiJson.TryRead<State>(state) ?? throw new FormatException("The state of the attestations cannot be read.");
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
+        _state = state.IsEmpty ? new(0, []) : json.Read<State>(state);
 
     private static string? WardenOf(DomainNode node) => node.Warden is { } keys ? Convert.ToBase64String(keys.PublicKey.Span) : null;
 

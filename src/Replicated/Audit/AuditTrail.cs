@@ -1,13 +1,12 @@
 using System.Buffers;
 using System.Text;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
 using Massif.Replicated.Ledgers;
+using Massif.Replicated.Level2;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Audit;
@@ -16,7 +15,8 @@ namespace Massif.Replicated.Audit;
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="ledger">The log.</param>
 /// <param name="counters">The metrics.</param>
-public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Counters counters) : IOrderedApplication
+public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Counters counters)
+    : StoredState("audit", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>The rate at which the quota of a claimant refills.</summary>
     public const int BytesPerSecond = 2_000;
@@ -32,19 +32,9 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
 
     private const long NanosecondsPerByte = 1_000_000_000 / BytesPerSecond;
 
+    private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls).With<ClaimAccount>("claimant full_at floor times");
+
     private List<ClaimAccount> _accounts = []; // In the order of their last claims.
-
-    /// <inheritdoc />
-    public string Name => "audit";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
 
     /// <summary>Returns why a claim would be rejected in the current state; null if it would be recorded. Changes nothing.</summary>
     /// <param name="claim">The claim, whose signature has been verified.</param>
@@ -75,40 +65,14 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     }
 
     /// <inheritdoc />
-    public void BeginCut(long time)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
+        if (_accounts.Count > 0) Json.Write(destination, _accounts);
     }
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
-    {
-        if (_accounts.Count == 0) return;
-        using var json = new Utf8JsonWriter(destination);
-        JsonSerializer.Serialize(json, _accounts, ClaimJsonContext.Default.ListClaimAccount);
-    }
-
-    /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
-    {
-        try
-        {
-            _accounts = state.IsEmpty ? [] : JsonSerializer.Deserialize(state, ClaimJsonContext.Default.ListClaimAccount) ?? [];
-        }
-        catch (JsonException wrong)
-        {
-            throw new FormatException("The state of the audit trail cannot be read.", wrong);
-        }
-    }
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
+        _accounts = state.IsEmpty ? [] : json.Read<List<ClaimAccount>>(state);
 
     private static bool MayClaim(string claimant, AuditRecord record) =>
         record.Claimant is null && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))
@@ -143,7 +107,3 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
 /// <param name="Floor">The time of the latest claim that is no longer remembered, in ticks.</param>
 /// <param name="Times">The times of its latest claims, in ticks and ascending.</param>
 internal sealed record ClaimAccount(string Claimant, long FullAt, long Floor, IReadOnlyList<long> Times);
-
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(List<ClaimAccount>))]
-internal sealed partial class ClaimJsonContext : JsonSerializerContext;

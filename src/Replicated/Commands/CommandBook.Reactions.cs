@@ -1,6 +1,7 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Replicated.Framework;
 
 namespace Massif.Replicated.Commands;
 
@@ -88,12 +89,12 @@ public sealed partial class CommandBook
     private bool WasUndoneByPeople(CommandRecord command) => command.State == CommandStage.Undone
         && command.Steps.Any(step => step.Did == YamlMap.Word(CommandStage.Undone) && step.By is { } by && domain.Find(by) is null);
 
-    private static CommandRequest? RequestOf(ReactionOrder order)
+    private CommandRequest? RequestOf(ReactionOrder order)
     {
         var request = new CommandRequest(order.Deed)
         {
             Length = order.Length,
-            Reason = order.Reason.Length <= CommandRequest.TextMax ? order.Reason : order.Reason[..CommandRequest.TextMax],
+            Reason = order.Cause is null ? StateText.Fit(domain, order.Reason, CommandRequest.TextMax) : order.Reason,
         };
         if (request.IsOnDemand) return request with { Setting = order.Target, Agent = order.Agent };
         return AddressRange.Parse(order.Target, out _) is { } range ? request with { Addresses = [range] } : null;

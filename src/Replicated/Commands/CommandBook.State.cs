@@ -1,9 +1,8 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
 using Massif.Contracts;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Framework;
 
 namespace Massif.Replicated.Commands;
 
@@ -15,68 +14,20 @@ public sealed partial class CommandBook
     /// Nothing between cuts until there was a command. The states of the edges are not written, only their indexes: they follow from the
     /// commands. In the middle of a cut there is also what it has changed so far, which gets an index at its end.
     /// </remarks>
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(destination);
         if (_change == 0 && !_isInCut) return;
-        using var json = new Utf8JsonWriter(destination);
-        json.WriteStartObject();
-        json.WriteNumber("time", _time);
-        json.WriteNumber("epoch", _epoch);
-        json.WriteNumber("change", _change);
-        json.WriteNumber("number", _number);
-        json.WriteString("policy", _policy.ToString());
-        json.WriteStartObject("seen");
-        foreach (var (digest, seconds) in Level1Seen) json.WriteNumber(digest, seconds);
-        json.WriteEndObject();
-        json.WriteNumber("index", _edges.Index);
-        json.WriteStartArray("edges");
-        foreach (var (edge, state) in _edges.States)
-        {
-            json.WriteStartArray();
-            json.WriteNumberValue(edge);
-            json.WriteNumberValue(state.Index);
-            json.WriteEndArray();
-        }
-
-        json.WriteEndArray();
-        _addresses.Write(json);
-        if (_isInCut)
-        {
-            json.WriteStartObject("changing");
-            foreach (var (edge, targets) in _edges.Touched)
-            {
-                json.WriteStartArray(edge.ToString(CultureInfo.InvariantCulture));
-                foreach (var target in targets) json.WriteStringValue(target);
-                json.WriteEndArray();
-            }
-
-            json.WriteEndObject();
-        }
-
-        json.WriteStartArray("commands");
-        foreach (var one in _byChange.Values) json.WriteRawValue(one.Stored.Span, skipInputValidation: true);
-        json.WriteEndArray();
-        json.WriteEndObject();
+        Json.Write(destination, new StoredCommands(
+            _time, _epoch, _change, _number, _policy.ToString(), Level1Seen, _edges.Index,
+            [.. _edges.States.Select(edge => new[] { edge.Key, edge.Value.Index })], [.. _addresses.ToRows()],
+            _isInCut ? _edges.Touched : null, [.. _byChange.Values.Select(one => one.Stored)]));
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
         Clear();
-        try
-        {
-            if (!state.IsEmpty)
-            {
-                using var document = JsonDocument.Parse(state.ToArray());
-                Read(document.RootElement);
-            }
-        }
-        catch (Exception wrong) when (wrong is JsonException or KeyNotFoundException or InvalidOperationException)
-        {
-            throw new FormatException("The commands to edges cannot be read.", wrong);
-        }
-
+        if (!state.IsEmpty) Load(json.Read<StoredCommands>(state), json.Parts);
         Replaced?.Invoke();
     }
 
@@ -93,30 +44,19 @@ public sealed partial class CommandBook
         (_automatic, _automaticOnDemand, _flows, _withoutEffect, _isInCut) = (0, 0, 0, 0, false);
     }
 
-    private void Read(JsonElement state)
+    private void Load(StoredCommands stored, StateJson json)
     {
-        _time = state.GetProperty("time").GetInt64();
-        _now = TimeOf(_time);
-        _epoch = state.GetProperty("epoch").GetUInt32();
-        _change = state.GetProperty("change").GetInt64();
-        _number = state.GetProperty("number").GetInt64();
-        var policy = $"do: policy\n{state.GetProperty("policy").GetString()}";
-        _policy = CommandRequest.Parse(policy, new())?.Policy ?? throw new JsonException("This is no policy.");
-        foreach (var one in state.GetProperty("seen").EnumerateObject()) Level1Seen.Add(one.Name, one.Value.GetInt64());
-        foreach (var one in state.GetProperty("commands").EnumerateArray())
-            Keep(CommandRecord.FromJson(one.GetRawText())?.Rendered() ?? throw new JsonException("This is no command."));
-        var indexes = state.GetProperty("edges").EnumerateArray().Select(one => (Edge: one[0].GetUInt16(), Index: one[1].GetInt64()));
-        _edges.Restore(
-            state.GetProperty("index").GetInt64(),
-            indexes.Select(one => (one.Edge, new CommandState(domain.Epoch, one.Index, CommandsOf(domain.Nodes[one.Edge].Id)))).ToList());
-        if (state.TryGetProperty("addresses", out var addresses)) _addresses.Read(addresses); // Earlier versions have none.
-        _isInCut = state.TryGetProperty("changing", out var changing);
-        if (!_isInCut) return;
-        foreach (var edge in changing.EnumerateObject())
-        {
-            foreach (var target in edge.Value.EnumerateArray())
-                _edges.Touch(ushort.Parse(edge.Name, CultureInfo.InvariantCulture), target.GetString()!);
-        }
+        (_time, _now, _epoch, _change, _number) = (stored.Time, TimeOf(stored.Time), stored.Epoch, stored.Change, stored.Number);
+        _policy = CommandRequest.Parse($"do: policy\n{stored.Policy}", new())?.Policy
+            ?? throw new FormatException("This version cannot read the command policy.");
+        foreach (var (digest, seconds) in stored.Seen ?? []) Level1Seen.Add(digest, seconds);
+        foreach (var one in stored.Commands) Keep(json.Read<CommandRecord>(one.Utf8.Span).Rendered());
+        _edges.Restore(stored.Index, stored.Edges.Select(
+            one => ((ushort)one[0], new CommandState(domain.Epoch, one[1], CommandsOf(domain.Nodes[(int)one[0]].Id)))));
+        _addresses.Read(stored.Addresses ?? []);
+        _isInCut = stored.Changing is not null;
+        foreach (var (edge, targets) in stored.Changing ?? _edges.Touched)
+            foreach (var target in targets) _edges.Touch(edge, target);
     }
 
     private ImmutableSortedDictionary<string, EdgeCommand> CommandsOf(string edge)

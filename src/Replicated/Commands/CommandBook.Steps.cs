@@ -5,6 +5,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Framework;
 
 namespace Massif.Replicated.Commands;
 
@@ -209,8 +210,7 @@ public sealed partial class CommandBook
         if (Find(report.Command) is not { } command || command.Edges.FirstOrDefault(place => place.Id == edge.Id) is not { } place) return;
         var outcome = Array.ConvertAll(Enum.GetValues<CommandOutcome>(), one => (CommandOutcome?)one)
             .FirstOrDefault(one => YamlMap.Word(one!.Value) == report.State);
-        var isCut = report.Detail.Length > DetailMax && command.Action != CommandDeed.Query;
-        var detail = new Explanation(isCut ? report.Detail[..DetailMax] : report.Detail);
+        var detail = new Explanation(StateText.Fit(domain, report.Detail, command.Action == CommandDeed.Query ? int.MaxValue : DetailMax));
         if (outcome is CommandOutcome.Withdrawn or CommandOutcome.Expired or CommandOutcome.Reverted
             && (place.Detail == CommandPlace.NeverConfirmed || place.IsNotLifted || (place with { Detail = detail.Text }).IsNotLifted))
             Move(command, edge.Id, place.State, detail);
@@ -316,7 +316,7 @@ public sealed partial class CommandBook
 
     private void Keep(CommandRecord command)
     {
-        var kept = new Kept(command, command.ToJson(), command.Stored().ToJson());
+        var kept = new Kept(command, command.ToJson(), new(Json.Parts.ToBytes(command.Stored())));
         _commands.Add(command.Id, kept);
         _byChange.Add(command.Change, kept);
         if (command.Alarm is not null) KeepOrdered(command);

@@ -7,6 +7,7 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Formats;
+using Massif.Replicated.Framework;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Commands;
@@ -30,7 +31,7 @@ public sealed record CommandPage(long Change, ImmutableArray<ReadOnlyMemory<byte
 /// <param name="history">Records the commands of rules.</param>
 /// <param name="counters">Counts what is refused and dropped.</param>
 public sealed partial class CommandBook(DomainDescription domain, Authorizer authorizer, DecisionHistory history, Counters counters)
-    : IOrderedApplication
+    : StoredState("commands", StoredCommands.Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>Most commands that have not ended.</summary>
     public const int OpenMax = CommandState.CommandsMax;
@@ -81,13 +82,7 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     internal SortedDictionary<string, long> Level1Seen { get; } = new(StringComparer.Ordinal);
 
     /// <inheritdoc />
-    public string Name => "commands";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
+    public override bool IsStoredWhenEmpty => true;
 
     /// <inheritdoc />
     /// <remarks>The edges end commands by themselves. The cores follow, so that the book says so although no event comes.</remarks>
@@ -207,7 +202,7 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
 
     private static long NanosecondsOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
 
-    private sealed record Kept(CommandRecord Command, ReadOnlyMemory<byte> Json, ReadOnlyMemory<byte> Stored);
+    private sealed record Kept(CommandRecord Command, ReadOnlyMemory<byte> Json, RawJson<CommandRecord> Stored);
 
     private sealed record Trigger(string? Alarm, Change? Cause, string? Context = null);
 }

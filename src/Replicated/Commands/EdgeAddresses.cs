@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
@@ -63,32 +63,17 @@ internal sealed class EdgeAddresses
     /// <summary>Forgets everything.</summary>
     public void Clear() => _named.Clear();
 
-    /// <summary>Writes all as an array.</summary>
-    public void Write(Utf8JsonWriter json)
-    {
-        json.WriteStartArray("addresses");
-        foreach (var (edge, one) in _named.SelectMany(edge => edge.Value.Select(one => (edge.Key, one))))
-        {
-            json.WriteStartArray();
-            json.WriteNumberValue(edge);
-            json.WriteNumberValue(one.Machine);
-            json.WriteStringValue(one.Address.ToString());
-            json.WriteNumberValue(one.Gone ?? 0);
-            json.WriteEndArray();
-        }
+    /// <summary>Returns a row for each address, for a snapshot.</summary>
+    public IEnumerable<JsonArray> ToRows() => _named.SelectMany(
+        edge => edge.Value.Select(one => new JsonArray(edge.Key, one.Machine, one.Address.ToString(), one.Gone ?? 0)));
 
-        json.WriteEndArray();
-    }
-
-    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public void Read(JsonElement addresses)
+    public void Read(IEnumerable<JsonArray> rows)
     {
-        foreach (var one in addresses.EnumerateArray())
+        foreach (var row in rows)
         {
-            var address = AddressRange.Parse(one[2].GetString()!, out var mistake) ?? throw new JsonException(mistake);
-            var gone = one[3].GetInt64();
-            var edge = one[0].GetUInt16();
-            _named[edge] = _named.GetValueOrDefault(edge, []).Add(new(one[1].GetByte(), address, gone == 0 ? null : gone));
+            var address = AddressRange.Parse((string)row[2]!, out var error) ?? throw new FormatException(error);
+            var (edge, gone) = ((ushort)row[0]!, (long)row[3]!);
+            _named[edge] = _named.GetValueOrDefault(edge, []).Add(new((byte)row[1]!, address, gone == 0 ? null : gone));
         }
     }
 

@@ -6,6 +6,7 @@ using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
 using Massif.Replicated.Formats;
+using Massif.Replicated.Framework;
 
 namespace Massif.Replicated.Commands;
 
@@ -46,13 +47,8 @@ public sealed class EdgeTroubles(DomainDescription domain) : IOrderedApplication
         {
             if (BlockingReport.Read(one) is not { } reason) continue;
             if (reason.Length == 0) _reasons.Remove(header.Instance.Stream.Source);
-            else _reasons[header.Instance.Stream.Source] = reason;
+            else _reasons[header.Instance.Stream.Source] = StateText.Fit(domain, reason);
         }
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
     }
 
     /// <inheritdoc />

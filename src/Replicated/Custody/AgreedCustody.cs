@@ -1,9 +1,9 @@
 using System.Buffers;
-using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 using Massif.Replicated.Posts;
 using Massif.Vault.Custody;
 
@@ -12,6 +12,19 @@ namespace Massif.Replicated.Custody;
 /// <summary>Runs <see cref="CustodyBook"/> as an ordered application.</summary>
 public sealed class AgreedCustody(DomainDescription domain) : CustodyBook(domain), IOrderedApplication, IPostHandler
 {
+    private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
+        .With<CustodyState>("version reads coins repairs false_dealers restores key round lost_keys")
+        .With<CustodyRead>("request reader expires answers")
+        .With<CustodyRequest>("id wrap reader_key manifest_hash")
+        .With<CustodyCoin>("label shares value")
+        .With<Contribution>("index value")
+        .With<RepairAccount>("core count next_at")
+        .With<CustodianId>("core key")
+        .With<RestoreVote>("custodian digest until")
+        .With<SharedKey>("commitments round dealers")
+        .With<SharingRound>("id faults custodians inboxes dealings holders attempt deal_from")
+        .With<Dealing>("dealer commitments proof ephemeral shares");
+
     /// <inheritdoc />
     public string Name => "custody";
 
@@ -19,7 +32,7 @@ public sealed class AgreedCustody(DomainDescription domain) : CustodyBook(domain
     public string Topic => CustodyPost.Topic;
 
     /// <inheritdoc />
-    public byte Version => 1;
+    public byte Version { get; } = StateFormat.VersionAt(domain.FeatureLevel);
 
     /// <inheritdoc />
     public bool LeavesOutEmptyState => true;
@@ -28,28 +41,18 @@ public sealed class AgreedCustody(DomainDescription domain) : CustodyBook(domain
     public bool IsStoredWhenEmpty => false;
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void Decide(SignedText decision, long time)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
-        if (Stored.Version > 0) Encoding.UTF8.GetBytes(ApiJson.Write(Stored), destination);
+        if (Stored.Version > 0) Format.Of(Version).Write(destination, Stored);
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state) => Stored = state.IsEmpty
-        ? CustodyState.None
-        : ApiJson.TryRead<CustodyState>(state) ?? throw new FormatException("The state of the shared key cannot be read.");
+    public void Restore(ReadOnlySpan<byte> state) => Restore(state, Version);
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state, byte storedVersion) =>
+        Stored = state.IsEmpty ? CustodyState.None : Format.Of(storedVersion).Read<CustodyState>(state);
+
+    /// <inheritdoc />
+    protected override byte[] Encode(SharedKey key) => Format.Of(Version).ToBytes(key);
 }

@@ -5,7 +5,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
-using Massif.Reb.Wire;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Decisions;
@@ -24,7 +23,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     private readonly Authorizer _authorizer;
     private readonly DecisionHistory _history;
     private readonly Counters _counters;
-    private readonly ReceiptLog _receipts = new();
+    private readonly ReceiptLog _receipts;
     private readonly IReplayCheck _replays;
     private readonly bool _isLevel1;
     private readonly bool _hasRights;
@@ -36,6 +35,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         _handlers = handlers.Where(handler => handler.Row.IsAt(authorizer.Domain.FeatureLevel))
             .ToDictionary(handler => handler.Kind, StringComparer.Ordinal);
         _hasRights = authorizer.Domain.Has(Feature.DecisionRights);
+        _receipts = new(authorizer.Domain);
         (_authorizer, _history, _counters) = (authorizer, history, counters);
         (_replays, _isLevel1) = (level1 ?? _receipts, level1 is not null);
     }
@@ -44,7 +44,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     public string Name => "receipts";
 
     /// <inheritdoc />
-    public byte Version => 1;
+    public byte Version => _receipts.Version;
 
     /// <inheritdoc />
     public bool LeavesOutEmptyState => true;
@@ -106,20 +106,13 @@ public sealed class DecisionDispatcher : IOrderedApplication
     public void BeginCut(long time) => _receipts.Prune(time);
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination) => _receipts.Snapshot(destination);
 
     /// <inheritdoc />
     public void Restore(ReadOnlySpan<byte> state) => _receipts.Restore(state);
+
+    /// <inheritdoc />
+    public void Restore(ReadOnlySpan<byte> state, byte storedVersion) => _receipts.Restore(state, storedVersion);
 
     // A domain decision ends the epoch for which it was signed, so it cannot be replayed. An expired one does not end it.
     private Rejection? CheckReplay(DecisionContext context, DecisionHandler? handler)

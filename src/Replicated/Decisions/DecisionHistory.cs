@@ -1,19 +1,19 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 
 namespace Massif.Replicated.Decisions;
 
 /// <summary>What operators decided, in the one order of all replicas: who changed what, and when.</summary>
 /// <param name="domain">The domain.</param>
 /// <param name="feed">Receives each new entry.</param>
-public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) : IOrderedApplication
+public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed)
+    : StoredState("history", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>Most decisions that are kept.</summary>
     public const int Most = 1_000;
@@ -24,6 +24,11 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     private const int LinesMax = AlarmAction.AlarmsMax; // Of one decision.
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
 
+    private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
+        .With<PastDecision>("number time decided_at operator kind epoch changes details proof")
+        .With<DecisionProof>("digest text_sha256 signature expires approvals")
+        .With<Approval>("operator signature");
+
     private static readonly string[] FrequentKinds =
         [.. DecisionKinds.All.Where(row => row.FrequentRank > 0).OrderBy(row => row.FrequentRank).Select(row => row.Name)];
 
@@ -33,10 +38,10 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     public IReadOnlyList<PastDecision> Decisions => _decisions;
 
     /// <inheritdoc />
-    public string Name => "history";
+    public override bool LeavesOutEmptyState => false;
 
     /// <inheritdoc />
-    public byte Version => 1;
+    public override bool IsStoredWhenEmpty => true;
 
     /// <inheritdoc />
     /// <remarks>
@@ -49,16 +54,6 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
         var line = ReleasedWording.Of(restart[0]);
         if (_decisions.Exists(known => known.Epoch == domain.Epoch && known.Changes.FirstOrDefault() == line)) return;
         Add(new(0, TimeOf(time), TimeOf(time), who, DecisionKind.Domain, domain.Epoch, default), restart);
-    }
-
-    /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
     }
 
     /// <summary>Records an operator's decision at an agreed time, in nanoseconds since 1970 UTC, and returns the entry.</summary>
@@ -75,6 +70,7 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
 
     private PastDecision Add(PastDecision entry, IReadOnlyList<Change> changes, SignedText? text = null)
     {
+        changes = [.. changes.Select(change => change with { Args = new(change.Args.Select(Fit)) })];
         var details = changes.Count <= LinesMax ? changes : [.. changes.Take(LinesMax), Change.Of("truncated")];
         entry = (entry with { Number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1, Details = details }).Rendered();
         if (!domain.Has(Feature.CodedHistory)) entry = entry with { Details = null, Proof = null };
@@ -84,6 +80,8 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
         feed.Add(entry, text);
         return entry;
     }
+
+    private KeyValuePair<string, string> Fit(KeyValuePair<string, string> arg) => new(arg.Key, StateText.Fit(domain, arg.Value));
 
     /// <summary>Removes an entry if there are too many. Only a decision displaces a decision.</summary>
     private void Trim()
@@ -112,28 +110,9 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed) :
     private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
 
     /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
-    {
-        using var json = new Utf8JsonWriter(destination);
-        JsonSerializer.Serialize(json, _decisions.ConvertAll(one => one.Stored()), HistoryJsonContext.Default.ImmutableListPastDecision);
-    }
+    public override void Snapshot(IBufferWriter<byte> destination) => Json.Write(destination, _decisions.ConvertAll(one => one.Stored()));
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
-    {
-        try
-        {
-            var stored = JsonSerializer.Deserialize(state, HistoryJsonContext.Default.ImmutableListPastDecision) ?? [];
-            _decisions = stored.ConvertAll(one => one.Rendered());
-        }
-        catch (JsonException wrong)
-        {
-            throw new FormatException("The history of decisions cannot be read.", wrong);
-        }
-    }
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
+        _decisions = json.Read<ImmutableList<PastDecision>>(state).ConvertAll(one => one.Rendered());
 }
-
-/// <summary>Writes and reads the history as JSON.</summary>
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(ImmutableList<PastDecision>))]
-internal sealed partial class HistoryJsonContext : JsonSerializerContext;

@@ -1,9 +1,10 @@
 using System.Buffers;
 using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 
 namespace Massif.Replicated.Decisions;
 
@@ -12,7 +13,7 @@ namespace Massif.Replicated.Decisions;
 /// A decision is valid for <see cref="Receipt.Validity"/>, and a proposal until it expires. The receipt is kept longer, so no replay goes
 /// unnoticed.
 /// </remarks>
-internal sealed class ReceiptLog : IReplayCheck
+internal sealed class ReceiptLog(DomainDescription domain) : StoredState("receipts", Format, domain.FeatureLevel), IReplayCheck
 {
     /// <summary>The most receipts of one key. Further decisions are rejected until some expire.</summary>
     public const int MaxPerSigner = 4_000;
@@ -21,6 +22,11 @@ internal sealed class ReceiptLog : IReplayCheck
     public const int MaxBytes = 512 + (2 * MaxMessage);
 
     private const int MaxMessage = 500;
+
+    private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
+        .With<StoredReceipt>("receipt signer signed_at")
+        .With<Receipt>("digest number code");
+
     private static readonly TimeSpan Retention = Receipt.Validity + TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<string, StoredReceipt> _byDigest = new(StringComparer.Ordinal);
@@ -53,7 +59,7 @@ internal sealed class ReceiptLog : IReplayCheck
             : (decision.Expires ?? decision.Time).ToUnixTimeSeconds();
         Add(new(new(decision.Digest.ToString(), entry?.Number, rejection?.Code), decision.Signer, since)
         {
-            Message = message is { Length: > MaxMessage } ? message[..MaxMessage] : message,
+            Message = message is null ? null : StateText.Fit(domain, message, MaxMessage),
         });
     }
 
@@ -83,25 +89,14 @@ internal sealed class ReceiptLog : IReplayCheck
         }
     }
 
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
-        if (_byAge.Count == 0) return;
-        using var json = new Utf8JsonWriter(destination);
-        JsonSerializer.Serialize(json, [.. _byAge.Select(one => _byDigest[one.Digest])], ReceiptJson.Default.StoredReceiptArray);
+        if (_byAge.Count > 0) Json.Write(destination, _byAge.Select(one => _byDigest[one.Digest]));
     }
 
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
-        StoredReceipt[] receipts;
-        try
-        {
-            receipts = state.IsEmpty ? [] : JsonSerializer.Deserialize(state, ReceiptJson.Default.StoredReceiptArray) ?? [];
-        }
-        catch (JsonException wrong)
-        {
-            throw new FormatException("The decision receipts cannot be read.", wrong);
-        }
-
+        var receipts = state.IsEmpty ? [] : json.Read<StoredReceipt[]>(state);
         _byDigest.Clear();
         _byAge.Clear();
         _perSigner.Clear();
@@ -123,7 +118,3 @@ internal sealed record StoredReceipt(Receipt Receipt, string Signer, long Signed
     [JsonIgnore]
     public string? Message { get; init; }
 }
-
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(StoredReceipt[]))]
-internal sealed partial class ReceiptJson : JsonSerializerContext;

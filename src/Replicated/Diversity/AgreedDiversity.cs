@@ -1,10 +1,10 @@
 using System.Buffers;
-using System.Text;
 using Massif.Analysis.Diversity;
 using Massif.Contracts;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
 using Massif.Replicated.Custody;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 
 namespace Massif.Replicated.Diversity;
 
@@ -12,13 +12,19 @@ namespace Massif.Replicated.Diversity;
 public sealed class AgreedDiversity(Func<IReadOnlyList<CoreRenewal>> renewals, AgreedCustody custody)
     : DrawBook(renewals, custody.Toss, custody.CoinOf), IOrderedApplication
 {
-    private (DiversityState State, byte[] Bytes) _snapshot = (DiversityState.None, []);
+    private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
+        .With<DiversityState>("version revision pool running retired draws last_grant")
+        .With<ImagePool>("images candidates groups")
+        .With<FlawGroup>("images count tenths unrated exploited examples")
+        .With<CoreImage>("core image drawn without_coin")
+        .With<CoreDraw>("core grant deadline odds result")
+        .With<ImageOdds>("image weight");
 
     /// <inheritdoc />
     public string Name => "diversity";
 
     /// <inheritdoc />
-    public byte Version => 1;
+    public byte Version { get; } = custody.Version;
 
     /// <inheritdoc />
     public bool LeavesOutEmptyState => true;
@@ -27,20 +33,13 @@ public sealed class AgreedDiversity(Func<IReadOnlyList<CoreRenewal>> renewals, A
     public bool IsStoredWhenEmpty => false;
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
+    public void Snapshot(IBufferWriter<byte> destination) =>
+        destination.Write(Current.Version == 0 ? [] : Format.Of(Version).ToCachedBytes(Current));
 
     /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
-    {
-        if (Current.Version == 0) return;
-        if (!ReferenceEquals(_snapshot.State, Current)) _snapshot = (Current, Encoding.UTF8.GetBytes(ApiJson.Write(Current)));
-        destination.Write(_snapshot.Bytes);
-    }
+    public void Restore(ReadOnlySpan<byte> state) => Restore(state, Version);
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state) => Current = state.IsEmpty
-        ? DiversityState.None
-        : ApiJson.TryRead<DiversityState>(state) ?? throw new FormatException("The image pool cannot be read.");
+    public void Restore(ReadOnlySpan<byte> state, byte storedVersion) =>
+        Current = state.IsEmpty ? DiversityState.None : Format.Of(storedVersion).Read<DiversityState>(state);
 }

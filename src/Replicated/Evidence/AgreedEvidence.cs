@@ -6,8 +6,9 @@ using Massif.Domain;
 using Massif.Ledger;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
 using Massif.Replicated.Ledgers;
+using Massif.Replicated.Level2;
 using Massif.Replicated.Posts;
 using Massif.Vault.Custody;
 using static System.FormattableString;
@@ -18,12 +19,29 @@ namespace Massif.Replicated.Evidence;
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="ledger">Provides the salts, and gets the manifests.</param>
 /// <param name="custody">Has the domain's key.</param>
-internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledger, CustodyBook custody) : IOrderedApplication, IPostHandler
+internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledger, CustodyBook custody)
+    : StoredState("evidence", Format, domain.FeatureLevel), IOrderedApplication, IPostHandler
 {
     public const long Second = 1_000_000_000;
 
     private const long AgreementTimeout = 60 * Second;
     private const int MaxRejections = 64;
+
+    private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
+        .With<EvidenceHead>("version last epoch needed limits cores reads rejected")
+        .With<EvidenceLimits>("store rules rule operator")
+        .With<EvidenceAmount>("records bytes")
+        .With<CoreRow>("id since row")
+        .With<ReadPermit>("reader id until")
+        .With<RejectedKeeps>("owner reason count last")
+        .With<StoredRecord>("info revisions draft sources")
+        .With<Contracts.EvidenceRecord>("id number label subject owner requested until state holders bytes version header ledger_index")
+        .With<RecordState>("settling building sealed safe unreadable")
+        .With<RecordHeader>("manifest wrap bytes sha256")
+        .With<RecordDraft>("salt alarms events proposals due alarms_only")
+        .With<CoreProposal>("core header")
+        .With<RecordSources>("needed cores")
+        .With<EvidencePost>("built held lost");
 
     private EvidenceTable _table = new();
 
@@ -44,15 +62,7 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
 
     public bool IsKeyLost => custody.IsKeyLost;
 
-    public string Name => "evidence";
-
     public string Topic => EvidencePost.Topic;
-
-    public byte Version => 1;
-
-    public bool LeavesOutEmptyState => true;
-
-    public bool IsStoredWhenEmpty => false;
 
     public static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / 100);
 
@@ -108,13 +118,14 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         Table = Table.With(Table.Head with { Rejected = all.Add(new(owner, reason, (earlier?.Count ?? 0) + 1, TimeOf(Time))) });
     }
 
-    public Rejection? Check(Post post, long time) => post.IsFromWarden || _table.Head.Last == 0 || EvidencePost.Read(post.Body) is null
-        ? Rejection.Invalid("it is not a core's report about records")
-        : null;
+    public Rejection? Check(Post post, long time) =>
+        post.IsFromWarden || _table.Head.Last == 0 || EvidencePost.Read(post.Body, Json) is null
+            ? Rejection.Invalid("it is not a core's report about records")
+            : null;
 
     public void Apply(Post post, long time)
     {
-        var (built, held, lost) = EvidencePost.Read(post.Body)!;
+        var (built, held, lost) = EvidencePost.Read(post.Body, Json)!;
         foreach (var header in built) Propose(post.Node.Id, header);
         foreach (var id in held) SetHolder(id, post.Node.Id, holds: true);
         foreach (var id in lost) SetHolder(id, post.Node.Id, holds: false);
@@ -135,17 +146,9 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         }
     }
 
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
+    public override void Snapshot(IBufferWriter<byte> destination) => _table.Write(destination, Json);
 
-    public void EndCut()
-    {
-    }
-
-    public void Snapshot(IBufferWriter<byte> destination) => _table.Write(destination);
-
-    public void Restore(ReadOnlySpan<byte> state) => Use(EvidenceTable.Read(state));
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json) => Use(EvidenceTable.Read(state, json));
 
     private static RecordHeader? Agreed(RecordDraft draft, int cores) => draft.Proposals.GroupBy(one => one.Header)
         .Where(alike => alike.Count() >= cores).Select(alike => alike.Key).MaxBy(header => header.ReadManifest()!.Events);

@@ -1,9 +1,8 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
-using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Replicated.Framework;
 
 namespace Massif.Replicated.Evidence;
 
@@ -21,9 +20,6 @@ internal sealed record EvidenceHead(
 /// <summary>The replicated state of resilient storage. It is immutable, so other threads can read it.</summary>
 internal sealed record EvidenceTable
 {
-    // A checkpoint serializes only what has changed since the previous one.
-    private static readonly ConditionalWeakTable<object, byte[]> Lines = [];
-
     private static readonly ImmutableSortedDictionary<string, StoredRecord> NoRecords =
         ImmutableSortedDictionary.Create<string, StoredRecord>(StringComparer.Ordinal);
 
@@ -47,19 +43,23 @@ internal sealed record EvidenceTable
     public int SafeHolders => Head.Cores.Count - Head.Needed + 1;
 
     /// <exception cref="FormatException">The bytes are not a snapshot.</exception>
-    public static EvidenceTable Read(ReadOnlySpan<byte> state)
+    public static EvidenceTable Read(ReadOnlySpan<byte> state, StateJson json)
     {
         if (state.IsEmpty) return new();
-        var table = new EvidenceTable { Head = ReadLine<EvidenceHead>(ref state), Released = ReadLine<ImmutableList<string>>(ref state) };
-        while (!state.IsEmpty) table = table.Replace(null, ReadLine<StoredRecord>(ref state));
+        var head = ReadLine<EvidenceHead>(ref state, json);
+        var table = new EvidenceTable { Head = head, Released = ReadLine<ImmutableList<string>>(ref state, json) };
+        while (!state.IsEmpty) table = table.Replace(null, ReadLine<StoredRecord>(ref state, json));
         return table;
     }
 
-    public void Write(IBufferWriter<byte> destination)
+    public void Write(IBufferWriter<byte> destination, StateJson json)
     {
         if (Head.Version == 0) return;
         foreach (var part in new object[] { Head, Released }.Concat(Records.Values))
-            destination.Write(Lines.GetValue(part, static value => Encoding.UTF8.GetBytes(ApiJson.Write(value) + "\n")));
+        {
+            destination.Write(json.ToCachedBytes(part)); // A checkpoint encodes only what has changed since the previous one.
+            destination.Write("\n"u8);
+        }
     }
 
     public StoredRecord? Find(string id) => Records.GetValueOrDefault(id);
@@ -104,14 +104,12 @@ internal sealed record EvidenceTable
         }));
     }
 
-    private static T ReadLine<T>(ref ReadOnlySpan<byte> state)
+    private static T ReadLine<T>(ref ReadOnlySpan<byte> state, StateJson json)
         where T : class
     {
         var line = state[..(state.IndexOf((byte)'\n') + 1)];
-        var value = ApiJson.TryRead<T>(line) ?? throw new FormatException("The state of the evidence store cannot be read.");
-        Lines.AddOrUpdate(value, line.ToArray());
         state = state[line.Length..];
-        return value;
+        return json.ReadCached<T>(line.TrimEnd((byte)'\n'));
     }
 
     private EvidenceTable Replace(StoredRecord? before, StoredRecord? after)

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Text;
 using Massif.Contracts;
+using Massif.Replicated.Framework;
 
 namespace Massif.Replicated.Evidence;
 
@@ -58,11 +60,21 @@ internal sealed record EvidencePost(IReadOnlyList<RecordHeader> Built, IReadOnly
     private const int MaxHeaderLength = 2048;
 
     /// <summary>Reads a post; null if it is malformed or too large.</summary>
-    public static EvidencePost? Read(string body) =>
-        ApiJson.TryRead<EvidencePost>(System.Text.Encoding.UTF8.GetBytes(body)) is
-        { Built.Count: <= MaxBuilt, Held.Count: <= MaxIds, Lost.Count: <= MaxIds } post
-        && post.Built.All(header => ApiJson.Write(header).Length <= MaxHeaderLength && header.ReadManifest() is not null)
-        && post.Built.All(header => Convert.TryFromBase64String(header.Wrap, new byte[MaxHeaderLength], out _))
-            ? post
-            : null;
+    public static EvidencePost? Read(string body, StateJson json)
+    {
+        try
+        {
+            var post = json.Read<EvidencePost>(Encoding.UTF8.GetBytes(body));
+            return post is { Built.Count: <= MaxBuilt, Held.Count: <= MaxIds, Lost.Count: <= MaxIds } && post.Built.All(IsValid)
+                ? post
+                : null;
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+
+        bool IsValid(RecordHeader header) => Encoding.UTF8.GetCharCount(json.ToBytes(header)) <= MaxHeaderLength
+            && header.ReadManifest() is not null && Convert.TryFromBase64String(header.Wrap, new byte[MaxHeaderLength], out _);
+    }
 }

@@ -1,6 +1,4 @@
 using System.Buffers;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
@@ -9,7 +7,9 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Formats;
+using Massif.Replicated.Framework;
 using Massif.Replicated.Ledgers;
+using Massif.Replicated.Level2;
 using Massif.Replicated.Topics;
 
 namespace Massif.Replicated.Feeds;
@@ -19,10 +19,14 @@ namespace Massif.Replicated.Feeds;
 /// at all correct replicas, and counted through all epochs. Outputs and clients read it.
 /// </summary>
 /// <remarks>It must be the last ordered application, because it takes the alarms and decisions of the others.</remarks>
-public abstract class AgreedFeed : IOrderedApplication
+public abstract class AgreedFeed : StoredState, IOrderedApplication
 {
     private const int EntriesPerRecord = 1_000;
     private const int BytesPerRecord = 256 * 1024;
+
+    private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
+        .With<FeedState>("next events time text signed number_next restart_epoch restart_position outputs cut")
+        .With<NumberedOutput>("name number revision start");
 
     private readonly List<FeedEntry> _cut = []; // Of the cut under way.
     private readonly BatchUnpacker _unpacker = new();
@@ -32,10 +36,8 @@ public abstract class AgreedFeed : IOrderedApplication
 
     /// <summary>Creates an empty feed.</summary>
     /// <param name="restartedIn">The present epoch if an operator restarted the domain with it; else 0.</param>
-    protected AgreedFeed(uint restartedIn) => (_restartedIn, Outputs) = (restartedIn, OutputList.Empty);
-
-    /// <summary>Gets or sets the feature level of the domain.</summary>
-    internal int FeatureLevel { get; set; } = FeatureLevels.Newest;
+    protected AgreedFeed(uint restartedIn)
+        : base("feed", Format, null) => (_restartedIn, Outputs) = (restartedIn, OutputList.Empty);
 
     /// <summary>Gets or sets the deadlines, and the count of events that miss them; null at feature level 1.</summary>
     internal LateEvents? Late { get; set; }
@@ -84,10 +86,10 @@ public abstract class AgreedFeed : IOrderedApplication
         _restartedIn > _state.RestartEpoch ? (_restartedIn, Head) : (_state.RestartEpoch, _state.RestartPosition);
 
     /// <inheritdoc />
-    public string Name => "feed";
+    public override bool LeavesOutEmptyState => false;
 
     /// <inheritdoc />
-    public byte Version => 1;
+    public override bool IsStoredWhenEmpty => true;
 
     /// <inheritdoc />
     public void BeginCut(long time)
@@ -182,26 +184,17 @@ public abstract class AgreedFeed : IOrderedApplication
 
     /// <inheritdoc />
     /// <remarks>Entries of a cut under way are a record behind the state.</remarks>
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
         ArgumentNullException.ThrowIfNull(destination);
         _state.Cut = _cut.Count > 0 ? new FeedRecord(_state.Next, _state.Events, _cut).ToBytes() : [];
-        using var json = new Utf8JsonWriter(destination);
-        JsonSerializer.Serialize(json, _state, FeedJsonContext.Default.FeedState);
+        Json.Write(destination, _state);
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
-        try
-        {
-            _state = JsonSerializer.Deserialize(state, FeedJsonContext.Default.FeedState)!;
-        }
-        catch (JsonException wrong)
-        {
-            throw new FormatException("The state of the feed cannot be read.", wrong);
-        }
-
+        _state = json.Read<FeedState>(state);
         Outputs = OutputList.Parse("outputs", _state.Text, new()) ?? throw new FormatException("This version cannot read the outputs.");
         _cut.Clear();
         if (_state.Cut.Length > 0) _cut.AddRange(FeedRecord.Read(_state.Cut).Entries);
@@ -248,8 +241,3 @@ internal sealed class FeedState
 
     public byte[] Cut { get; set; } = [];
 }
-
-/// <summary>Writes and reads the state of the feed as JSON.</summary>
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(FeedState))]
-internal sealed partial class FeedJsonContext : JsonSerializerContext;

@@ -42,7 +42,7 @@ internal sealed class WorkspaceHandler(AgreedWorkspace workspace)
     {
         var items = Others(request);
         if (request.Text is { } text) items = items.Append(new(request.Type, request.Name, text, entry.Number, entry.Operator));
-        workspace.Replace(new(entry.Number, [.. items.OrderBy(item => item.Type).ThenBy(item => item.Name, StringComparer.Ordinal)]));
+        workspace.Current = new(entry.Number, [.. items.OrderBy(item => item.Type).ThenBy(item => item.Name, StringComparer.Ordinal)]);
     }
 
     private IEnumerable<WorkspaceItem> Others(WorkspaceEdit edit) =>

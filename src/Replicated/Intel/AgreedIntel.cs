@@ -1,18 +1,25 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Collections.Immutable;
-using System.Text.Json;
 using Massif.Cep.Intel;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 
 namespace Massif.Replicated.Intel;
 
 /// <summary>The indicator lists as replicated state.</summary>
+/// <param name="domain">The domain.</param>
 /// <param name="changed">Receives the lists after each change and restore.</param>
-public sealed class AgreedIntel(Action<ImmutableArray<IndicatorList>> changed) : IOrderedApplication
+public sealed class AgreedIntel(DomainDescription domain, Action<ImmutableArray<IndicatorList>> changed)
+    : StoredState("intel", Format, domain.FeatureLevel), IOrderedApplication
 {
+    private static readonly StateFormat Format = new StateFormat(Level2Json.PascalCase)
+        .With<IntelResponse>("version lists")
+        .With<IntelList>("name revision indicators bytes updated updated_by complete expires");
+
     /// <summary>Gets the current lists.</summary>
     public IntelTable Table
     {
@@ -25,59 +32,35 @@ public sealed class AgreedIntel(Action<ImmutableArray<IndicatorList>> changed) :
     } = IntelTable.Empty;
 
     /// <inheritdoc />
-    public string Name => "intel";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
     /// <remarks>The kernel would copy the whole state to find out whether it is empty.</remarks>
-    public bool IsStoredWhenEmpty => Table.Version > 0;
+    public override bool IsStoredWhenEmpty => Table.Version > 0;
 
     /// <inheritdoc />
-    public void BeginCut(long time)
-    {
-    }
-
-    /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (Table.Version == 0) return;
-        LengthPrefix.Write(destination, part => part.Write(JsonSerializer.SerializeToUtf8Bytes(Table.Summary)));
+        LengthPrefix.Write(destination, part => Json.Write(part, Table.Summary));
         foreach (var list in Table.All)
             for (var bucket = 0; bucket < IndicatorSet.Buckets; bucket++) destination.Write(list.Entries.RecordsOf(bucket));
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
         try
         {
-            Table = state.IsEmpty ? IntelTable.Empty : Read(state);
+            Table = state.IsEmpty ? IntelTable.Empty : ReadTable(state, json);
         }
-        catch (Exception invalid) when (invalid is JsonException or ArgumentOutOfRangeException)
+        catch (ArgumentOutOfRangeException invalid)
         {
             throw new FormatException("The indicator lists cannot be read.", invalid);
         }
     }
 
-    private static IntelTable Read(ReadOnlySpan<byte> state)
+    private static IntelTable ReadTable(ReadOnlySpan<byte> state, StateJson json)
     {
         var offset = sizeof(int) + BinaryPrimitives.ReadInt32LittleEndian(state);
-        var summary = JsonSerializer.Deserialize<IntelResponse>(state[sizeof(int)..offset]) ?? throw new JsonException();
+        var summary = json.Read<IntelResponse>(state[sizeof(int)..offset]);
         var lists = new List<StoredList>();
         foreach (var info in summary.Lists)
         {

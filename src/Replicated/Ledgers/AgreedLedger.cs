@@ -1,12 +1,12 @@
 using System.Buffers;
 using System.Text;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 using static System.FormattableString;
 
 namespace Massif.Replicated.Ledgers;
@@ -16,13 +16,17 @@ namespace Massif.Replicated.Ledgers;
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="position">Returns the last position of the feed, including the cut under way.</param>
 /// <param name="store">Stores the leaves on this replica; null to keep none.</param>
-public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position, ILedgerStore? store) : IOrderedApplication
+public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position, ILedgerStore? store)
+    : StoredState("ledger", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>How long a block stays open, in nanoseconds of agreed time.</summary>
     public const long BlockNanoseconds = 2_000_000_000;
 
     /// <summary>The most batches under one seal.</summary>
     public const int BatchesMax = 1_024;
+
+    private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
+        .With<LedgerSnapshot>("origin epoch time sealed_size first closes_at batches edge salts");
 
     private readonly ArrayBufferWriter<byte> _salted = new();
     private LedgerSnapshot _state = new();
@@ -37,18 +41,6 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
 
     /// <summary>Gets the smallest size of a checkpoint that covers everything that has been ordered.</summary>
     public long CoveringSize => Size + (IsEpochPending ? 2 : _state.ClosesAt is null ? 0 : 1);
-
-    /// <inheritdoc />
-    public string Name => "ledger";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
 
     /// <inheritdoc />
     /// <remarks>After an upgrade or a recovery, the new origin must not wait for the next event.</remarks>
@@ -76,42 +68,29 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     }
 
     /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (Origin is null) return;
         var edge = new ArrayBufferWriter<byte>();
         _edge.Write(edge);
         (_state.Edge, _state.Salts) = (edge.WrittenMemory, Base64Text.Of(_salts.State));
-        using var json = new Utf8JsonWriter(destination);
-        JsonSerializer.Serialize(json, _state, LedgerJsonContext.Default.LedgerSnapshot);
+        Json.Write(destination, _state);
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
-        const string Unreadable = "The state of the ledger cannot be read.";
         if (state.IsEmpty)
         {
             (_state, _edge, _salts) = (new(), new(), new(default));
             return;
         }
 
-        try
-        {
-            var read = JsonSerializer.Deserialize(state, LedgerJsonContext.Default.LedgerSnapshot);
-            if (read?.Origin is null || Base64Text.ToDigest(read.Salts) is not { } salts) throw new FormatException(Unreadable);
-            (_edge, _state, _salts) = (TreeEdge.Read(read.Edge.Span), read, new(salts));
-            store?.Begin(read.Origin, read.SealedSize, _edge);
-        }
-        catch (JsonException wrong)
-        {
-            throw new FormatException(Unreadable, wrong);
-        }
+        var read = json.Read<LedgerSnapshot>(state);
+        if (read.Origin is null || Base64Text.ToDigest(read.Salts) is not { } salts)
+            throw new FormatException("The state of the ledger cannot be read.");
+        (_edge, _state, _salts) = (TreeEdge.Read(read.Edge.Span), read, new(salts));
+        store?.Begin(read.Origin, read.SealedSize, _edge);
     }
 
     /// <summary>Appends a leaf that commits to a body.</summary>
@@ -203,8 +182,3 @@ internal sealed class LedgerSnapshot
 
     public string Salts { get; set; } = "";
 }
-
-/// <summary>Writes and reads the state of the ledger as JSON.</summary>
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(LedgerSnapshot))]
-internal sealed partial class LedgerJsonContext : JsonSerializerContext;

@@ -74,11 +74,6 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
     }
 
     /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
         ArgumentNullException.ThrowIfNull(destination);

@@ -1,22 +1,40 @@
 using System.Buffers;
-using System.Text;
 using Massif.Analysis.Policies;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.AssetLists;
 using Massif.Replicated.Commands;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 
 namespace Massif.Replicated.Policies;
 
 /// <summary>The response policy, its active contexts and their commands (docs/internals/protocols/policies.md).</summary>
 /// <remarks>It runs after correlation and before the command book, so that an alarm and all its commands fall into one cut.</remarks>
-public sealed class AgreedPolicy : IOrderedApplication
+public sealed class AgreedPolicy : StoredState, IOrderedApplication
 {
+    private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
+        .With<PolicyState>("published now due seen contexts commands skipped dismissed starts")
+        .With<PolicyResponse>("version revision text author contexts skipped")
+        .With<ContextStatus>("name subject state by since until alarms commands problem awaits_approval")
+        .With<ContextState>("simulated proposed sent enforced incomplete")
+        .With<ContextCommand>("id action target state")
+        .With<SkippedAlarm>("context alarm time cause")
+        .With<PolicyInputs>("assets cases commands epoch")
+        .With<RunningContext>("key since by until rule alarms is_scheduled is_replayed awaits_approval reissues problem retry_at")
+        .With<ActiveContext>("name subject")
+        .With<IssuedCommand>("key id previous until is_proposal owners is_held undone_by")
+        .With<CommandKey>("action target is_simulated")
+        .With<Activation>("key since")
+        .With<DismissedAlarm>("context alarm")
+        .With<RecentStart>("context is_replayed time")
+        .With<CommandDeed>("deny allow undo approve set query policy detail collect restrict suspend")
+        .With<CommandStage>("proposed simulated sent active failed refused expired undone answered");
+
     private readonly DomainDescription _domain;
     private readonly AgreedAssets _assets;
     private readonly AlarmCases _cases;
@@ -25,23 +43,12 @@ public sealed class AgreedPolicy : IOrderedApplication
     private PolicyState _state = new();
     private Compiled? _compiled;
 
-    internal AgreedPolicy(DomainDescription domain, AgreedAssets assets, AlarmCases cases, CommandBook book, ContextLog log) =>
+    internal AgreedPolicy(DomainDescription domain, AgreedAssets assets, AlarmCases cases, CommandBook book, ContextLog log)
+        : base("policy", Format, domain.FeatureLevel) =>
         (_domain, _assets, _cases, _book, _log) = (domain, assets, cases, book, log);
 
     /// <summary>Gets the policy and its effect at the end of the last cut. A change replaces this object.</summary>
     public PolicyResponse Current => _state.Published;
-
-    /// <inheritdoc />
-    public string Name => "policy";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
 
     /// <inheritdoc />
     public long? Deadline => _state.Due is { } due ? ContextLog.NanosecondsOf(due) : null;
@@ -60,26 +67,21 @@ public sealed class AgreedPolicy : IOrderedApplication
     }
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
     public void EndCut()
     {
         if (HasPolicy && (_state.Due <= _state.Now || _state.Seen != Inputs)) Update(Compile());
     }
 
     /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
-        if (HasPolicy) destination.Write(Encoding.UTF8.GetBytes(ApiJson.Write(_state)));
+        if (HasPolicy) Json.Write(destination, _state);
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
-        _state = state.IsEmpty ? new() : ApiJson.TryRead<PolicyState>(state) ?? throw new FormatException("The policy cannot be read.");
+        _state = state.IsEmpty ? new() : json.Read<PolicyState>(state);
         _compiled = null; // The assets may not be restored yet.
         _log.Measure(Current.Contexts);
     }
@@ -135,11 +137,12 @@ public sealed class AgreedPolicy : IOrderedApplication
         _state.Seen = Inputs;
         List<ContextStatus> contexts = [.. plans.OrderBy(plan => plan.Running.Since).Select(compiled.Commands.StatusOf)];
         // Clients vote on the response, so unrelated commands must not change its version.
-        if (ApiJson.Write(contexts) == ApiJson.Write(Current.Contexts) && ApiJson.Write(_state.Skipped) == ApiJson.Write(Current.Skipped))
-            return;
+        if (IsSame(contexts, Current.Contexts) && IsSame(_state.Skipped, Current.Skipped)) return;
         _state.Published = Current with { Version = Current.Version + 1, Contexts = contexts, Skipped = [.. _state.Skipped] };
         _log.Measure(contexts);
     }
+
+    private bool IsSame<T>(IReadOnlyList<T> x, IReadOnlyList<T> y) => Json.ToBytes(x).AsSpan().SequenceEqual(Json.ToBytes(y));
 
     private Compiled Compile() => _compiled?.Assets == _assets.Current
         ? _compiled

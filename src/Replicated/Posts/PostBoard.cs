@@ -1,9 +1,8 @@
 using System.Buffers;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Posts;
@@ -24,28 +23,20 @@ public interface IPostHandler
 }
 
 /// <summary>Passes each ordered <see cref="Post"/> to its handler, once and within the sender's rate limit.</summary>
-public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandler> handlers, Counters counters) : IOrderedApplication
+public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandler> handlers, Counters counters)
+    : StoredState("posts", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>How many posts of one topic an idle sender can make at once. It gains five more each second.</summary>
     public const int Burst = 300;
 
     private const long Cost = 200_000_000;
 
+    private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
+        .With<PostAccount>("epoch sender topic last full_at rejected");
+
     private static readonly Rejection Unknown = new(RejectionCodes.Invalid, "it is not a post of a core or warden on a known topic");
 
     private List<PostAccount> _accounts = [];
-
-    /// <inheritdoc />
-    public string Name => "posts";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
 
     /// <summary>Returns why a verified claim would be rejected in the current state, or null. Changes nothing.</summary>
     public Rejection? Admit(SignedText claim, long time)
@@ -65,38 +56,14 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
     }
 
     /// <inheritdoc />
-    public void BeginCut(long time)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
+        if (_accounts.Count > 0) Json.Write(destination, _accounts);
     }
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
-    {
-        if (_accounts.Count > 0) destination.Write(JsonSerializer.SerializeToUtf8Bytes(_accounts, PostJson.Default.ListPostAccount));
-    }
-
-    /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
-    {
-        try
-        {
-            _accounts = state.IsEmpty ? [] : JsonSerializer.Deserialize(state, PostJson.Default.ListPostAccount) ?? [];
-        }
-        catch (JsonException error)
-        {
-            throw new FormatException("The state of the post board cannot be read.", error);
-        }
-    }
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
+        _accounts = state.IsEmpty ? [] : json.Read<List<PostAccount>>(state);
 
     private static Rejection? Screen(SignedText claim, PostAccount account, long time)
     {
@@ -140,7 +107,3 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
 /// <summary>The time of a sender's last post on a topic, in ticks, and the agreed time at which its token bucket is full again.</summary>
 /// <remarks>Posts that are dated up to <c>Rejected</c>, in ticks, are neither checked nor charged in the order.</remarks>
 internal sealed record PostAccount(uint Epoch, string Sender, string Topic, long Last, long FullAt, long Rejected = 0);
-
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(List<PostAccount>))]
-internal sealed partial class PostJson : JsonSerializerContext;

@@ -1,20 +1,27 @@
 using System.Buffers;
-using System.Text.Json;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
-using Massif.Reb.Wire;
 using Massif.Replicated.Decisions;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Posts;
 
 namespace Massif.Replicated.Renewals;
 
 /// <summary>Grants renewals to wardens, and tracks them until they finish (docs/internals/protocols/recovery.md).</summary>
-public sealed class AgreedRenewals : IOrderedApplication, IPostHandler
+public sealed class AgreedRenewals : StoredState, IOrderedApplication, IPostHandler
 {
+    private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
+        .With<RenewalState>("epoch version cores")
+        .With<CoreRenewal>("core keys_since fresh_at grant last renewals attempts requested detected suspected reactive alarmed")
+        .With<RenewalGrant>("number reason granted deadline new_epoch finished")
+        .With<RenewalReason>("scheduled detected suspected requested")
+        .With<Accusation>("time causes");
+
     private readonly DomainDescription _domain;
     private readonly DecisionHistory _history;
     private readonly OutageAlarms _outages;
@@ -23,6 +30,7 @@ public sealed class AgreedRenewals : IOrderedApplication, IPostHandler
 
     /// <summary>Creates the application without state.</summary>
     public AgreedRenewals(DomainDescription domain, DecisionHistory history, OutageAlarms outages, ICorrelationOutput alarms)
+        : base("renewals", Format, domain.FeatureLevel)
     {
         (_domain, _history, _outages, _alarms) = (domain, history, outages, alarms);
         Restore([]);
@@ -41,19 +49,7 @@ public sealed class AgreedRenewals : IOrderedApplication, IPostHandler
     public long? Deadline { get; private set; }
 
     /// <inheritdoc />
-    public string Name => "renewals";
-
-    /// <inheritdoc />
     public string Topic => RenewalApi.Topic;
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
 
     /// <summary>Converts nanoseconds since 1970 UTC.</summary>
     public static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / 100);
@@ -155,25 +151,15 @@ public sealed class AgreedRenewals : IOrderedApplication, IPostHandler
     }
 
     /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
+        if (_stored is not null) Json.Write(destination, _stored);
     }
 
     /// <inheritdoc />
-    public void EndCut()
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
-    }
-
-    /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
-    {
-        if (_stored is not null) destination.Write(JsonSerializer.SerializeToUtf8Bytes(_stored, ApiJson.Options));
-    }
-
-    /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
-    {
-        _stored = state.IsEmpty ? null : ApiJson.TryRead<RenewalState>(state) ?? throw new FormatException("The renewals cannot be read.");
+        _stored = state.IsEmpty ? null : json.Read<RenewalState>(state);
         // A core that an administrator has replaced starts afresh.
         var cores = _domain.Replicas.Where(node => node.Warden is not null)
             .Select(node => _stored?.Find(node.Id) is { } known && known.KeysSince >= node.Since ? known : new(node.Id, node.Since));

@@ -1,25 +1,28 @@
 using System.Buffers;
 using System.Collections.Immutable;
 using System.Text;
-using System.Text.Encodings.Web;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 
 namespace Massif.Replicated.Rules;
 
 /// <summary>The current rules and earlier versions, to which an operator can roll back.</summary>
-public sealed class EarlierRules : IOrderedApplication
+public sealed class EarlierRules(DomainDescription? domain = null)
+    : StoredState("earlier-rules", Format, domain?.FeatureLevel), IOrderedApplication
 {
     /// <summary>Most versions that are kept.</summary>
     public const int Most = 20;
 
     /// <summary>Most characters of their texts. Above it the oldest ones go, but not the rules before the last decision.</summary>
     public const int LengthMax = 2 * 1024 * 1024;
+
+    private static readonly StateFormat Format = new StateFormat(Level2Json.RelaxedWithNulls)
+        .With<KeptRules>("version text")
+        .With<RuleVersion>("number time operator rules changes details");
 
     // Before the JSON of several versions. Until there are any, the state is the text of the earlier rules, which cannot begin like this.
     private const byte IsList = 1;
@@ -38,31 +41,10 @@ public sealed class EarlierRules : IOrderedApplication
     ];
 
     /// <inheritdoc />
-    public string Name => "earlier-rules";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
+    public override bool IsStoredWhenEmpty => true;
 
     /// <summary>Returns the text of a version, which is empty for the rules of the nodes' own files; null if it is not kept.</summary>
     public string? Find(long number) => _versions.Find(one => one.Version.Number == number)?.Text;
-
-    /// <inheritdoc />
-    public void BeginCut(long time)
-    {
-    }
-
-    /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
 
     /// <summary>Adds a version.</summary>
     /// <param name="before">The rules until now. Their text is empty for those of the nodes' own files.</param>
@@ -82,7 +64,7 @@ public sealed class EarlierRules : IOrderedApplication
     }
 
     /// <inheritdoc />
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
         ArgumentNullException.ThrowIfNull(destination);
         if (_versions.IsEmpty)
@@ -92,28 +74,14 @@ public sealed class EarlierRules : IOrderedApplication
         }
 
         destination.Write([IsList]);
-        using var json = new Utf8JsonWriter(destination, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }); // Shorter.
-        JsonSerializer.Serialize(json, _versions, EarlierRulesJson.Default.ImmutableListKeptRules);
+        Json.Write(destination, _versions);
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
-        (_versions, _text) = ([], "");
-        if (state is not [IsList, ..])
-        {
-            _text = Encoding.UTF8.GetString(state);
-            return;
-        }
-
-        try
-        {
-            _versions = JsonSerializer.Deserialize(state[1..], EarlierRulesJson.Default.ImmutableListKeptRules) ?? [];
-        }
-        catch (JsonException wrong)
-        {
-            throw new FormatException("The earlier rules cannot be read.", wrong);
-        }
+        _versions = state is [IsList, ..] ? json.Read<ImmutableList<KeptRules>>(state[1..]) : [];
+        _text = state is [IsList, ..] ? "" : Encoding.UTF8.GetString(state);
     }
 
     private static RuleVersion VersionOf(PastDecision? decision, RuleSet rules) =>
@@ -127,8 +95,3 @@ public sealed class EarlierRules : IOrderedApplication
 /// <param name="Version">What is known of it.</param>
 /// <param name="Text">The rules as they were signed; empty for those of the nodes' own files.</param>
 internal sealed record KeptRules(RuleVersion Version, string Text);
-
-/// <summary>Writes and reads the versions as JSON.</summary>
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(ImmutableList<KeptRules>))]
-internal sealed partial class EarlierRulesJson : JsonSerializerContext;

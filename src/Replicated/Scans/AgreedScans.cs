@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Buffers.Binary;
 using Massif.Analysis.Inventory;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
 
 namespace Massif.Replicated.Scans;
 
@@ -27,21 +26,6 @@ public sealed class AgreedScans : IOrderedApplication
     /// <inheritdoc />
     /// <remarks>The kernel would copy the whole state to find out whether it is empty.</remarks>
     public bool IsStoredWhenEmpty => Revision > 0;
-
-    /// <inheritdoc />
-    public void BeginCut(long time)
-    {
-    }
-
-    /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
 
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)

@@ -33,5 +33,5 @@ internal sealed class SigningHandler(DomainDescription domain, AgreedSigning sig
 
     // The dispatcher has just appended the decision to the ledger.
     protected override void Apply(SigningDealing request, DecisionContext context, PastDecision entry) =>
-        signing.Replace(new(entry.Number, ledger.Size - 1, request));
+        signing.Current = new(entry.Number, ledger.Size - 1, request);
 }

@@ -5,7 +5,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Topics;
@@ -13,27 +14,25 @@ namespace Massif.Replicated.Topics;
 /// <summary>The topic table, and the check of each message against it at its position in the total order (B1, B2).</summary>
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="counters">The metrics.</param>
-public sealed class AgreedTopics(DomainDescription domain, Counters counters) : IOrderedApplication
+public sealed class AgreedTopics(DomainDescription domain, Counters counters)
+    : StoredState("topics", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>How long a revoked right still admits messages, which a gateway may have acknowledged already: 10 s.</summary>
     public const long GraceNanoseconds = 10_000_000_000;
 
+    private static readonly StateFormat Format = new StateFormat(Level2Json.AsciiApi)
+        .With<StoredTable>("version clients topics")
+        .With<TopicClient>("name password_sha256 certificate_key_sha256 signing_key encryption_key")
+        .With<Topic>("name publish subscribe channel order tolerate protect keep_seconds queue edges")
+        .With<TopicOrder>("total topic none")
+        .With<TopicTolerance>("byzantine crash")
+        .With<TopicProtection>("identity hash signature encryption");
+
     private readonly Dictionary<(string Topic, string Client), long> _revoked = []; // The end of each grace period, in agreed time.
+    private StoredTable? _stored;
 
     /// <summary>Gets the current table.</summary>
     public TopicTable Table { get; private set; } = TopicTable.Empty;
-
-    /// <inheritdoc />
-    public string Name => "topics";
-
-    /// <inheritdoc />
-    public byte Version => 1;
-
-    /// <inheritdoc />
-    public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public bool IsStoredWhenEmpty => false;
 
     /// <summary>Returns the topic of a message if its client may publish to it; otherwise null.</summary>
     public Topic? Admit(in PublishedMessage message)
@@ -52,31 +51,21 @@ public sealed class AgreedTopics(DomainDescription domain, Counters counters) : 
     }
 
     /// <inheritdoc />
-    /// <remarks>The feed calls <see cref="Select"/> with the batch that it has unpacked.</remarks>
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
-
-    /// <inheritdoc />
     /// <remarks>A line for each grace period, and then the table. Neither names nor its JSON contain a line feed.</remarks>
-    public void Snapshot(IBufferWriter<byte> destination)
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (Table.Version == 0) return;
         var lines = _revoked.Select(one => FormattableString.Invariant($"{one.Value} {one.Key.Client} {one.Key.Topic}\n"));
         foreach (var line in lines.Order(StringComparer.Ordinal)) Encoding.UTF8.GetBytes(line, destination);
-        destination.Write(Table.ToBytes().Span);
+        destination.Write(Json.ToCachedBytes(_stored ??= new(Table.Version, Table.Clients, Table.Topics)));
     }
 
     /// <inheritdoc />
-    public void Restore(ReadOnlySpan<byte> state)
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
         _revoked.Clear();
         Table = TopicTable.Empty;
+        _stored = null;
         if (state.IsEmpty) return;
         for (int end; (end = state.IndexOf((byte)'\n')) >= 0; state = state[(end + 1)..])
         {
@@ -84,7 +73,8 @@ public sealed class AgreedTopics(DomainDescription domain, Counters counters) : 
             _revoked[(words[2], words[1])] = long.Parse(words[0], CultureInfo.InvariantCulture);
         }
 
-        Table = TopicTable.Read(state) ?? throw new FormatException("The topic table cannot be read.");
+        var (version, clients, topics) = json.Read<StoredTable>(state);
+        Table = new(version, clients, topics);
     }
 
     /// <summary>Replaces the table at an agreed time, in nanoseconds since 1970 UTC.</summary>
@@ -92,6 +82,7 @@ public sealed class AgreedTopics(DomainDescription domain, Counters counters) : 
     {
         foreach (var right in RightsIn(Table).Except(RightsIn(next))) _revoked[right] = time + GraceNanoseconds;
         Table = next;
+        _stored = null;
     }
 
     /// <summary>Returns one bit for each event of a batch, set if it is a message for subscribers; empty if none is.</summary>
@@ -125,4 +116,6 @@ public sealed class AgreedTopics(DomainDescription domain, Counters counters) : 
             if (events.Header(i).HasTags) return true;
         return false;
     }
+
+    private sealed record StoredTable(long Version, IReadOnlyList<TopicClient> Clients, IReadOnlyList<Topic> Topics);
 }

@@ -3,7 +3,6 @@ using System.Buffers.Binary;
 using System.Text;
 using Massif.Contracts;
 using Massif.Reb.Kernel;
-using Massif.Reb.Wire;
 
 namespace Massif.Replicated.Users;
 
@@ -21,21 +20,6 @@ public sealed class AgreedPeople : IOrderedApplication
 
     /// <inheritdoc />
     public bool LeavesOutEmptyState => true;
-
-    /// <inheritdoc />
-    public void BeginCut(long time)
-    {
-    }
-
-    /// <inheritdoc />
-    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
-    {
-    }
-
-    /// <inheritdoc />
-    public void EndCut()
-    {
-    }
 
     /// <inheritdoc />
     /// <remarks>Nothing until there was a decision.</remarks>

@@ -122,6 +122,9 @@ public class CustodyBook(DomainDescription domain)
 
     private CustodyCoin? FindCoin(string? label) => State.Coins.FirstOrDefault(coin => coin.Label == label);
 
+    /// <summary>Returns the bytes by which votes for a key are compared. Their hash is part of the state.</summary>
+    protected virtual byte[] Encode(SharedKey key) => Encoding.UTF8.GetBytes(ApiJson.Write(key));
+
     private CustodyState? After(Post post, long time)
     {
         if (post.Node.Role != NodeRole.Core || ApiJson.TryRead<CustodyPost>(Encoding.UTF8.GetBytes(post.Body)) is not { } body) return null;
@@ -138,7 +141,7 @@ public class CustodyBook(DomainDescription domain)
             CustodyAction.Confirm => RoundRules.ConfirmLate(State, sender, body.Number),
             CustodyAction.Lose => RoundRules.Lose(State, sender),
             CustodyAction.Repair => RoundRules.Repair(State, sender, domain, time),
-            CustodyAction.Restore when body.Key is { } later => HandoverRules.Restore(State, sender, later, domain, time),
+            CustodyAction.Restore when body.Key is { } later => HandoverRules.Restore(State, sender, later, Encode(later), domain, time),
             CustodyAction.Answer => Answer(FindRead(body.Name), new(State.Key!.Round.IndexOf(sender), value)),
             CustodyAction.Toss => Reveal(FindCoin(body.Name), new(State.Key!.Round.IndexOf(sender), value)),
             _ => null,

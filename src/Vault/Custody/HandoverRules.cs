@@ -1,4 +1,3 @@
-using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Vault.Sharing;
@@ -32,10 +31,11 @@ public static class HandoverRules
     }
 
     /// <summary>Returns to a later sharing that a recovery has dropped from the state, once f + 1 custodians present it.</summary>
-    internal static CustodyState? Restore(CustodyState state, CustodianId sender, SharedKey later, DomainDescription domain, long time)
+    internal static CustodyState? Restore(
+        CustodyState state, CustodianId sender, SharedKey later, byte[] encoded, DomainDescription domain, long time)
     {
         if (!IsLater(later, state.Key!) || !MayRestore(state, sender)) return null;
-        var digest = Convert.ToBase64String(Ristretto.Hash("restore", Encoding.UTF8.GetBytes(ApiJson.Write(later))));
+        var digest = Convert.ToBase64String(Ristretto.Hash("restore", encoded));
         List<RestoreVote> votes = [.. state.Restores, new(sender, digest, time + (600 * RoundRules.Second))];
         var voters = votes.Where(other => other.Digest == digest).Select(other => later.Round.IndexOf(other.Custodian)).ToList();
         if (voters.Count <= Math.Max(domain.Quorums.Faults, state.Key!.Round.Faults)) return state with { Restores = votes };

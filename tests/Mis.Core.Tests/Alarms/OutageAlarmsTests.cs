@@ -71,7 +71,6 @@ public sealed class OutageAlarmsTests : ICorrelationOutput, IDisposable
     {
         _outages.BeginCut(++_time);
         _outages.Confirm(statement, _time);
-        _outages.EndCut();
     }
 
     private void Restore(DomainDescription domain)

@@ -12,7 +12,7 @@ public sealed class AssetMutants
     [
         Of("Stale assets replace newer ones", Handler, "RulesDecision.HashOf(assets.Source.Text)", "request.Replaces",
             "A_change_must_name_the_text_that_it_replaces"),
-        Of("A restart loses the assets", "AssetLists/AgreedAssets.cs", "Replace(source, assets);", "Replace(source, Current);",
+        Of("A restart loses the assets", "AssetLists/AgreedAssets.cs", "Replace(source, assets ??", "Replace(source, Current ??",
             "The_largest_list_fits_in_a_decision_and_survives_restarts"),
     ];
 

@@ -1,0 +1,81 @@
+using System.Buffers;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Storage.Tests;
+
+namespace Massif.Compatibility.Tests.Replay;
+
+/// <summary>Migrates the states that the releases' logs lead to.</summary>
+[Trait(TestLoad.Name, TestLoad.Cpu)]
+public sealed partial class MigrationTests
+{
+    private const int StatesPerLog = 6;
+
+    private static readonly string Golden = Path.Combine(AppContext.BaseDirectory, "../../../Replay/level3.tsv");
+
+    /// <remarks>Run it with <c>MASSIF_REWRITE=1</c> after an intended change. That is allowed only until level 3 is released.</remarks>
+    [Fact]
+    public void Released_states_migrate_whole_and_to_the_recorded_bytes()
+    {
+        var migrated = new SortedDictionary<string, byte[]>(StringComparer.Ordinal); // A hash chain for each section.
+        foreach (var log in Corpus.Files("replay", "*.jsonl.gz"))
+        {
+            using var core = new ReplayCore();
+            var steps = ReplayStep.ReadAll(Corpus.PathOf(log)).ToList();
+            var (cuts, cut, rules, description) = (steps.Count(step => step.Op == "end"), 0, "", "");
+            foreach (var step in steps)
+            {
+                if (step.Op == "end") core.Core.EndCut();
+                else if (step.Op != "restore") core.Execute(step);
+                if (step.Op == "rules") rules = step.Text!;
+                if (step.Op is "epoch" or "recover") description = step.Text!;
+                if (step.Op != "end" || (cuts - ++cut) % ((cuts / StatesPerLog) + 1) != 0) continue;
+                foreach (var (name, bytes) in Migrate(core.Core, description, rules))
+                    migrated[name] = SHA256.HashData([.. migrated.GetValueOrDefault(name, []), .. bytes]);
+            }
+        }
+
+        string[] lines = [.. migrated.Select(section => $"{section.Key}\t{Convert.ToHexStringLower(section.Value)}")];
+        if (Environment.GetEnvironmentVariable("MASSIF_REWRITE") == "1") File.WriteAllLines(Golden, lines);
+        Assert.Equal(File.ReadAllLines(Golden), lines);
+    }
+
+    /// <summary>Returns the sections at level 3, after checking that the old bytes can be rebuilt from them.</summary>
+    private static List<(string Name, byte[] Bytes)> Migrate(CoreAdapter old, string description, string rules)
+    {
+        var checkpoint = new ArrayBufferWriter<byte>();
+        old.Checkpoint(checkpoint);
+        using var next = new CoreAdapter($"{Level().Replace(description, "")}\n{FeatureLevels.Key}: 3\n", rules, new MemoryDisk());
+        using var back = new CoreAdapter(description, rules, new MemoryDisk());
+        Assert.True(next.TryRestore(checkpoint.WrittenSpan));
+        var sections = new List<(string, byte[])>();
+        foreach (var (before, after) in old.Host.State.Applications.Zip(back.Host.State.Applications))
+        {
+            var application = next.Host.State.Applications.Single(one => one.Name == before.Name);
+            var bytes = BytesOf(application);
+            after.Restore(bytes, application.Version);
+            Assert.Equal(Level1Replays().Replace(Encoding.Latin1.GetString(BytesOf(before)), ""),
+                Level1Replays().Replace(Encoding.Latin1.GetString(BytesOf(after)), ""));
+            if (bytes.Length > 0) sections.Add(($"{application.Name}\t{application.Version}", bytes));
+        }
+
+        return sections;
+    }
+
+    private static byte[] BytesOf(IApplicationState application)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        application.Snapshot(bytes);
+        return bytes.WrittenSpan.ToArray();
+    }
+
+    [GeneratedRegex($"^{FeatureLevels.Key}:.*$", RegexOptions.Multiline)]
+    private static partial Regex Level();
+
+    // The only part that is dropped: receipts have replaced it.
+    [GeneratedRegex("\"(seen|signed)\":\\{(\"[^\"]*\":\\d{10},?)*\\}")]
+    private static partial Regex Level1Replays();
+}
