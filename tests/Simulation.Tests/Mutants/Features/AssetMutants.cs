@@ -4,7 +4,7 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class AssetMutants
 {
-    private const string Handler = "Handlers/AssetsHandler.cs";
+    private const string Handler = "Assets/AssetsHandler.cs";
 
     private static readonly NamedTests Tests = new("Decisions.AssetTests", "tests/Mis.Core.Tests/Decisions", "Replicated", "Mis.Core");
 
@@ -12,7 +12,7 @@ public sealed class AssetMutants
     [
         Of("Stale assets replace newer ones", Handler, "RulesDecision.HashOf(assets.Source.Text)", "request.Replaces",
             "A_change_must_name_the_text_that_it_replaces"),
-        Of("A restart loses the assets", "AssetLists/AgreedAssets.cs", "Replace(source, assets ??", "Replace(source, Current ??",
+        Of("A restart loses the assets", "Assets/AgreedAssets.cs", "Replace(source, assets ??", "Replace(source, Current ??",
             "The_largest_list_fits_in_a_decision_and_survives_restarts"),
     ];
 

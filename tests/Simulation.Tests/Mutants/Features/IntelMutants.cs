@@ -4,7 +4,7 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class IntelMutants
 {
-    private const string Handler = "Handlers/IntelHandler.cs", Correlation = "Detection/Correlation.cs";
+    private const string Handler = "Intel/IntelHandler.cs", Correlation = "Detection/Correlation.cs";
     private const string Life = "A_list_counts_from_its_decision_to_its_removal_and_survives_restarts_and_rule_changes";
     private const string Level1 = "Level_1_rejects_everything_about_lists", Names = "A_rule_names_only_lists_that_exist";
 
@@ -24,7 +24,7 @@ public sealed class IntelMutants
         Of("Lists are unbounded", Handler, "intel.Table.Summary.CheckRoom(edit.Name, after.Bytes)", "null",
             "The_number_and_size_of_lists_are_limited"),
         Of("A rule loses its list", Handler, "rule.Lists.Contains(edit.Name)", "false", Names),
-        Of("A rule names a missing list", "Handlers/RulesHandler.cs", "request.Rules.Lists.Remove(IndicatorList.Any)", "[]", Names),
+        Of("A rule names a missing list", "Rules/RulesHandler.cs", "request.Rules.Lists.Remove(IndicatorList.Any)", "[]", Names),
         Of("An analyst blocks through a list", Handler, "automatic.Contains(rule.Definition)", "false",
             "An_analyst_cannot_block_through_a_list"),
         Of("Feed updates displace the history", "Decisions/DecisionHistory.cs", " || counts.Sum() > 2 * ManyMost", "",

@@ -22,7 +22,7 @@ public sealed class LedgerMutants
             "A_restored_core_continues_the_same_log"),
         Of("Every event gets an entry", "src/Replicated/Ledgers/LedgerWriter.cs", ".Where(channel => channel.Ledger)", "",
             "Only_the_events_of_a_ledger_channel_get_entries"),
-        Of("A future entry is erased", "src/Replicated/Handlers/LedgerHandler.cs", "< ledger.Size", "<= ledger.Size", Erasure),
+        Of("A future entry is erased", "src/Replicated/Ledgers/LedgerHandler.cs", "< ledger.Size", "<= ledger.Size", Erasure),
     ];
 
     private static readonly NamedTests Tests = new("Ledgers.AgreedLedgerTests", "tests/Mis.Core.Tests/Ledgers", "Replicated", "Mis.Core");

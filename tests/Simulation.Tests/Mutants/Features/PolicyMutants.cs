@@ -30,7 +30,7 @@ public sealed class PolicyMutants
         Of("X4: subjects are unbounded", Contexts, ">= context.Limit;", "< 0;", "Forged_lines_have_a_bounded_and_reversible_effect"),
         Of("X4: a context flaps", Contexts, "starts >= StartsPerSubject * context.Limit", "starts < 0", Prediction),
         Of("X4: an alarm extends an approval", Contexts, "context.NeedsApproval || ", "", "An_approval_covers_renewals_but_no_extension"),
-        Of("X5: an analyst's context is enforced", "Handlers/ContextsHandler.cs", ">= PersonRole.Operator", "is not null", Analyst),
+        Of("X5: an analyst's context is enforced", "Policies/ContextsHandler.cs", ">= PersonRole.Operator", "is not null", Analyst),
         Of("X5: an analyst edits a trigger", Agreed, "Contexts?.Triggers.ActsWithoutApproval(rule.Id) == true", "false", Analyst),
         Of("X5: an analyst proposes a year", Contexts, "DurationOf(request) > longest", "false",
             "A_proposal_is_no_longer_than_the_policy_says_and_names_its_end"),

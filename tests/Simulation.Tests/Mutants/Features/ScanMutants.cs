@@ -4,7 +4,7 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class ScanMutants
 {
-    private const string Handler = "Handlers/ScansHandler.cs", State = "Scans/AgreedScans.cs";
+    private const string Handler = "Scans/ScansHandler.cs", State = "Scans/AgreedScans.cs";
     private const string Atomic = "A_large_host_is_replaced_atomically_across_a_restart";
     private const string Rejected = "Conflicting_future_and_unauthorized_edits_are_rejected";
 

@@ -2,9 +2,8 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Topics;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Topics;
 
 /// <summary>Edits the table of the broker.</summary>
 internal sealed class TopicsHandler(DomainDescription domain, AgreedTopics topics)

@@ -4,10 +4,9 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Replicated.AssetLists;
 using Massif.Replicated.Decisions;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.AssetLists;
 
 /// <summary>Replaces the assets. As with rules, the last line of the decision has the hash of the text that it replaces.</summary>
 /// <param name="assets">The state.</param>

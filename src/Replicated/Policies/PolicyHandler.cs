@@ -4,9 +4,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.AssetLists;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Policies;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Policies;
 
 /// <summary>Replaces the response policy.</summary>
 internal sealed class PolicyHandler(AgreedPolicy agreed, AgreedAssets assets)

@@ -3,7 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Epochs;
 
 /// <summary>Records a new domain description. The total order validates and applies it, because it ends the epoch (T13).</summary>
 internal sealed class DomainHandler(DomainDescription domain)

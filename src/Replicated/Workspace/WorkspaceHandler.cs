@@ -4,9 +4,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Workspace;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Workspace;
 
 /// <summary>Saves and removes dashboards and searches. Their texts are opaque, so their syntax needs no feature level.</summary>
 internal sealed class WorkspaceHandler(AgreedWorkspace workspace)

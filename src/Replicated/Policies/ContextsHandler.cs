@@ -2,9 +2,8 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Policies;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Policies;
 
 /// <summary>Starts or ends a context. A context that an analyst starts awaits approval.</summary>
 internal sealed class ContextsHandler(AgreedPolicy policy, Authorizer authorizer)

@@ -3,9 +3,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Ledgers;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Ledgers;
 
 /// <summary>Erases the bodies of ledger entries.</summary>
 internal sealed class LedgerHandler(AgreedLedger ledger)

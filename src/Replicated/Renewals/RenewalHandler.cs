@@ -3,9 +3,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Renewals;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Renewals;
 
 /// <summary>Requests the renewal of a core (W5). The text of the decision is the core's ID.</summary>
 internal sealed class RenewalHandler(DomainDescription domain, AgreedRenewals renewals)

@@ -7,10 +7,9 @@ using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Intel;
-using Massif.Replicated.Rules;
 using Massif.RuleFiles;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Rules;
 
 /// <summary>Replaces the detection rules.</summary>
 internal sealed class RulesHandler(

@@ -4,9 +4,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Scans;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Scans;
 
 /// <summary>Edits the scan inventory.</summary>
 internal sealed class ScansHandler(AgreedScans scans)

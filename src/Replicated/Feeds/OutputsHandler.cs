@@ -2,9 +2,8 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Feeds;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Feeds;
 
 /// <summary>Replaces the list of outputs.</summary>
 internal sealed class OutputsHandler(DomainDescription domain, AgreedFeed feed)

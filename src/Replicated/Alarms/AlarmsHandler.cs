@@ -1,10 +1,9 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Replicated.Alarms;
 using Massif.Replicated.Decisions;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Alarms;
 
 /// <summary>Actions on alarms, such as acknowledging and closing them.</summary>
 internal sealed class AlarmsHandler(AlarmCases cases) : DecisionHandler<AlarmAction>(DecisionKind.Alarms, cases.Name)

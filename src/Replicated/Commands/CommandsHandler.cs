@@ -1,10 +1,9 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Commands;
 
 /// <summary>Commands to edges. Those of an analyst become proposals.</summary>
 internal sealed class CommandsHandler(CommandBook book)

@@ -6,9 +6,8 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
-using Massif.Replicated.Intel;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Intel;
 
 /// <summary>Edits an indicator list.</summary>
 internal sealed class IntelHandler(AgreedIntel intel, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval)

@@ -3,9 +3,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Diversity;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Diversity;
 
 /// <summary>Replaces the image pool.</summary>
 internal sealed class DiversityHandler(DomainDescription domain, AgreedDiversity diversity)

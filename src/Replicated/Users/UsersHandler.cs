@@ -2,9 +2,8 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Users;
 
-namespace Massif.Replicated.Handlers;
+namespace Massif.Replicated.Users;
 
 /// <summary>Replaces the list of console users.</summary>
 /// <remarks>
