@@ -3,7 +3,6 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.AssetLists;
@@ -15,8 +14,6 @@ internal sealed class AssetsHandler(AgreedAssets assets, Func<Assets, string?> c
     : DecisionHandler<AssetsHandler.Request>(DecisionKind.Assets, assets.Name)
 {
     private const int MaxChanges = 16;
-
-    public override IOrderedApplication State => assets;
 
     protected override Request? Parse(string text, ConfigErrors errors)
     {

@@ -1,13 +1,13 @@
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
-using Massif.Replicated.Users;
 
 namespace Massif.Replicated.Decisions;
 
 /// <summary>Decides what the signer of a decision may do, at the decision's position in the total order.</summary>
 /// <param name="domain">The domain, which has the roles of operators.</param>
 /// <param name="users">The users for whom consoles sign.</param>
-public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
+public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users)
 {
     internal DomainDescription Domain => domain;
 
@@ -18,7 +18,7 @@ public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
         // Its verification has shown that it changes only what a warden may.
         if (Renewal.CoreOf(decision) is not null) return PersonRole.Administrator;
         if (decision.PersonName is { } name)
-            return users.List.Find(name) is { } user ? user.Channels.Count == 0 ? user.Role : PersonRole.Viewer : null;
+            return users().Find(name) is { } user ? user.Channels.Count == 0 ? user.Role : PersonRole.Viewer : null;
         return DecisionKinds.RoleOf(domain.Operators.FirstOrDefault(known => known.Id == decision.Operator));
     }
 
@@ -27,7 +27,7 @@ public sealed class Authorizer(DomainDescription domain, AgreedPeople users)
     {
         var isConsole = decision.PersonName is not null && Renewal.CoreOf(decision) is null;
         // A console may create the first administrator.
-        if (isConsole && row.Name == DecisionKind.People && !users.List.HasAdministrator) return null;
+        if (isConsole && row.Name == DecisionKind.People && !users().HasAdministrator) return null;
         return Check(decision, row.Minimum) ?? (isConsole && !row.Console
             ? new(RejectionCodes.Forbidden, $"a console cannot make decisions of the kind {decision.Kind}; use an operator's key")
             : null);

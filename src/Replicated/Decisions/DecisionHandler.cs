@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 
 namespace Massif.Replicated.Decisions;
 
@@ -51,9 +50,6 @@ public abstract class DecisionHandler(string kind, string application)
 
     /// <summary>Gets the text and version of the state that a decision replaces as a whole; null if decisions add to the state.</summary>
     public virtual (string Text, long Version)? Current => null;
-
-    /// <summary>Gets an application that belongs to this kind alone, and that is registered with it; null if there is none.</summary>
-    public virtual IOrderedApplication? State => null;
 
     /// <summary>Parses the text. Returns null if it has errors.</summary>
     internal abstract ParsedDecision? Prepare(DecisionContext context, ConfigErrors errors);

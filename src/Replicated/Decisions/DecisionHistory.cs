@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Replicated.Feeds;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Level2;
 
@@ -11,8 +10,8 @@ namespace Massif.Replicated.Decisions;
 
 /// <summary>What operators decided, in the one order of all replicas: who changed what, and when.</summary>
 /// <param name="domain">The domain.</param>
-/// <param name="feed">Receives each new entry.</param>
-public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed)
+/// <param name="recorded">Receives each new entry.</param>
+public sealed class DecisionHistory(DomainDescription domain, Action<PastDecision, SignedText?> recorded)
     : StoredState("history", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>Most decisions that are kept.</summary>
@@ -77,7 +76,7 @@ public sealed class DecisionHistory(DomainDescription domain, AgreedFeed feed)
         _decisions = _decisions.Add(entry);
         if (domain.Has(Feature.Audit)) Trim();
         else if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
-        feed.Add(entry, text);
+        recorded(entry, text);
         return entry;
     }
 

@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Diversity;
@@ -10,8 +9,6 @@ namespace Massif.Replicated.Diversity;
 internal sealed class DiversityHandler(DomainDescription domain, AgreedDiversity diversity)
     : DecisionHandler<DiversityDecision>(DecisionKind.Diversity, diversity.Name)
 {
-    public override IOrderedApplication State => diversity;
-
     protected override DiversityDecision? Parse(string text, ConfigErrors errors) => DiversityDecision.Parse(text, errors);
 
     protected override Rejection? Validate(DiversityDecision request, DecisionContext context) =>

@@ -4,7 +4,6 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Custody;
 using Massif.Replicated.Decisions;
@@ -18,8 +17,6 @@ internal sealed class EvidenceHandler(AgreedEvidence evidence, AlarmStore alarms
 {
     private const int MaxAlarmBytes = 1024 * 1024, MaxReads = 256, MaxReadsPerReader = 16;
     private const int NearlyFull = EvidenceLimits.MaxRecordBytes - (2 * 1024 * 1024);
-
-    public override IOrderedApplication State => evidence;
 
     /// <summary>Returns the line of an alarm in a record. The default escaping does not depend on the runtime's Unicode version.</summary>
     public static byte[] JsonOf(Alarm alarm)

@@ -3,7 +3,6 @@ using Massif.Cep.Intel;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 
@@ -13,8 +12,6 @@ namespace Massif.Replicated.Intel;
 internal sealed class IntelHandler(AgreedIntel intel, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval)
     : DecisionHandler<IntelHandler.Request>(IntelEdit.DecisionKind, intel.Name)
 {
-    public override IOrderedApplication State => intel;
-
     protected override Request? Parse(string text, ConfigErrors errors)
     {
         if (IntelEdit.Parse(text, errors) is not { } edit) return null;

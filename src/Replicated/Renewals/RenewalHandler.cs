@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Renewals;
@@ -10,8 +9,6 @@ namespace Massif.Replicated.Renewals;
 internal sealed class RenewalHandler(DomainDescription domain, AgreedRenewals renewals)
     : DecisionHandler<CoreRenewal>(DecisionKind.Renewal, renewals.Name)
 {
-    public override IOrderedApplication State => renewals;
-
     protected override CoreRenewal? Parse(string text, ConfigErrors errors)
     {
         var core = renewals.Current.Find(text.TrimEnd('\n'));

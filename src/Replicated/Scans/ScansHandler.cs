@@ -2,7 +2,6 @@ using Massif.Analysis.Inventory;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Scans;
@@ -11,8 +10,6 @@ namespace Massif.Replicated.Scans;
 internal sealed class ScansHandler(AgreedScans scans)
     : DecisionHandler<ScansHandler.Request>(DecisionKind.Scans, scans.Name)
 {
-    public override IOrderedApplication State => scans;
-
     protected override Request? Parse(string text, ConfigErrors errors)
     {
         try

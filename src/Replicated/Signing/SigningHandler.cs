@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Ledgers;
 using Massif.Vault.Signing;
@@ -13,8 +12,6 @@ internal sealed class SigningHandler(DomainDescription domain, AgreedSigning sig
     : DecisionHandler<SigningDealing>(DecisionKind.Signing, signing.Name)
 {
     private const int Size = SigningDealing.Bits / 8;
-
-    public override IOrderedApplication State => signing;
 
     protected override SigningDealing? Parse(string text, ConfigErrors errors) => SigningDealing.Parse(text, errors);
 

@@ -2,7 +2,6 @@ using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Workspace;
@@ -11,9 +10,7 @@ namespace Massif.Replicated.Workspace;
 internal sealed class WorkspaceHandler(AgreedWorkspace workspace)
     : DecisionHandler<WorkspaceEdit>(WorkspaceEdit.DecisionKind, workspace.Name)
 {
-    private const int MaxItems = 500, MaxBytes = 512 * 1024;
-
-    public override IOrderedApplication State => workspace;
+    public const int MaxItems = 500, MaxBytes = 512 * 1024;
 
     protected override WorkspaceEdit? Parse(string text, ConfigErrors errors) => WorkspaceEdit.Parse(text, errors);
 

@@ -53,7 +53,7 @@ public sealed class PolicyMutants
             "A_rolled_back_command_waits_for_its_end_time_even_in_a_new_context"),
         Of("X11: a policy cuts off a core", Agreed, "all, _domain)", "all)",
             "A_policy_must_be_current_and_must_not_cut_off_a_core"),
-        Of("X11: assets break the policy", "ReplicatedState.cs", "Policy.CheckAssets", "_ => null", Changes),
+        Of("X11: assets break the policy", "ReplicatedState.cs", "Policy.CheckAssets(assets)", "null", Changes),
         Of("A snapshot lacks the policy's commands", Commands, "state.Commands = [.. _issued.Values];", "", Life),
     ];
 

@@ -1,0 +1,19 @@
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Alarms;
+
+internal static class ReplicatedAlarms
+{
+    private const int AlarmBytes = 20 * 1024; // An alarm with 1,024 events.
+
+    public static StateModule Create(ModuleSet state)
+    {
+        var cases = new AlarmCases(state.Counters, state.Domain);
+        return new(
+            null, [cases], [new AlarmsHandler(cases)],
+            [
+                new("alarm triage state, as JSON and as objects, with a copy of it", 4L * AlarmCases.BytesMax),
+                new("stored alarms, with their copies in snapshots and checkpoints", 3 * (AlarmStore.BytesDefault + AlarmBytes)),
+            ]);
+    }
+}

@@ -1,0 +1,15 @@
+using Massif.Analysis;
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.AssetLists;
+
+internal static class ReplicatedAssets
+{
+    public static StateModule Create(ModuleSet state, Func<Assets, string?> check)
+    {
+        var assets = new AgreedAssets(state.Domain);
+        return new(Feature.Assets, [assets], [new AssetsHandler(assets, check)], []);
+    }
+}

@@ -1,0 +1,11 @@
+using Massif.Domain;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Attestations;
+
+internal static class ReplicatedAttestations
+{
+    public static StateModule Create(ModuleSet state) =>
+        new(Feature.Attestations, [new AgreedAttestations(state.Domain, state.Get<AgreedLedger>())], [], []);
+}

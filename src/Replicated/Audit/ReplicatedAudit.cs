@@ -1,0 +1,11 @@
+using Massif.Domain;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Audit;
+
+internal static class ReplicatedAudit
+{
+    public static StateModule Create(ModuleSet state) =>
+        new(Feature.Audit, [new AuditTrail(state.Domain, state.Get<AgreedLedger>(), state.Counters)], [], []);
+}

@@ -1,0 +1,9 @@
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Epochs;
+
+internal static class ReplicatedEpochs
+{
+    public static StateModule Create(ModuleSet state) =>
+        new(null, [], [new DomainHandler(state.Domain)], []);
+}

@@ -1,0 +1,21 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.Custody;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Evidence;
+
+internal static class ReplicatedEvidence
+{
+    public static StateModule Create(ModuleSet state)
+    {
+        var custody = state.Get<AgreedCustody>();
+        var evidence = new AgreedEvidence(state.Domain, state.Get<AgreedLedger>(), custody);
+        return new(
+            Feature.Evidence, [evidence],
+            [new EvidenceHandler(evidence, state.Get<AlarmCases>().Store, custody), new RetentionHandler(state.Domain, evidence)],
+            [new("index of kept evidence, with its copies", 5 * ((EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog))]);
+    }
+}

@@ -1,0 +1,18 @@
+using Massif.Domain;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Modules;
+using Massif.Replicated.Topics;
+
+namespace Massif.Replicated.Feeds;
+
+internal static class ReplicatedFeeds
+{
+    public static StateModule Create(ModuleSet state, AgreedFeed feed)
+    {
+        feed.FeatureLevel = state.Domain.FeatureLevel;
+        feed.Late = state.Domain.Has(Feature.Watermarks) ? new(state.Domain, state.Counters) : null;
+        feed.Ledger = state.Find<AgreedLedger>() is { } ledger ? new(state.Domain, ledger) : null;
+        feed.Topics = state.Find<AgreedTopics>();
+        return new(null, [feed], [new OutputsHandler(state.Domain, feed)], []);
+    }
+}

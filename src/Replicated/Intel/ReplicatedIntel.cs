@@ -1,0 +1,19 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Modules;
+using Massif.Replicated.Policies;
+
+namespace Massif.Replicated.Intel;
+
+internal static class ReplicatedIntel
+{
+    public static StateModule Create(ModuleSet state)
+    {
+        var correlation = state.Get<Correlation>();
+        var intel = new AgreedIntel(state.Domain, correlation.ReplaceLists);
+        return new(
+            Feature.Intel, [intel], [new IntelHandler(intel, correlation, state.Get<AgreedPolicy>().ActsWithoutApproval)],
+            [new("indicator lists, with their index and copies in checkpoints", 4L * IntelEdit.TotalBytesMax)]);
+    }
+}

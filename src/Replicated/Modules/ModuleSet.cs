@@ -1,0 +1,73 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Posts;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Modules;
+
+/// <summary>Joins modules: orders their applications, and routes decisions and posts to their handlers.</summary>
+public abstract class ModuleSet
+{
+    // The order of calls and of checkpoint sections. The ledger is first, so that a new origin begins before any leaf. The feed is
+    // last, because it collects what the others produce in a cut. Applications that are not listed run at "*", in the order of their names.
+    private static readonly string[] Order =
+    [
+        "ledger", "correlation", "alarm-cases", "policy", "commands", "history", "earlier-rules", "people", "edge-troubles", "receipts",
+        "outages", "audit", "topics", "attestations", "custody", "intel", "renewals", "workspace", "evidence", "scans", "signing",
+        "assets", "diversity", "*", "posts", "feed",
+    ];
+
+    private readonly Dictionary<Type, (IOrderedApplication Application, bool IsActive)> _applications = [];
+    private readonly List<DecisionHandler> _handlers = [];
+    private readonly List<MemoryItem> _memory = [];
+
+    private protected ModuleSet(DomainDescription domain, Counters counters, Action<PastDecision, SignedText?> recorded)
+    {
+        Domain = domain;
+        Counters = counters;
+        Add(new(null, [new DecisionHistory(domain, recorded)], [], []));
+    }
+
+    /// <summary>Gets the applications of the domain's feature level, in the order in which the kernel calls them.</summary>
+    public IReadOnlyList<IOrderedApplication> Applications { get; private set; } = [];
+
+    /// <summary>Gets the memory bounds of the modules.</summary>
+    public IReadOnlyList<MemoryItem> Memory => _memory;
+
+    /// <summary>Gets the history of decisions.</summary>
+    public DecisionHistory History => Get<DecisionHistory>();
+
+    internal DomainDescription Domain { get; }
+
+    internal Counters Counters { get; }
+
+    /// <summary>Returns an application. It stays empty while the domain lacks its feature.</summary>
+    public T Get<T>()
+        where T : IOrderedApplication => (T)_applications[typeof(T)].Application;
+
+    /// <summary>Returns an application; null while the domain lacks its feature.</summary>
+    public T? Find<T>()
+        where T : class, IOrderedApplication => _applications[typeof(T)] is (T application, true) ? application : null;
+
+    private protected void Add(StateModule module)
+    {
+        var isActive = module.Feature is not { } feature || Domain.Has(feature);
+        foreach (var application in module.Applications) _applications.Add(application.GetType(), (application, isActive));
+        _handlers.AddRange(module.Handlers);
+        _memory.AddRange(module.Memory);
+    }
+
+    /// <summary>Adds the dispatchers, after the last module.</summary>
+    private protected void Complete(Authorizer authorizer, IReplayCheck? level1)
+    {
+        var decisions = new DecisionDispatcher(_handlers, authorizer, History, level1, Counters);
+        Add(new(null, [decisions], [], [new("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner * ReceiptLog.MaxBytes)]));
+        Add(new(Feature.Ledger, [new PostBoard(Domain, [.. Active().OfType<IPostHandler>()], Counters)], [], []));
+        Applications = [.. Active()];
+    }
+
+    private IEnumerable<IOrderedApplication> Active() => _applications.Values.Where(one => one.IsActive).Select(one => one.Application)
+        .OrderBy(one => Array.IndexOf(Order, Order.Contains(one.Name) ? one.Name : "*")).ThenBy(one => one.Name, StringComparer.Ordinal);
+}

@@ -1,0 +1,11 @@
+using Massif.Domain;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Outages;
+
+internal static class ReplicatedOutages
+{
+    public static StateModule Create(ModuleSet state) =>
+        new(Feature.Outages, [new OutageAlarms(state.Domain, state.Get<Correlation>())], [], []);
+}

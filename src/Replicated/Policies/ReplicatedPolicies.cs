@@ -1,0 +1,19 @@
+using Massif.Domain;
+using Massif.Replicated.Alarms;
+using Massif.Replicated.AssetLists;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Decisions;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Policies;
+
+internal static class ReplicatedPolicies
+{
+    public static StateModule Create(ModuleSet state, Authorizer authorizer)
+    {
+        var assets = state.Get<AgreedAssets>();
+        var log = new ContextLog(state.History, state.Counters);
+        var policy = new AgreedPolicy(state.Domain, assets, state.Get<AlarmCases>(), state.Get<CommandBook>(), log);
+        return new(Feature.Policies, [policy], [new PolicyHandler(policy, assets), new ContextsHandler(policy, authorizer)], []);
+    }
+}

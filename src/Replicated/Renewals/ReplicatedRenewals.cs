@@ -1,0 +1,19 @@
+using Massif.Domain;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Evidence;
+using Massif.Replicated.Modules;
+using Massif.Replicated.Outages;
+
+namespace Massif.Replicated.Renewals;
+
+internal static class ReplicatedRenewals
+{
+    public static StateModule Create(ModuleSet state)
+    {
+        var renewals = new AgreedRenewals(state.Domain, state.History, state.Get<OutageAlarms>(), state.Get<Correlation>())
+        {
+            StorageObstacle = core => state.Get<AgreedEvidence>().Table.RenewalObstacle(core),
+        };
+        return new(Feature.Renewals, [renewals], [new RenewalHandler(state.Domain, renewals)], []);
+    }
+}

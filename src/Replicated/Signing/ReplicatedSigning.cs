@@ -1,0 +1,14 @@
+using Massif.Domain;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Signing;
+
+internal static class ReplicatedSigning
+{
+    public static StateModule Create(ModuleSet state)
+    {
+        var signing = new AgreedSigning(state.Domain);
+        return new(Feature.Signing, [signing], [new SigningHandler(state.Domain, signing, state.Get<AgreedLedger>())], []);
+    }
+}

@@ -1,0 +1,12 @@
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Users;
+
+internal static class ReplicatedUsers
+{
+    public static StateModule Create(ModuleSet state)
+    {
+        var users = new AgreedPeople();
+        return new(null, [users], [new UsersHandler(state.Domain, users)], []);
+    }
+}
