@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using Massif.Contracts;
 using Massif.Domain;
@@ -9,6 +10,7 @@ using Massif.Replicated.Decisions;
 using Massif.Replicated.Formats;
 using Massif.Replicated.Framework;
 using Massif.Telemetry;
+using static Massif.Replicated.Commands.CommandForms;
 
 namespace Massif.Replicated.Commands;
 
@@ -26,12 +28,7 @@ public sealed record CommandPage(long Change, ImmutableArray<ReadOnlyMemory<byte
 /// Commands to edges, in the one order of all replicas: who or which rule ordered what, who approved it, and what became of it at each edge
 /// (docs/internals/protocols/commands.md, MASSIF D5.1.1 section 3.3).
 /// </summary>
-/// <param name="domain">The domain.</param>
-/// <param name="authorizer">Knows who may only propose commands.</param>
-/// <param name="history">Records the commands of rules.</param>
-/// <param name="counters">Counts what is refused and dropped.</param>
-public sealed partial class CommandBook(DomainDescription domain, Authorizer authorizer, DecisionHistory history, Counters counters)
-    : StoredState("commands", StoredCommands.Format, domain.FeatureLevel), IOrderedApplication
+public sealed class CommandBook : StoredState, IOrderedApplication
 {
     /// <summary>Most commands that have not ended.</summary>
     public const int OpenMax = CommandState.CommandsMax;
@@ -45,29 +42,26 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     /// <summary>Most commands that have ended and are still shown.</summary>
     public const int EndedMax = 2_000;
 
-    private static readonly TimeSpan ApprovalMax = TimeSpan.FromDays(1);
-
-    private readonly Counters.Counter _made = counters.Of("massif_commands_total");
-    private readonly Counters.Counter _notMade = counters.Of("massif_commands_refused_total");
-    private readonly Counters.Counter _addressesDropped = counters.Of("massif_edge_addresses_dropped_total");
-    private readonly Dictionary<string, Kept> _commands = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<long, Kept> _byChange = [];
-    private readonly SortedSet<(long Until, string Id)> _ends = []; // Of open commands.
-    private readonly EdgeCommands _edges = new();
-    private readonly EdgeAddresses _addresses = new();
+    private readonly DomainDescription _domain;
+    private readonly CommandTable _table;
+    private readonly CommandSteps _steps;
+    private readonly CommandChecks _checks;
+    private readonly EdgeReports _reports;
     private readonly BatchUnpacker _unpacker = new();
-    private readonly bool _hasUrgent = domain.Channels.Any(channel => channel.Class == StreamClass.Urgent);
-    private CommandPolicy _policy = CommandPolicy.Default;
-    private uint _epoch; // For which the edges are known.
-    private DateTimeOffset _now;
-    private long _time;
-    private long _change;
-    private long _number;
-    private int _automatic;
-    private int _automaticOnDemand;
-    private int _flows; // Open restrict commands.
-    private int _withoutEffect; // Those of rules that were refused or simulated.
+    private readonly bool _hasUrgent;
     private bool _isInCut;
+
+    internal CommandBook(DomainDescription domain, Authorizer authorizer, DecisionHistory history, Counters counters)
+        : base("commands", StoredCommands.Format, domain.FeatureLevel)
+    {
+        _domain = domain;
+        _hasUrgent = domain.Channels.Any(channel => channel.Class == StreamClass.Urgent);
+        _table = new(domain, Json.Parts);
+        _steps = new(domain, _table, counters);
+        _checks = new(domain, _table, authorizer);
+        _reports = new(domain, _table, _steps, _checks, history, counters);
+        Automatic = new(domain, _table, _steps, _checks, history);
+    }
 
     /// <summary>Tells local observers about each newer state of an edge.</summary>
     public event Action<NewEdgeState>? Changed;
@@ -75,8 +69,10 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     /// <summary>Tells local observers that the state was replaced as a whole.</summary>
     public event Action? Replaced;
 
+    internal AutomaticCommands Automatic { get; }
+
     /// <summary>Gets the number of the last change.</summary>
-    internal long LastChange => _change;
+    internal long LastChange => _table.Change;
 
     /// <summary>Gets the digests of recent requests at feature level 1, with their signing times in seconds since 1970 UTC.</summary>
     internal SortedDictionary<string, long> Level1Seen { get; } = new(StringComparer.Ordinal);
@@ -86,31 +82,33 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
 
     /// <inheritdoc />
     /// <remarks>The edges end commands by themselves. The cores follow, so that the book says so although no event comes.</remarks>
-    public long? Deadline => _ends.Count == 0 ? null : _ends.Min.Until;
+    public long? Deadline => _table.NextEnd?.Until;
 
     /// <summary>Returns the commands that an edge has to carry out now.</summary>
-    public CommandState StateOf(NodeIndex edge) => _edges.Of(edge.Value);
+    public CommandState StateOf(NodeIndex edge) => _table.Edges.Of(edge.Value);
 
     /// <summary>
     /// Returns whether the commands of an edge change in the present cut. Until it ends, they are no state that can be signed.
     /// </summary>
-    public bool IsChanging(NodeIndex edge) => _edges.IsChanging(edge.Value);
+    public bool IsChanging(NodeIndex edge) => _table.Edges.IsChanging(edge.Value);
 
     /// <summary>Returns a command; null if it is unknown. Ended and simulated commands are forgotten eventually.</summary>
-    public CommandRecord? Find(string id) => _commands.GetValueOrDefault(id)?.Command;
+    public CommandRecord? Find(string id) => _table.Find(id);
 
     /// <summary>Returns what changed after a number; 0 returns all.</summary>
     public CommandPage After(long change) =>
-        new(_change, [.. _byChange.SkipWhile(one => one.Key <= change).Select(one => one.Value.Json)], _policy.ToString())
+        new(_table.Change, [.. _table.ByChange.SkipWhile(one => one.Command.Change <= change).Select(one => one.Json)],
+            _table.Policy.ToString())
         {
-            Addresses = [.. _addresses.Of(domain)],
+            Addresses = [.. _table.Addresses.Of(_domain)],
         };
 
     /// <inheritdoc />
     public void BeginCut(long time)
     {
-        (_time, _now, _isInCut) = (time, TimeOf(time), true);
-        if (_epoch != domain.Epoch) BeginEpoch();
+        _table.Time = time;
+        _isInCut = true;
+        if (_table.Epoch != _domain.Epoch) _steps.BeginEpoch();
     }
 
     /// <inheritdoc />
@@ -120,36 +118,39 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         if (_hasUrgent && header.Instance.Stream.Class != StreamClass.Urgent) return;
-        payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
+        payload = BatchFormats.At(_domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         var batch = _unpacker.Unpack(payload.Span, header.UnpackedLength);
         if (batch.IndexOf("command_state"u8) < 0 || !BatchReader.TryOpen(batch, out var events, out _)) return;
         foreach (var one in events)
-            if (CommandReport.TryRead(one, out var report)) Take(header.Instance.Stream.Source, report.Value);
+            if (CommandReport.TryRead(one, out var report)) _reports.Take(header.Instance.Stream.Source, report.Value);
     }
+
+    internal string? Validate(CommandRequest request, SignedText decision) => _checks.Validate(request, decision);
 
     /// <summary>Applies a valid request at an agreed time, in nanoseconds since 1970 UTC.</summary>
     internal void Apply(CommandRequest request, SignedText decision, long time)
     {
-        (_time, _now) = (time, TimeOf(time));
+        _table.Time = time;
         var who = decision.PersonName ?? decision.Operator;
         switch (request.Deed)
         {
             case CommandDeed.Undo:
-                foreach (var id in request.Commands) End(Find(id)!, CommandStage.Undone, who, new(request.Reason));
+                foreach (var id in request.Commands) _steps.End(Find(id)!, CommandStage.Undone, who, new(request.Reason));
                 break;
             case CommandDeed.Approve:
-                foreach (var id in request.Commands) Approve(Find(id)!, who, request.Reason);
+                foreach (var id in request.Commands) _steps.Approve(Find(id)!, who, request.Reason);
                 break;
             case CommandDeed.Policy:
-                _policy = request.Policy!;
-                _change++;
-                foreach (var known in _byChange.Values.Select(one => one.Command).Where(one => one.IsOpen && IsExempt(one)).ToList())
-                    End(known, CommandStage.Undone, who, Explanation.Of("cause.policy_changed"));
+                _table.Policy = request.Policy!;
+                _table.Change++;
+                foreach (var known in _table.All.Where(one => one.IsOpen && _checks.IsExempt(one)).ToList())
+                    _steps.End(known, CommandStage.Undone, who, Explanation.Of("cause.policy_changed"));
                 break;
             default:
-                var state = !IsTrusted(decision) || _policy.NeedsSecondPerson(request) ? CommandStage.Proposed : CommandStage.Sent;
-                foreach (var (target, value) in TargetsOf(request)) Add(request, target, value, who, state);
+                var waits = !_checks.IsTrusted(decision) || _table.Policy.NeedsSecondPerson(request);
+                var state = waits ? CommandStage.Proposed : CommandStage.Sent;
+                foreach (var (target, value) in TargetsOf(request)) _steps.Add(request, target, value, who, state);
                 break;
         }
     }
@@ -157,54 +158,65 @@ public sealed partial class CommandBook(DomainDescription domain, Authorizer aut
     /// <inheritdoc />
     public void EndCut()
     {
-        while (_ends.Count > 0 && _ends.Min is var (until, id) && until <= _time)
+        while (_table.NextEnd is var (until, id) && until <= _table.Time)
         {
             var command = Find(id)!;
-            End(command, command.State == CommandStage.Proposed ? CommandStage.Undone : CommandStage.Expired, null,
+            _steps.End(command, command.State == CommandStage.Proposed ? CommandStage.Undone : CommandStage.Expired, null,
                 command.State == CommandStage.Proposed ? Explanation.Of("cause.not_approved") : default);
         }
 
         _isInCut = false;
-        foreach (var state in _edges.EndCut(domain.Epoch)) Changed?.Invoke(state);
+        foreach (var state in _table.Edges.EndCut(_domain.Epoch)) Changed?.Invoke(state);
     }
 
-    /// <summary>A rule orders something because of an alarm.</summary>
-    public void React(ReactionOrder order)
+    /// <inheritdoc />
+    /// <remarks>
+    /// Nothing between cuts until there was a command. The states of the edges are not written, only their indexes: they follow from the
+    /// commands. In the middle of a cut there is also what it has changed so far, which gets an index at its end.
+    /// </remarks>
+    public override void Snapshot(IBufferWriter<byte> destination)
     {
-        ArgumentNullException.ThrowIfNull(order);
-        if (RequestOf(order) is not { } request) return;
-        var (by, named) = ($"rule {order.Rule}", EdgesOf(order.Edges).ToList());
-        var target = TargetsOf(request).Single().Target;
-        var key = TargetOf(order.Deed, target, order.Agent);
-        var settled = SettledBy(order, by, key);
-        var edges = named.FindAll(edge => !settled.Exists(one => one.IsForAll || one.Edges.Any(place => place.Id == edge.Id)));
-        if (settled.Count > 0 && edges.Count == 0) return;
-        if (edges.Count > 0 && edges.TrueForAll(edge => HoldsUntil(edge, key, _now + order.Length) is not null)) return;
-        request = request with { Edges = edges.Count == named.Count ? order.Edges : edges.ConvertAll(edge => edge.Id) };
-        var refusal = RefusalOf(request.IsOnDemand ? null : request.Addresses[0], edges);
-        var waits = order.NeedsApproval || _policy.NeedsSecondPerson(request);
-        var state = refusal is not null ? CommandStage.Refused
-            : order.IsSimulated ? CommandStage.Simulated
-            : waits ? CommandStage.Proposed
-            : CommandStage.Sent;
-        Add(request, target, null, by, state, new(order.Alarm, order.Cause), refusal);
-        var mode = order.IsSimulated ? "simulated" : waits ? "proposed" : null;
-        var rejected = request.IsOnDemand
-            ? Change.Of("demand.rejected", ("name", target), ("agent", order.Agent))
-            : Change.Of("address.not_denied", ("address", target));
-        var change = refusal is null
-            ? (order.Cause is null ? request : request with { Reason = null }).Describe()[0].WithArgsOf(order.Cause).With(("mode", mode))
-            : rejected.With(("cause", refusal.Code)).WithArgsOf(refusal);
-        history.RecordAutomatic(by, _time, [change.With(("alarm", order.Alarm))]);
+        if (_table.Change == 0 && !_isInCut) return;
+        Json.Write(destination, new StoredCommands(
+            _table.Time, _table.Epoch, _table.Change, _table.Number, _table.Policy.ToString(), Level1Seen, _table.Edges.Index,
+            [.. _table.Edges.States.Select(edge => new[] { edge.Key, edge.Value.Index })], [.. _table.Addresses.ToRows()],
+            _isInCut ? _table.Edges.Touched : null, [.. _table.ByChange.Select(one => one.Stored)]));
     }
 
-    private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
+    /// <inheritdoc />
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
+    {
+        var stored = state.IsEmpty ? StoredCommands.None : json.Read<StoredCommands>(state);
+        _table.Policy = CommandRequest.Parse($"do: policy\n{stored.Policy}", new())?.Policy
+            ?? throw new FormatException("This version cannot read the command policy.");
+        (_table.Time, _table.Epoch, _table.Change, _table.Number) = (stored.Time, stored.Epoch, stored.Change, stored.Number);
+        Level1Seen.Clear();
+        foreach (var (digest, seconds) in stored.Seen ?? []) Level1Seen.Add(digest, seconds);
+        _table.Clear();
+        foreach (var one in stored.Commands) _table.Keep(json.Parts.Read<CommandRecord>(one.Utf8.Span).Rendered());
+        _table.Edges.Restore(stored.Index, stored.Edges.Select(
+            one => ((ushort)one[0], new CommandState(_domain.Epoch, one[1], CommandsOf(_domain.Nodes[(int)one[0]].Id)))));
+        _table.Addresses.Clear();
+        _table.Addresses.Read(stored.Addresses ?? []);
+        _isInCut = stored.Changing is not null;
+        foreach (var (edge, targets) in stored.Changing ?? _table.Edges.Touched)
+            foreach (var target in targets) _table.Edges.Touch(edge, target);
+        Replaced?.Invoke();
+    }
 
-    private static long NanosecondsOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks * 100;
+    private ImmutableSortedDictionary<string, EdgeCommand> CommandsOf(string edge)
+    {
+        var commands = ImmutableSortedDictionary.CreateBuilder<string, EdgeCommand>(StringComparer.Ordinal);
+        foreach (var command in _table.All)
+        {
+            if (command.Edges.FirstOrDefault(place => place.Id == edge) is not { } place) continue;
+            if (place.State is not (CommandStage.Sent or CommandStage.Active or CommandStage.Failed)) continue;
+            var sent = ForEdge(command);
+            commands.Add(sent.Target, sent with { IsConfirmed = sent.IsConfirmed || place.State != CommandStage.Sent });
+        }
 
-    private sealed record Kept(CommandRecord Command, ReadOnlyMemory<byte> Json, RawJson<CommandRecord> Stored);
-
-    private sealed record Trigger(string? Alarm, Change? Cause, string? Context = null);
+        return commands.ToImmutable();
+    }
 }
 
 /// <summary>What a rule orders because of an alarm.</summary>

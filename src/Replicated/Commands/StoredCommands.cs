@@ -19,4 +19,6 @@ internal sealed record StoredCommands(
         .With<CommandStep>("time did by text cause")
         .With<CommandDeed>("deny allow undo approve set query policy detail collect restrict suspend")
         .With<CommandStage>("proposed simulated sent active failed refused expired undone answered");
+
+    public static StoredCommands None { get; } = new(0, 0, 0, 0, CommandPolicy.Default.ToString(), null, 0, [], null, null, []);
 }

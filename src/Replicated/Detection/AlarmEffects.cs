@@ -23,6 +23,6 @@ internal sealed class AlarmEffects(ModuleSet state, AgreedFeed feed)
         _keeper?.OnAlarm(alarm, rules);
         if (_reactions.Rules != rules) _reactions = new(rules, state.Domain.Demo);
         if (_reactions.OrderOf(alarm) is { } order && state.Get<AlarmCases>().Find(order.Alarm) is not { State: AlarmState.Closed })
-            state.Get<CommandBook>().React(order);
+            state.Get<CommandBook>().Automatic.React(order);
     }
 }

@@ -110,7 +110,8 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
         if (book.Find(issued.Id) is not { } command) return null;
         (issued.Until, issued.UndoneBy) = (command.Until, UndoneBy(command));
         var isSettled = issued.UndoneBy is not null || command.Edges.All(place => place.State == CommandStage.Active);
-        if (isSettled && issued.Previous is { } id) book.End(id, ContextLog.Actor, Change.Of("cause.renewed", ("command", issued.Id)));
+        if (isSettled && issued.Previous is { } id)
+            book.Automatic.End(id, ContextLog.Actor, Change.Of("cause.renewed", ("command", issued.Id)));
         return command;
     }
 
@@ -128,13 +129,13 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
         if (running.RetryAt > state.Now && !running.Reissues) return;
         var due = plan.Keys.Where(key => DueAt(plan, key) <= state.Now).ToList();
         var order = OrderOf(plan, due);
-        var problem = plan.IsTooLarge ? Change.Of("cause.context_size") : book.Check(order);
+        var problem = plan.IsTooLarge ? Change.Of("cause.context_size") : book.Automatic.Check(order);
         if (problem is not null && problem.Code != running.Problem?.Code)
             log.Record(state.Now, ContextLog.Describe("context.failed", running.Key, problem));
         (running.Problem, running.Reissues) = (problem, false);
         running.RetryAt = problem is null || plan.IsTooLarge ? null : state.Now + RetryPause;
         if (problem is not null || due.Count == 0) return;
-        foreach (var (key, id) in due.Zip(book.Open(order)))
+        foreach (var (key, id) in due.Zip(book.Automatic.Open(order)))
         {
             // A command in force stays until the edges have confirmed its successor.
             string?[] earlier = _issued.TryGetValue(key, out var before) ? [before.Id, before.Previous] : [];
@@ -202,6 +203,7 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
     private void Withdraw(params ReadOnlySpan<string?> ids)
     {
         foreach (var id in ids)
-            if (id is not null && book.Find(id)?.Until > state.Now) book.End(id, ContextLog.Actor, Change.Of("cause.context_over"));
+            if (id is not null && book.Find(id)?.Until > state.Now)
+                book.Automatic.End(id, ContextLog.Actor, Change.Of("cause.context_over"));
     }
 }

@@ -90,6 +90,6 @@ public sealed class BookLimitTests
     private void React(IEnumerable<string> addresses, bool isSimulated = false, bool needsApproval = false) => _rig.Cut(1, book =>
     {
         foreach (var address in addresses)
-            book.React(new("scan", $"of {address}", address, TimeSpan.FromHours(1), [], "it scans", isSimulated, needsApproval));
+            book.Automatic.React(new("scan", $"of {address}", address, TimeSpan.FromHours(1), [], "it scans", isSimulated, needsApproval));
     });
 }

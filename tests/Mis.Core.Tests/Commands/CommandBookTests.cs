@@ -322,7 +322,7 @@ public sealed class CommandBookTests
             case 6:
                 var order = new ReactionOrder(
                     $"r{random.Next(2)}", $"a{random.Next(9)}", address, length, places, "why", random.Next(4) == 0, random.Next(4) == 0);
-                rig.Cut(1, book => book.React(order));
+                rig.Cut(1, book => book.Automatic.React(order));
                 break;
             case 7: rig.Name(random.Next(2), $"{address} 192.0.2.{random.Next(6)}", $"{random.Next(3)}"); break;
             default: rig.Cut(random.Next(1, 30)); break;
@@ -331,5 +331,6 @@ public sealed class CommandBookTests
 
     private void React(string alarm, string address, int seconds = 600, bool isSimulated = false, bool needsApproval = false) => _rig.Cut(
         1,
-        book => book.React(new("scan", alarm, address, TimeSpan.FromSeconds(seconds), [], "it scans", isSimulated, needsApproval)));
+        book => book.Automatic.React(
+            new("scan", alarm, address, TimeSpan.FromSeconds(seconds), [], "it scans", isSimulated, needsApproval)));
 }

@@ -106,5 +106,5 @@ public sealed class EdgeAddressTests
     }
 
     private void React(string address) => _rig.Cut(
-        1, book => book.React(new("scan", "a1", address, TimeSpan.FromMinutes(10), [], "it scans", false, false)));
+        1, book => book.Automatic.React(new("scan", "a1", address, TimeSpan.FromMinutes(10), [], "it scans", false, false)));
 }

@@ -122,9 +122,9 @@ public sealed class NoLostBlockTests
         Assert.True(BookRig.Snapshot(_rig.Book).AsSpan().SequenceEqual(BookRig.Snapshot(other.Book)));
 
         static void Order(CommandBook book, int i, bool isSimulated) =>
-            book.React(new("scan", "a1", $"198.18.{i / 256}.{i % 256}", TimeSpan.FromSeconds(600), [], "", isSimulated, false));
+            book.Automatic.React(new("scan", "a1", $"198.18.{i / 256}.{i % 256}", TimeSpan.FromSeconds(600), [], "", isSimulated, false));
     }
 
     private void React(params string[] edges) =>
-        _rig.Cut(1, book => book.React(new("scan", "a1", Bad, TimeSpan.FromSeconds(600), edges, "it scans", false, false)));
+        _rig.Cut(1, book => book.Automatic.React(new("scan", "a1", Bad, TimeSpan.FromSeconds(600), edges, "it scans", false, false)));
 }

@@ -80,7 +80,8 @@ public sealed class OnDemandBookTests
     public void Agent_names_from_log_lines_cannot_use_up_the_room_for_blocks()
     {
         for (var i = 0; i <= CommandBook.AutomaticOnDemandMax; i++) React(CommandDeed.Collect, $"web{i}");
-        _rig.Cut(1, book => book.React(new ReactionOrder("r", "alarm", "203.0.113.9", TimeSpan.FromMinutes(10), [], "why", false, false)));
+        _rig.Cut(1, book => book.Automatic.React(
+            new ReactionOrder("r", "alarm", "203.0.113.9", TimeSpan.FromMinutes(10), [], "why", false, false)));
         var refused = Assert.Single(_rig.Commands, one => one.State == CommandStage.Refused);
         Assert.Equal($"web{CommandBook.AutomaticOnDemandMax}", refused.Agent);
         Assert.Contains(_rig.Commands, one => one is { Action: CommandDeed.Deny, State: CommandStage.Sent });
@@ -88,6 +89,6 @@ public sealed class OnDemandBookTests
 
     private static CommandRequest Request(CommandDeed deed, string? agent = null) => new(deed) { Setting = "debug", Agent = agent };
 
-    private void React(CommandDeed deed, string? agent) => _rig.Cut(1, book => book.React(
+    private void React(CommandDeed deed, string? agent) => _rig.Cut(1, book => book.Automatic.React(
         new ReactionOrder("r", "alarm", "debug", TimeSpan.FromMinutes(10), [], "why", false, false) { Deed = deed, Agent = agent }));
 }

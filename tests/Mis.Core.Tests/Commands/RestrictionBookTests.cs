@@ -91,7 +91,8 @@ public sealed class RestrictionBookTests
         Open(Order() with { Mode = OrderMode.Simulated });
         Assert.Equal(before, _rig.At(0));
         Open(Order());
-        foreach (var one in _rig.Commands.Where(one => one.IsAutomatic)) _rig.Cut(1, book => book.End(one.Id, "test", Change.Of("ended")));
+        foreach (var one in _rig.Commands.Where(one => one.IsAutomatic))
+            _rig.Cut(1, book => book.Automatic.End(one.Id, "test", Change.Of("ended")));
         Assert.Equal(before, _rig.At(0));
         Assert.Single(_rig.Commands, one => one.IsPresentAt(DateTimeOffset.FromUnixTimeSeconds(_rig.Second)));
     }
@@ -108,7 +109,7 @@ public sealed class RestrictionBookTests
             Flows = Restrict(Sql).Flows,
         };
 
-    private void Open(ContextOrder order) => _rig.Cut(1, book => book.Open(order));
+    private void Open(ContextOrder order) => _rig.Cut(1, book => book.Automatic.Open(order));
 
     private void ApproveAll() =>
         Assert.Null(_rig.Order("bob", new(CommandDeed.Approve) { Commands = _rig.Commands.ConvertAll(one => one.Id) }));

@@ -4,7 +4,7 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class CommandMutants
 {
-    private const string Book = "src/Replicated/Commands/CommandBook";
+    private const string Folder = "src/Replicated/Commands/";
     private const string Follower = "src/Reb.Protocol/Commands/CommandFollower";
 
     internal static readonly Mutant[] OfCores =
@@ -13,21 +13,21 @@ public sealed class CommandMutants
             Find: "commands.Level1Seen.ContainsKey(KeyOf(decision))",
             Replace: "commands.Level1Seen.ContainsKey(\"\")",
             Replicas: 4, KilledBy: "K1_a_request_counts_once_and_only_for_ten_minutes"),
-        new("A snapshot in the middle of a cut lacks what has changed in it (K2)", $"{Book}.State.cs",
-            Find: "_edges.Touch(",
-            Replace: "if (_time == 0) _edges.Touch(",
+        new("A snapshot in the middle of a cut lacks what has changed in it (K2)", Folder + "CommandBook.cs",
+            Find: "_table.Edges.Touch(",
+            Replace: "if (_table.Time == 0) _table.Edges.Touch(",
             Replicas: 4, KilledBy: "Equal_orders_give_equal_books_whether_or_not_a_replica_was_restored"),
-        new("A later deny replaces an allow", $"{Book}.Steps.cs",
+        new("A later deny replaces an allow", Folder + "CommandSteps.cs",
             Find: "earlier is { Action: CommandDeed.Allow })",
             Replace: "earlier is { Action: CommandDeed.Set })",
             Replicas: 4, KilledBy: "An_allow_wins_over_a_later_deny_of_the_same_address"),
-        new("Any report confirms the block at all edges (K6)", $"{Book}.Steps.cs",
+        new("Any report confirms the block at all edges (K6)", Folder + "EdgeReports.cs",
             Find: "                Confirm(edge, command);\n",
             Replace: "                foreach (var any in domain.Edges) Confirm(any, command);\n",
             Replicas: 4, KilledBy: "K6_a_report_from_the_edge_confirms_its_block_and_no_other"),
-        new("The history lacks what a rule has ordered (K8)", $"{Book}.cs",
-            Find: "history.RecordAutomatic(",
-            Replace: "if (refusal is not null) history.RecordAutomatic(",
+        new("The history lacks what a rule has ordered (K8)", Folder + "AutomaticCommands.cs",
+            Find: "history.RecordAutomatic(by,",
+            Replace: "if (refusal is not null) history.RecordAutomatic(by,",
             Replicas: 4, KilledBy: "K8_what_a_rule_ordered_who_approved_it_and_what_became_of_it_is_kept"),
     ];
 

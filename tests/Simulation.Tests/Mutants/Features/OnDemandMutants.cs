@@ -4,17 +4,17 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class OnDemandMutants
 {
-    private const string Book = "src/Replicated/Commands/CommandBook";
+    private const string Folder = "src/Replicated/Commands/";
     private const string Follower = "src/Reb.Protocol/Commands/CommandFollower";
     private const string Edge = "src/Mis.Edge/";
 
     internal static readonly Mutant[] Mutants =
     [
-        new("A detail is accepted at level 1 (K10)", $"{Book}.Rights.cs",
+        new("A detail is accepted at level 1 (K10)", Folder + "CommandChecks.cs",
             Find: "IsOnDemand && !domain.Has(Feature.OnDemand)",
             Replace: "IsOnDemand && domain.FeatureLevel < FeatureLevels.Level1",
             Replicas: 4, KilledBy: "Level_1_rejects_them_and_keeps_its_state"),
-        new("A command for one agent replaces that for another (K10)", $"{Book}.Steps.cs",
+        new("A command for one agent replaces that for another (K10)", Folder + "CommandForms.cs",
             Find: "OnDemand.TargetOf(deed, target, agent)",
             Replace: "OnDemand.TargetOf(deed, target, null)",
             Replicas: 4, KilledBy: "Each_agent_has_a_command_of_its_own_and_a_later_one_replaces_it"),

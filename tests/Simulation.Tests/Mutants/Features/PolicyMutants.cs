@@ -36,7 +36,7 @@ public sealed class PolicyMutants
             "A_proposal_is_no_longer_than_the_policy_says_and_names_its_end"),
         Of("X6: a proposal permits", Plan, ", AwaitsApproval: false", "", "Only_live_and_approved_contexts_permit"),
         Of("X6: a simulated policy is enforced", Plan, " || !policy.IsEnforced", "", Simulated),
-        Of("X7: a rejection goes unnoticed", Commands, "book.Check(order)", "null",
+        Of("X7: a rejection goes unnoticed", Commands, "book.Automatic.Check(order)", "null",
             "A_rejected_context_issues_nothing_says_why_and_is_retried"),
         Of("X7: a block ends before its replacement", Commands, "missing.Exists(flow.Overlaps)", "false",
             "A_split_flow_stays_blocked_until_its_parts_are_in_force_or_its_context_ends"),

@@ -4,26 +4,26 @@ namespace Massif.Simulation.Tests.Mutants;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class RestrictionMutants
 {
-    private const string Book = "src/Replicated/Commands/CommandBook.";
+    private const string Folder = "src/Replicated/Commands/";
     private const string Plan = "src/Mis.Edge/Commands/RestrictionPlan.cs";
     private const string EdgeSources = "tests/Mis.Edge.Tests/Commands/RestrictionTests.cs;tests/Mis.Edge.Tests/Commands/OrderedEdge.cs;"
         + "tests/Mis.Edge.Tests/Pipeline/TestPipeline.cs;tests/Reb.Tests/Kernel/FakeLinks.cs";
 
     internal static readonly Mutant[] Mutants =
     [
-        new("A flow is restricted at level 1 (K15)", Book + "Rights.cs",
+        new("A flow is restricted at level 1 (K15)", Folder + "CommandChecks.cs",
             Find: "=> Restrictions.NeedsUpgrade,",
             Replace: "=> null,",
             Replicas: 4, KilledBy: "Level_1_rejects_them"),
-        new("A new never-list leaves restrictions in force (K15)", Book + "Rights.cs",
+        new("A new never-list leaves restrictions in force (K15)", Folder + "CommandChecks.cs",
             Find: "RestrictionCause(command.Action, command.Target) is not null",
             Replace: "command.Target.Length == 0",
             Replicas: 4, KilledBy: "Never_lists_end_and_reject_commands_for_destinations_and_accounts"),
-        new("A context bypasses the limits (K15)", Book + "Reactions.cs",
+        new("A context bypasses the limits (K15)", Folder + "AutomaticCommands.cs",
             Find: "if (count == 0) return null;",
             Replace: "if (count >= 0) return null;",
             Replicas: 4, KilledBy: "A_context_opens_all_commands_or_none"),
-        new("A context bypasses the second person (K15)", Book + "Reactions.cs",
+        new("A context bypasses the second person (K15)", Folder + "AutomaticCommands.cs",
             Find: "requests.Exists(",
             Replace: "requests.TrueForAll(",
             Replicas: 4, KilledBy: "A_context_waits_for_approval_and_ends_on_time"),

@@ -3,16 +3,17 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Commands;
 
-/// <content>Which requests are valid.</content>
-public sealed partial class CommandBook
+/// <summary>Decides which requests are valid.</summary>
+internal sealed class CommandChecks(DomainDescription domain, CommandTable table, Authorizer authorizer)
 {
     private const int ProposalsMax = 1_000; // Of one person.
 
     /// <summary>Returns why a request cannot be applied in the current state; null if it can.</summary>
-    internal string? Validate(CommandRequest request, SignedText decision) => request.Deed switch
+    public string? Validate(CommandRequest request, SignedText decision) => request.Deed switch
     {
         _ when request.NamesFlowsOrAccounts && !domain.Has(Feature.Restrictions) => Restrictions.NeedsUpgrade,
         CommandDeed.Undo or CommandDeed.Approve => request.Commands.Select(id => RefusalOn(id, request.Deed, decision))
@@ -22,11 +23,27 @@ public sealed partial class CommandBook
     };
 
     /// <summary>Returns whether somebody may order without a second person: not an analyst, who may only propose.</summary>
-    private bool IsTrusted(SignedText decision) => authorizer.RoleOf(decision) >= PersonRole.Operator;
+    public bool IsTrusted(SignedText decision) => authorizer.RoleOf(decision) >= PersonRole.Operator;
+
+    public string? DenyRefusal(AddressRange range)
+    {
+        if (CommandLimits.RefusalOf(range, domain) is { } refusal) return refusal;
+        if (EdgeAddress.RefusalOf(range, table.Addresses.Of(domain)) is { } own) return own;
+        foreach (var never in table.Policy.Never)
+            if (range.Hits(never)) return $"{range}: the policy of the domain never blocks {never}";
+        return null;
+    }
+
+    public Change? RestrictionCause(CommandDeed deed, string target) => Restrictions.CauseOf(deed, target, domain, table.Policy);
+
+    public bool IsExempt(AddressRange range) => table.Policy.Never.Any(range.Hits);
+
+    public bool IsExempt(CommandRecord command) => RestrictionCause(command.Action, command.Target) is not null
+        || (command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range && IsExempt(range));
 
     private string? RefusalOn(string id, CommandDeed deed, SignedText decision)
     {
-        if (Find(id) is not { } command) return $"there is no command {id}";
+        if (table.Find(id) is not { } command) return $"there is no command {id}";
         if (!command.IsOpen) return $"command {id} has already ended: it is {YamlMap.Word(command.State)}";
         if (deed == CommandDeed.Undo) return null;
         if (command.State != CommandStage.Proposed) return $"command {id} is not awaiting approval: it is {YamlMap.Word(command.State)}";
@@ -36,28 +53,12 @@ public sealed partial class CommandBook
         return command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range ? DenyRefusal(range) : null;
     }
 
-    private string? DenyRefusal(AddressRange range)
-    {
-        if (CommandLimits.RefusalOf(range, domain) is { } refusal) return refusal;
-        if (EdgeAddress.RefusalOf(range, _addresses.Of(domain)) is { } own) return own;
-        foreach (var never in _policy.Never)
-            if (range.Hits(never)) return $"{range}: the policy of the domain never blocks {never}";
-        return null;
-    }
-
-    private Change? RestrictionCause(CommandDeed deed, string target) => Restrictions.CauseOf(deed, target, domain, _policy);
-
-    private bool IsExempt(AddressRange range) => _policy.Never.Any(range.Hits);
-
-    private bool IsExempt(CommandRecord command) => RestrictionCause(command.Action, command.Target) is not null
-        || (command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range && IsExempt(range));
-
     /// <summary>So that nobody can use up the room of all others with what never takes effect.</summary>
     private string? ProposalRefusal(SignedText decision, CommandRequest request)
     {
-        if (IsTrusted(decision) && !_policy.NeedsSecondPerson(request)) return null;
+        if (IsTrusted(decision) && !table.Policy.NeedsSecondPerson(request)) return null;
         var by = decision.PersonName ?? decision.Operator;
-        var open = _commands.Values.Count(one => one.Command.State == CommandStage.Proposed && one.Command.By == by);
+        var open = table.All.Count(one => one.State == CommandStage.Proposed && one.By == by);
         return open + request.Targets.Count() > ProposalsMax
             ? string.Create(CultureInfo.InvariantCulture, $"\"{by}\" already has {open} pending proposals; the limit is {ProposalsMax}")
             : null;
@@ -71,14 +72,15 @@ public sealed partial class CommandBook
         if (request.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
             return $"the domain has no edge {unknown}";
         if (domain.Edges.Count == 0) return "the domain has no edge";
-        if (_ends.Count + Math.Max(1, request.Targets.Count()) > OpenMax)
-            return string.Create(CultureInfo.InvariantCulture, $"{_ends.Count} commands are active; the limit is {OpenMax}");
+        if (table.OpenCount + Math.Max(1, request.Targets.Count()) > CommandBook.OpenMax)
+            return string.Create(
+                CultureInfo.InvariantCulture, $"{table.OpenCount} commands are active; the limit is {CommandBook.OpenMax}");
         if (request.Deed == CommandDeed.Set && request.Length > EdgeSetting.LengthMax) return "a setting can be changed for at most a day";
         if (request.Deed == CommandDeed.Set && ValueRefusal(request.Setting!, request.Value!) is { } wrong) return wrong;
         if (request.Deed == CommandDeed.Query && !EdgeQuestion.Names.Contains(request.Setting))
             return $"edges do not support the query {request.Setting}";
-        if (_flows + request.Flows.Count > Restrictions.FlowsMax)
-            return string.Create(CultureInfo.InvariantCulture, $"{_flows} flows are restricted; the limit is {Restrictions.FlowsMax}");
+        if (table.Flows + request.Flows.Count > Restrictions.FlowsMax)
+            return string.Create(CultureInfo.InvariantCulture, $"{table.Flows} flows are restricted; the limit is {Restrictions.FlowsMax}");
         if (request.Targets.Select(target => RestrictionCause(request.Deed, target)).FirstOrDefault(one => one is not null) is { } cause)
             return ChangeWording.Of(cause);
         if (request.Deed != CommandDeed.Deny) return null;
