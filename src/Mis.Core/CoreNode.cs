@@ -66,6 +66,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         };
         _context = new(_runtime, rules, _model, staging, logger) { Services = { _members.Service }, Metrics = { _members.Metrics } };
         _host.Replica.Kernel.AddTo(_runtime.Memory);
+        foreach (var (what, bytes) in _host.State.Memory) _runtime.Memory.Add(what, bytes);
         CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax);
     }
 

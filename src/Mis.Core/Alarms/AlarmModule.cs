@@ -11,15 +11,7 @@ namespace Massif.Mis.Core;
 
 internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
 {
-    private const int AlarmBytes = 20 * 1024; // An alarm with 1,024 events.
-
     public override IEnumerable<ApiEndpoint> Polls => [AlarmApi.List, AlarmApi.Cases];
-
-    public override void Open(CoreContext core)
-    {
-        core.Memory.Add("alarm triage state, with a copy of it", 2, AlarmCases.BytesMax * 2L); // As JSON and as objects.
-        core.Memory.Add("stored alarms, with their copies in snapshots and checkpoints", 3, AlarmStore.BytesDefault + AlarmBytes);
-    }
 
     public override void Map(ApiRouter api)
     {

@@ -1,7 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
-using Massif.Replicated.Decisions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -11,9 +10,6 @@ namespace Massif.Mis.Core;
 internal sealed class DecisionModule : CoreModule
 {
     public override IEnumerable<ApiEndpoint> Polls => [DecisionApi.Receipt, DecisionApi.History];
-
-    public override void Open(CoreContext core) =>
-        core.Memory.Add("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner, ReceiptLog.MaxBytes);
 
     public override void Map(ApiRouter api)
     {

@@ -17,7 +17,6 @@ internal sealed class EvidenceModule(LedgerModule ledger) : CoreModule
 
     public override void Open(CoreContext core)
     {
-        core.Memory.Add("index of kept evidence, with its copies", 5, (EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog);
         core.Memory.Add("a kept record that is being built or rebuilt", 8, EvidenceLimits.MaxRecordBytes);
         if (!core.Domain.Has(Feature.Evidence)) return;
         core.Resources.Push(Evidence = new(core.Config, core.Model, ledger.Ledger!, core.Logger));

@@ -15,9 +15,6 @@ internal sealed class IntelModule : CoreModule
 
     public override IEnumerable<ApiEndpoint> Polls => [IntelApi.Lists, IntelApi.Entries, IntelApi.Lookup];
 
-    public override void Open(CoreContext core) =>
-        core.Memory.Add("indicator lists, with their index and copies in checkpoints", 4, IntelEdit.TotalBytesMax);
-
     public override void Map(ApiRouter api)
     {
         api.MapQuery(IntelApi.Lists, (state, _) => state.Intel.Table.Summary);

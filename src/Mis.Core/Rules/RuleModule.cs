@@ -1,7 +1,5 @@
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
-using Massif.Replicated.Detection;
-using Massif.Replicated.Rules;
 
 namespace Massif.Mis.Core;
 
@@ -15,9 +13,6 @@ internal sealed class RuleModule : CoreModule
         var tables = core.Rules.StateBytesMax(core.Domain.Edges.Count, new());
         core.Memory.Add("tables of rules, for live events and for replayed events per edge", 1, tables);
         core.Memory.Add("copies of these tables in snapshots and checkpoints", 2, tables);
-        core.Memory.Add("batches that wait for earlier ones of other edges", 1, TimeOrder.BytesMax + core.Domain.Protocol.BatchBytesMax);
-        core.Memory.Add("matches of these batches", 2, EarlyMatches.BytesMax);
-        core.Memory.Add("earlier rules, with a copy of them", 2, EarlierRules.LengthMax * 2L);
     }
 
     public override void Map(ApiRouter api)

@@ -8,9 +8,6 @@ internal sealed class ScanModule : CoreModule
 {
     public override IEnumerable<ApiEndpoint> Polls => [ScanApi.Summary, ScanApi.Records];
 
-    public override void Open(CoreContext core) =>
-        core.Memory.Add("scan inventory, with its index and copies in checkpoints", 8, Analysis.Inventory.ScanTable.BytesMax);
-
     public override void Map(ApiRouter api)
     {
         api.MapQuery(ScanApi.Summary, (state, _) => new ScansResponse(state.Scans.Revision, state.Scans.Table.Bytes));
