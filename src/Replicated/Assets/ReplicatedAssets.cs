@@ -1,4 +1,3 @@
-using Massif.Analysis;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Replicated.Modules;

@@ -14,7 +14,7 @@ public sealed class SampleDecisionTests
     [
         ("src/Domain/DecisionKinds.cs", "new(Kind.Signing,",
             "        new(\"notice\", Feature.DecisionRights, Analyst, Console: true, Approvals: [\"notice\"]),"),
-        ("src/Replicated/ReplicatedState.cs", "new CommandsHandler(", "            new Notices.NoticeHandler(),"),
+        ("src/Replicated/ReplicatedState.cs", "Add(ReplicatedWorkspace.", "        Add(Notices.ReplicatedNotices.Create(this));"),
         ("src/Mis.Core/CoreModules.cs", "new AuditModule(", "            new NoticeModule(),"),
         ("src/Cli/TopLevelCommands.cs", "HistoryCommand.Create(", "            NoticeCommand.Create(),"),
         ("src/WebConsole/Shell/MainLayout.razor", "Name=\"Topology\"",

@@ -8,5 +8,5 @@ internal sealed class NoticeModule : CoreModule
 {
     public override IEnumerable<ApiEndpoint> Polls => [NoticeApi.Get];
 
-    public override void Map(ApiRouter api) => api.MapQuery(NoticeApi.Get, (state, _) => state.Get<NoticeBoard>().Notice);
+    public override void Map(ApiRouter api) => api.MapQuery(NoticeApi.Get, (state, _) => state.Get<NoticeBoard>().Current);
 }
