@@ -24,6 +24,7 @@ internal static class SessionCommand
         command.Bind(async (parse, session, cancel) =>
         {
             await run(parse, session, cancel);
+            return ExitCodes.Ok;
         });
 
     /// <summary>The same, for an operation whose result is printed.</summary>
