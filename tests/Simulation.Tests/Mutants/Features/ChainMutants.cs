@@ -7,7 +7,7 @@ public sealed class ChainMutants
     private const string Folder = "src/Cep/";
     private const string Engine = Folder + "Engine/CorrelationEngine.cs";
     private const string Parts = Folder + "AlarmPartCompiler.cs";
-    private const string Maker = Folder + "AlarmMaker.cs";
+    private const string Maker = Folder + "Alarms/AlarmMaker.cs";
     private const string Snapshot = Folder + "Engine/EngineSnapshot.cs";
     private const string Chains = Folder + "RuleChains.cs";
     private const string Once = "Each_alarm_counts_once_and_its_events_are_the_evidence";

@@ -7,8 +7,10 @@ public sealed class IntelMutants
     private const string Handler = "Intel/IntelHandler.cs", Correlation = "Detection/Correlation.cs";
     private const string Life = "A_list_counts_from_its_decision_to_its_removal_and_survives_restarts_and_rule_changes";
     private const string Level1 = "Level_1_rejects_everything_about_lists", Names = "A_rule_names_only_lists_that_exist";
+    private const string RuleFile = "src/RuleFiles/RuleFile.cs";
 
     private static readonly NamedTests Tests = new("Decisions.IntelTests", "tests/Mis.Core.Tests/Decisions", "Replicated", "Mis.Core");
+    private static readonly NamedTests OfRuleFile = new("Decisions.IntelTests", "tests/Mis.Core.Tests/Decisions", "RuleFiles", "Mis.Core");
 
     internal static readonly Mutant[] Mutants =
     [
@@ -29,16 +31,20 @@ public sealed class IntelMutants
             "An_analyst_cannot_block_through_a_list"),
         Of("Feed updates displace the history", "Decisions/DecisionHistory.cs", " || counts.Sum() > 2 * ManyMost", "",
             "Routine_decisions_of_several_kinds_do_not_displace_a_rule_change_from_the_history"),
-        Of("Level 1 accepts listed_in", "Rules/RuleFile.cs", "\"where.listed_in\"", "null", Level1),
-        Of("Level 1 accepts indicators in examples", "Rules/RuleFile.cs", "example.Indicators.Count > 0", "false", Level1),
+        Of("Level 1 accepts listed_in", RuleFile, "\"where.listed_in\"", "null", Level1),
+        Of("Level 1 accepts indicators in examples", RuleFile, "example.Indicators.Count > 0", "false", Level1),
     ];
 
     public static TheoryData<string> All => [.. Mutants.Select(mutant => mutant.Name)];
 
     [Theory]
     [MemberData(nameof(All))]
-    public void The_test_that_a_mutant_names_fails(string name) => Tests.Check(Mutants.Single(listed => listed.Name == name));
+    public void The_test_that_a_mutant_names_fails(string name)
+    {
+        var mutant = Mutants.Single(listed => listed.Name == name);
+        (mutant.File == RuleFile ? OfRuleFile : Tests).Check(mutant);
+    }
 
     private static Mutant Of(string name, string file, string find, string replace, string test) =>
-        new(name, $"src/Replicated/{file}", Find: find, Replace: replace, Replicas: 4, KilledBy: test);
+        new(name, file == RuleFile ? file : $"src/Replicated/{file}", Find: find, Replace: replace, Replicas: 4, KilledBy: test);
 }
