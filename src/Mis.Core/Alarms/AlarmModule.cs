@@ -30,10 +30,7 @@ internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
     /// Writes the events of an alarm. The field <c>missing</c> lists events whose batches are deleted or that do not fit into the
     /// answer.
     /// </summary>
-    /// <param name="json">The destination.</param>
-    /// <param name="alarm">The alarm.</param>
-    /// <param name="find">Finds the batch of an event. Few are in memory at a time, because an alarm can refer to a thousand.</param>
-    /// <param name="isFull">Returns whether the answer has reached its largest size.</param>
+    /// <remarks>Few batches are in memory at a time, because an alarm can refer to a thousand.</remarks>
     public static async ValueTask WriteEventsAsync(
         Utf8JsonWriter json, Alarm alarm, Func<EventId, Task<BatchPart[]>> find, Func<bool> isFull)
     {

@@ -16,11 +16,6 @@ namespace Massif.Mis.Core.Api;
 internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, ReadScope Scope, CancellationToken Cancel);
 
 /// <summary>Connects endpoints to their handlers. It binds parameters, enforces read limits and applies the timeout.</summary>
-/// <param name="web">The web server.</param>
-/// <param name="model">The source of the data.</param>
-/// <param name="trust">Knows the channels of operators.</param>
-/// <param name="limits">The limits.</param>
-/// <param name="refused">Counts a rejected request by its reason.</param>
 internal sealed class ApiRouter(
     IEndpointRouteBuilder web, ICoreReadModel model, DomainTrust trust, CoreApiLimits limits, Action<string> refused)
 {
@@ -29,10 +24,8 @@ internal sealed class ApiRouter(
     /// <summary>Gets the endpoints that have a handler.</summary>
     public IReadOnlyList<ApiEndpoint> Endpoints => _endpoints;
 
-    /// <summary>Gets the source of the data.</summary>
     public ICoreReadModel Model => model;
 
-    /// <summary>Gets the limits.</summary>
     public CoreApiLimits Limits => limits;
 
     /// <summary>Gets what every JSON response passes through.</summary>
@@ -44,8 +37,10 @@ internal sealed class ApiRouter(
     /// <summary>Gets or sets what records the requests; null at feature level 1.</summary>
     public ReadAudit? Audit { get; set; }
 
-    /// <summary>Counts a rejected request.</summary>
     public void CountRejection(string reason) => refused(reason);
+
+    public Task SendJsonAsync<T>(HttpContext context, T response, CancellationToken cancel) =>
+        Responses.AnswerAsync(context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), cancel);
 
     /// <summary>Maps a query on the replicated state. It runs on the consensus thread, so it must only pick immutable data.</summary>
     public void MapQuery<TRequest, TResponse>(
@@ -59,7 +54,7 @@ internal sealed class ApiRouter(
         where TResponse : class => Map(endpoint, async call =>
         {
             if (await read(call) is { } response)
-                await Responses.AnswerAsync(call.Context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), call.Cancel);
+                await SendJsonAsync(call.Context, response, call.Cancel);
             else
                 await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status404NotFound, "not found on this core");
         });

@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Text.Json;
 using Massif.Archive.Copies;
 using Massif.Contracts;
 using Massif.Domain;
@@ -7,14 +5,10 @@ using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Healing;
 using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Massif.Mis.Core;
 
 /// <summary>Serves <see cref="BackupApi"/>. Everything that is uploaded is verified against the replicated state.</summary>
-/// <param name="api">The router.</param>
-/// <param name="host">The core; null at feature level 1.</param>
-/// <param name="ledger">The ledger; null at feature level 1.</param>
 internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? ledger)
 {
     private const int MaxShareBytes = 4 * 1024;
@@ -28,7 +22,7 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
     public void Map()
     {
         Map(BackupApi.Snapshot, async (call, cancel) =>
-            await JsonAsync(call.Context, await Host.Snapshots.TakeAsync((ulong)call.Request.Height, cancel), cancel));
+            await api.SendJsonAsync(call.Context, await Host.Snapshots.TakeAsync((ulong)call.Request.Height, cancel), cancel));
         Map(BackupApi.State, (call, _) => AloneAsync(() =>
             SendAsync(call.Context, Host.Snapshots.Find(call.Request.Sha256) ?? throw new InvalidDataException("no such snapshot"))));
         Map(BackupApi.Share, async (call, cancel) => await SendAsync(
@@ -36,7 +30,7 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
         api.MapJson(BackupApi.Transfer, call => Task.FromResult(host?.Mailbox?.Peek(ApiClients.Of(call.Context).Name)));
         Map(BackupApi.Reply, async (call, cancel) =>
         {
-            var response = await ReadAsync(call.Context, MaxShareBytes, cancel);
+            var response = await RequestBody.ReadAsync(call.Context, MaxShareBytes, cancel);
             if (Host.Mailbox?.Reply(ApiClients.Of(call.Context).Name, call.Request.Signature, response.ToArray()) != true)
                 throw new InvalidDataException("no such request waits for this client");
         });
@@ -60,25 +54,13 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
 
     private static InvalidDataException Malformed() => new("the body is malformed");
 
-    private static async Task<ReadOnlyMemory<byte>> ReadAsync(HttpContext context, int maxBytes, CancellationToken cancel)
-    {
-        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = maxBytes;
-        var body = new ArrayBufferWriter<byte>();
-        for (var read = -1; read != 0; body.Advance(read))
-            read = await context.Request.Body.ReadAsync(body.GetMemory(ResponseLimiter.SmallBytes), cancel);
-        return body.WrittenMemory;
-    }
-
     private async Task AddEventsAsync(ApiCall<CopyRequest> call, ReadOnlyMemory<byte> body, CancellationToken cancel)
     {
         var healing = ledger!.Healing ?? throw new FileNotFoundException("this core has no archive");
         var span = CopySource.SpanOf(call.Request);
         var copy = ArchiveCopy.Read(body, span) ?? throw Malformed();
-        await JsonAsync(call.Context, await healing.Uploads.AddAsync(span with { First = copy.First }, copy, cancel), cancel);
+        await api.SendJsonAsync(call.Context, await healing.Uploads.AddAsync(span with { First = copy.First }, copy, cancel), cancel);
     }
-
-    private Task JsonAsync<T>(HttpContext context, T response, CancellationToken cancel) =>
-        api.Responses.AnswerAsync(context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), cancel);
 
     private async Task SendAsync(HttpContext context, ReadOnlyMemory<byte> bytes)
     {
@@ -106,7 +88,8 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
         int maxBytes = BackupApi.MaxUploadBytes)
         where TRequest : class
         where TResponse : class =>
-        Map(endpoint, (call, cancel) => AloneAsync(async () => await add(call, await ReadAsync(call.Context, maxBytes, cancel), cancel)));
+        Map(endpoint, (call, cancel) => AloneAsync(async () =>
+            await add(call, await RequestBody.ReadAsync(call.Context, maxBytes, cancel), cancel)));
 
     private void Map<TRequest, TResponse>(
         ApiEndpoint<TRequest, TResponse> endpoint, Func<ApiCall<TRequest>, CancellationToken, Task> handle)

@@ -2,7 +2,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Massif.Mis.Core;
 
@@ -21,13 +20,7 @@ internal sealed class DecisionModule : CoreModule
 
     private static async Task SubmitAsync(ApiRouter api, HttpContext context, CancellationToken cancel)
     {
-        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = SignedText.BytesMax;
-        using var body = new MemoryStream();
-        try
-        {
-            await context.Request.Body.CopyToAsync(body, cancel);
-        }
-        catch (BadHttpRequestException)
+        if (await RequestBody.TryReadAsync(context, SignedText.BytesMax, cancel) is not { } body)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status413PayloadTooLarge, "a decision must not exceed 512 KiB");
             return;

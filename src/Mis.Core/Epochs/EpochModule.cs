@@ -20,7 +20,7 @@ internal sealed class EpochModule : CoreModule
         api.MapJson(DecisionApi.NextDescription, call => Task.FromResult(DescriptionAfter(api.Model, call.Request.Epoch)));
         api.MapJson(DecisionApi.Chain, call => Task.FromResult<ChainResponse?>(
             new([.. ChainPage.Read(api.Model.DescriptionAfter, call.Request.Epoch).Select(one => Encoding.UTF8.GetString(one.Span))])));
-        new RestartRoutes(api.Model, api.Responses, api.Limits, api.CountRejection).Map(api);
+        new RestartRoutes(api).Map();
     }
 
     // Without the cores' signatures for the end of the epoch: each core may have different ones, and f + 1 responses must be equal.

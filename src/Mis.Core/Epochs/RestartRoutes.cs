@@ -1,9 +1,6 @@
-using System.Buffers;
-using System.Text.Json;
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Massif.Mis.Core;
 
@@ -12,7 +9,7 @@ namespace Massif.Mis.Core;
 /// Only operators may use it: a core that got a signed restart must not be able to give it to others, nor to make them write their whole
 /// state after every cut.
 /// </remarks>
-internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter responses, CoreApiLimits limits, Action<string> refused)
+internal sealed class RestartRoutes(ApiRouter api)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2); // For a state, on its way to or from an operator.
 
@@ -24,7 +21,7 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
     private Task _turn = Task.CompletedTask;
     private int _states; // On their way now; one at a time, because each may be long.
 
-    public void Map(ApiRouter api)
+    public void Map()
     {
         api.Map(RestartApi.Point, call => PointAsync(call.Context, call.Cancel));
         api.Map(RestartApi.State, call => AloneAsync(call.Context, SendStateAsync));
@@ -34,8 +31,7 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
     private async Task PointAsync(HttpContext context, CancellationToken cancel)
     {
         if (await OperatorOfAsync(context) is null) return;
-        var point = await InTurnAsync(model.GetRestartPointAsync, cancel);
-        await responses.AnswerAsync(context, json => JsonSerializer.Serialize(json, point, ApiJson.Options), cancel);
+        await api.SendJsonAsync(context, await InTurnAsync(api.Model.GetRestartPointAsync, cancel), cancel);
     }
 
     /// <summary>Runs a query that writes the whole state. A pause follows, so that these take little of the consensus thread.</summary>
@@ -86,52 +82,45 @@ internal sealed class RestartRoutes(ICoreReadModel model, ResponseLimiter respon
     private async Task<string?> OperatorOfAsync(HttpContext context)
     {
         if (ApiClients.Of(context).Operator is { } who) return who;
-        refused("restart");
+        api.CountRejection("restart");
         await ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, "only an operator of the domain may do this");
         return null;
     }
 
     private async Task SendStateAsync(HttpContext context, string who, CancellationToken cancel)
     {
-        var state = await InTurnAsync(model.GetRestartStateAsync, cancel);
+        var state = await InTurnAsync(api.Model.GetRestartStateAsync, cancel);
         context.Response.ContentType = "application/octet-stream";
         context.Response.ContentLength = state.Length;
-        await SlowClient.WriteAsync(context.Response, state, limits.ReadTimeout);
+        await SlowClient.WriteAsync(context.Response, state, api.Limits.ReadTimeout);
     }
 
     private async Task RestartAsync(HttpContext context, string who, CancellationToken cancel)
     {
-        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = RestartRequest.BytesMax;
         // Before so much is read: an operator who may decide nothing has a certificate too.
-        if ((await model.GetStatusAsync(cancel)).AgreementTrouble is null)
+        if ((await api.Model.GetStatusAsync(cancel)).AgreementTrouble is null)
         {
-            refused("restart");
+            api.CountRejection("restart");
             await ApiAnswers.ErrorAsync(
                 context, StatusCodes.Status409Conflict, "the cores have a quorum, so no restart is needed");
             return;
         }
 
-        var body = new ArrayBufferWriter<byte>();
-        try
-        {
-            for (var read = -1; read != 0; body.Advance(read))
-                read = await context.Request.Body.ReadAsync(body.GetMemory(ResponseLimiter.SmallBytes), cancel);
-        }
-        catch (BadHttpRequestException)
+        if (await RequestBody.TryReadAsync(context, RestartRequest.BytesMax, cancel) is not { } body)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status413PayloadTooLarge, "a restart must not exceed 512 MiB");
             return;
         }
 
-        if (RestartRequest.TryRead(body.WrittenMemory, who) is not { } request)
+        if (RestartRequest.TryRead(body, who) is not { } request)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, "not a restart request; use massif domain recover");
             return;
         }
 
-        if (await model.RestartAsync(request, cancel) is { } refusal)
+        if (await api.Model.RestartAsync(request, cancel) is { } refusal)
         {
-            refused("restart");
+            api.CountRejection("restart");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, refusal);
             return;
         }

@@ -6,13 +6,10 @@ using Massif.Ledger;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Ledgers;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Massif.Mis.Core;
 
 /// <summary>Serves <see cref="LedgerApi"/>. Everything is verified against the core's own tree before it is sent.</summary>
-/// <param name="api">The router.</param>
-/// <param name="ledger">The ledger; null at feature level 1.</param>
 internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
 {
     private CoreLedger Ledger => ledger ?? throw new LedgerGapException(LedgerApi.NeedsUpgrade);
@@ -79,17 +76,8 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         if (ledger is null) return (StatusCodes.Status404NotFound, LedgerApi.NeedsUpgrade);
         if (ledger.Holders.Find(ApiClients.Of(context).Operator) is not { } holder)
             return (StatusCodes.Status403Forbidden, "only a holder may endorse the ledger");
-        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = HolderReport.BytesMax;
-        using var body = new MemoryStream();
-        try
-        {
-            await context.Request.Body.CopyToAsync(body, cancel);
-        }
-        catch (BadHttpRequestException)
-        {
+        if (await RequestBody.TryReadAsync(context, HolderReport.BytesMax, cancel) is not { } body)
             return (StatusCodes.Status413PayloadTooLarge, "a report must not exceed 128 KiB");
-        }
-
         return ledger.Holders.TryStore(holder, body.ToArray())
             ? null
             : (StatusCodes.Status400BadRequest, "this is not a report with the signature of this holder");

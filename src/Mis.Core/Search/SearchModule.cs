@@ -59,7 +59,7 @@ internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IH
         ArchiveReport Report() => keeper.Complete(pacer.Report(TimeProvider.System.GetUtcNow()));
     }
 
-    public override void Map(ApiRouter api) => new SearchRoutes(Archive, api.Responses, api.Limits, api.CountRejection).Map(api);
+    public override void Map(ApiRouter api) => new SearchRoutes(api, Archive).Map();
 
     private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)
     {

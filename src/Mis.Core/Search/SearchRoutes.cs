@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Globalization;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Members;
@@ -13,18 +12,15 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core;
 
 /// <summary>Answers searches in the archive of this replica.</summary>
-/// <param name="find">Returns the archive, or null while it is not open; null for a replica without one.</param>
-/// <param name="desk">Limits the answers.</param>
-/// <param name="limits">Limits.</param>
-/// <param name="refused">Called with the reason when a request is refused, for the counters.</param>
-internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter desk, CoreApiLimits limits, Action<string> refused)
+/// <remarks>The function returns null while the archive is not open, and is null for a replica without one.</remarks>
+internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
 {
-    private readonly SearchScheduler _scheduler = new(limits.Searches);
+    private readonly SearchScheduler _scheduler = new(api.Limits.Searches);
 
-    public void Map(ApiRouter api)
+    public void Map()
     {
         api.Map(SearchApi.Archive, call => RangeAsync(call.Context));
-        api.Map(SearchApi.Search, call => SearchAsync(call, api.Model));
+        api.Map(SearchApi.Search, SearchAsync);
         api.Map(SearchApi.Copy, CopyAsync);
     }
 
@@ -35,7 +31,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         var evicted = archive.Evicted is { Count: > 0 } positions ? positions : null;
         var response = new ArchiveResponse(
             range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null, evicted);
-        await desk.AnswerAsync(context, json => JsonSerializer.Serialize(json, response, ApiJson.Options), context.RequestAborted);
+        await api.SendJsonAsync(context, response, context.RequestAborted);
     }
 
     private async Task CopyAsync(ApiCall<CopyRequest> call)
@@ -49,7 +45,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
             else if (span.Last > view.Range.Last)
                 await FailAsync(StatusCodes.Status503ServiceUnavailable, "the archive has not reached this position");
             else
-                await desk.AnswerBytesAsync(context, SearchApi.Copy.MediaType!, Write, call.Cancel);
+                await api.Responses.AnswerBytesAsync(context, SearchApi.Copy.MediaType!, Write, call.Cancel);
         }
         catch (MissingRangeException)
         {
@@ -69,12 +65,12 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         }
     }
 
-    private async Task SearchAsync(ApiCall<SearchParameters> call, ICoreReadModel model)
+    private async Task SearchAsync(ApiCall<SearchParameters> call)
     {
         var context = call.Context;
         if (ApiClients.Of(context).IsCore)
         {
-            refused("search_by_core");
+            api.CountRejection("search_by_core");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, "only operators may search");
             return;
         }
@@ -86,7 +82,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
             return;
         }
 
-        if (await IntelModule.BindAsync(parsed, call, model) is not { } question) return;
+        if (await IntelModule.BindAsync(parsed, call, api.Model) is not { } question) return;
 
         // Searches check it again. But who asks for too much should not have to wait for a turn first.
         if (archive.Range is var range && !range.Has(question))
@@ -96,11 +92,11 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         }
 
         using var cancel = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
-        cancel.CancelAfter(limits.SearchTimeout);
+        cancel.CancelAfter(api.Limits.SearchTimeout);
         if (await RunAsync(context, archive, question, cancel.Token) is { } answer)
         {
             void Write(Utf8JsonWriter json) => json.WriteRawValue(answer.WrittenSpan, skipInputValidation: true);
-            await desk.AnswerAsync(context, Write, context.RequestAborted);
+            await api.Responses.AnswerAsync(context, Write, context.RequestAborted);
         }
     }
 
@@ -123,18 +119,18 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
         }
         catch (MemberException absent)
         {
-            refused("search_failed");
+            api.CountRejection("search_failed");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, absent.Message);
         }
         catch (IOException damaged)
         {
-            refused("search_failed");
+            api.CountRejection("search_failed");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status500InternalServerError, damaged.Message);
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            refused("search_too_long");
-            var text = string.Create(CultureInfo.InvariantCulture, $"the search took longer than {limits.SearchTimeout.TotalSeconds} s");
+            api.CountRejection("search_too_long");
+            var text = FormattableString.Invariant($"the search took longer than {api.Limits.SearchTimeout.TotalSeconds} s");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status422UnprocessableEntity, text);
         }
 
@@ -148,7 +144,7 @@ internal sealed class SearchRoutes(Func<EventArchive?>? find, ResponseLimiter de
     {
         var answer = new ArrayBufferWriter<byte>();
         using var json = new Utf8JsonWriter(answer, ApiAnswers.Readable);
-        archive.Search(json, question, () => json.BytesCommitted + json.BytesPending >= limits.AnswerBytesMax, cancel);
+        archive.Search(json, question, () => json.BytesCommitted + json.BytesPending >= api.Limits.AnswerBytesMax, cancel);
         return answer;
     }
 
