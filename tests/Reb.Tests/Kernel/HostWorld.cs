@@ -72,6 +72,16 @@ internal sealed class HostWorld : IDisposable
     /// <summary>Sets the feature level for all later starts.</summary>
     public void SetFeatureLevel(int level) => Domain = _test.Describe(constants: Domain.Protocol, featureLevel: level);
 
+    /// <summary>Stops all hosts. Later starts are in the epoch of this description.</summary>
+    public void Enter(DomainDescription next)
+    {
+        Array.Clear(Replicas);
+        Source = null;
+        foreach (var keys in _keys.Values) keys.Dispose();
+        _keys.Clear();
+        Domain = next;
+    }
+
     /// <summary>Gives the domain an operator for all later starts, and the distinct addresses that a signed description needs.</summary>
     public void SetOperator(DomainOperator only) => Domain = new(
         Domain.Name, 1, 0, 1, Domain.Epoch, demo: false,
